@@ -93,6 +93,26 @@ public abstract class Authority implements LeaseAuthority, TakeoverAuthority, Au
         return Math.max(0, time.millis() - heardMillis(node) - promiseMillis() / LeaseKeeper.ROUNDS_PER_LEASE);
     }
 
+    /** Whether a member has missed its last requests for a lease. False where that is not known. */
+    public boolean isSilent(String member) {
+        return false;
+    }
+
+    /** Whether this node knows that another node or the database does not answer, or that a failover is under way. */
+    public boolean isFailing() {
+        return false;
+    }
+
+    /** How long the children of a dropped node may still run; 0 where that is not known. */
+    public long waitMillis() {
+        return 0;
+    }
+
+    /** Whether the start of this node lasts until it may take the children of its lost predecessors. */
+    public boolean startAwaitsTakeover() {
+        return false;
+    }
+
     // ---- what the directory sees and announces
 
     /**

@@ -122,6 +122,21 @@ public class NodeDirectory {
         return guard.shortage();
     }
 
+    /** See {@link Authority#isSilent}. */
+    public boolean isSilent(String member) {
+        return guard.isSilent(member);
+    }
+
+    /** See {@link Authority#isFailing}. */
+    public boolean isFailing() {
+        return guard.isFailing();
+    }
+
+    /** See {@link Authority#waitMillis}. */
+    public long takeoverMillis() {
+        return guard.waitMillis();
+    }
+
     /** Throws an exception on a standby, which knows nothing about the children. */
     public void requireAccess() {
         guard.requireAccess();

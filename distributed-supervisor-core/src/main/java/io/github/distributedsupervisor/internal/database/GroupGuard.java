@@ -7,6 +7,7 @@ import io.github.distributedsupervisor.internal.cluster.Lease;
 import io.github.distributedsupervisor.internal.cluster.LeasePolicy;
 import io.github.distributedsupervisor.internal.decisions.ClusterView;
 import io.github.distributedsupervisor.internal.decisions.NodeState;
+import io.github.distributedsupervisor.internal.group.FailoverTime;
 import io.github.distributedsupervisor.internal.group.Group;
 import io.github.distributedsupervisor.internal.group.GroupRules;
 import io.github.distributedsupervisor.internal.group.ListChanges;
@@ -198,9 +199,30 @@ public class GroupGuard extends Authority {
         beaten.renew(sent);
     }
 
-    /** How long the children of a dropped node may still run. */
+    @Override
     public synchronized long waitMillis() {
         return Math.max(0, waitUntilMillis - time.millis());
+    }
+
+    @Override
+    public boolean startAwaitsTakeover() {
+        return setup.startAwaitsTakeover()
+                && setup.toleranceMillis()
+                        <= FailoverTime.shortestTolerance(lease().length()).toMillis();
+    }
+
+    /** Listed nodes ask each other for their leases four times in each. */
+    @Override
+    public synchronized boolean isSilent(String member) {
+        return row.lists(setup.id()) && isListed(member) && time.millis() - heardMillis(member) > row.leaseMillis() / 2;
+    }
+
+    @Override
+    public synchronized boolean isFailing() {
+        return roles.databaseFails()
+                || waitMillis() > 0
+                || !missing().isEmpty()
+                || peers.keySet().stream().anyMatch(this::isSilent);
     }
 
     synchronized void shortenWait(long mostMillis) {

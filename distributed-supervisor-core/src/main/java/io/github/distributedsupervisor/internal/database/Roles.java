@@ -50,11 +50,18 @@ final class Roles {
         return settled.isDone();
     }
 
-    /** Called when a standby has read the row. */
-    void watches(long stillMillis, long neededMillis, boolean unknown) {
+    /**
+     * Called when a standby has read the row.
+     *
+     * @param seemsAbandoned whether nobody has beaten so far, and the wait is for the whole tolerance
+     */
+    void watches(long stillMillis, long neededMillis, boolean unknown, boolean seemsAbandoned) {
         watched = new Watched(guard.term(), time.millis() - stillMillis, neededMillis, unknown);
         Standing self = guard.standing();
-        boolean soon = self.takesChildren() && neededMillis <= self.row().leaseMillis();
+        long awaited = seemsAbandoned && guard.startAwaitsTakeover()
+                ? guard.setup.toleranceMillis()
+                : self.row().leaseMillis();
+        boolean soon = self.takesChildren() && neededMillis <= awaited;
         if (!soon
                 && guard.members().allHeard()
                 && guard.missing().equals(self.row().nodes())) {

@@ -100,7 +100,7 @@ final class Standby {
                 ? Group.FOREVER
                 : guard.rules.stillMillis(newest, accepted || (reading.oneIsDead() && !lost));
         long least = lost ? needed : Math.min(needed, guard.rules.leastStillMillis(newest));
-        guard.roles.watches(still, least, unknown);
+        guard.roles.watches(still, least, unknown, needed == least && !watch.sawBeat());
         if (still >= least && mayTake(self)) {
             ListChanges.Members members = guard.members(); // once, so that the mark and the applicants fit together
             Set<String> nodes = new TreeSet<>(guard.rules.applicants(newest, members.peers()));

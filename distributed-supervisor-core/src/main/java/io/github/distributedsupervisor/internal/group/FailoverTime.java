@@ -10,6 +10,11 @@ public final class FailoverTime {
 
     private FailoverTime() {}
 
+    /** The lowest outage tolerance. With less, a standby could replace nodes that are healthy. */
+    public static Duration shortestTolerance(Duration lease) {
+        return lease.multipliedBy(3);
+    }
+
     /** The slowest case is a silent machine: the others notice it after the heartbeat timeout, and then wait for its lease. */
     public static Duration callTimeout(Duration heartbeatTimeout, Duration lease) {
         return heartbeatTimeout.plus(lease.multipliedBy(2)).plus(START);

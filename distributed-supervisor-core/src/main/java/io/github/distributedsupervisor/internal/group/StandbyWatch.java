@@ -9,6 +9,7 @@ public final class StandbyWatch {
     private long sinceMillis;
     private @Nullable Group acceptedAt;
     private boolean accepts;
+    private boolean sawBeat;
 
     /**
      * Called after each read.
@@ -19,12 +20,18 @@ public final class StandbyWatch {
         if (last == null || !isSame(last, row)) {
             sinceMillis = nowMillis;
         }
+        sawBeat |= last != null && last.isSameChange(row) && last.beat() != row.beat();
         last = row;
         if (accepts) {
             accepts = false;
             acceptedAt = row;
         }
         return nowMillis - sinceMillis;
+    }
+
+    /** Whether a listed node has been alive while this one was watching. */
+    public boolean sawBeat() {
+        return sawBeat;
     }
 
     private static boolean isSame(Group one, Group other) {

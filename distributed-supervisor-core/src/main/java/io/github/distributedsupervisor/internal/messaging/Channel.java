@@ -8,12 +8,16 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -74,6 +78,8 @@ final class Channel {
     private boolean reached;
     /** When the child was last known to be working through the messages of this channel. */
     private long reachedNanos;
+    /** When the child last answered, or the oldest of an unbroken series of messages began to wait. */
+    private volatile long progressNanos;
 
     Channel(String name, Channels channels) {
         this.name = name;
@@ -98,6 +104,7 @@ final class Channel {
                 throw ChannelFailures.tooMany(name, channels.capacity().perChild());
             }
             if (!watched) {
+                progressNanos = channels.time.nanos();
                 channels.watch(this);
                 watched = true;
             }
@@ -108,6 +115,7 @@ final class Channel {
                 open = open == null ? new ConcurrentSkipListSet<>() : open;
                 pending.repeatable.open(channels.callNumbers.incrementAndGet(), open);
             }
+            channels.requests.countWaiting(pending, 1);
             waiting.add(pending);
             arrived++;
             flush();
@@ -120,6 +128,7 @@ final class Channel {
     private void finish(Pending pending, @Nullable Reply reply, @Nullable RuntimeException failure) {
         if (channels.finish(pending, reply, failure)) {
             space.release(pending.size());
+            channels.requests.countWaiting(pending, -1);
         }
     }
 
@@ -135,6 +144,9 @@ final class Channel {
         try {
             while (settle() && !waiting.isEmpty() && underWay.size() < WINDOW && !searching) {
                 if (findRoute()) {
+                    if (isHeldBack(waiting.element())) {
+                        return; // until the next reply or check of the deadlines
+                    }
                     transmit(waiting.remove());
                 }
             }
@@ -164,6 +176,11 @@ final class Channel {
         nextSequence = 0;
         route = null;
         return true;
+    }
+
+    private boolean isHeldBack(Pending next) {
+        return channels.requests.holdsBack(
+                next, !underWay.isEmpty(), Objects.requireNonNull(route), channels.whereabouts);
     }
 
     boolean hasRoute() {
@@ -239,6 +256,9 @@ final class Channel {
                 finish(pending, answer, answer == null ? ChannelFailures.unreachable(name, found) : null);
             }
         }
+        if (found != null && found.waitMillis() > 0) {
+            refuseHopeless(found);
+        }
     }
 
     private void pauseLonger() {
@@ -253,13 +273,14 @@ final class Channel {
         pending.number = ++sent;
         pending.delivered = true;
         underWay.add(pending);
+        channels.requests.countSent(pending, 1);
         pending.sentNanos = channels.time.nanos();
         Envelope envelope = pending.envelope(name, channels.self.get(), session);
         try {
             channels.wire.transmit(Objects.requireNonNull(route), envelope, reply -> replied(pending, reply));
         } catch (RuntimeException e) {
             // this message cannot be sent, which leaves a gap in the sequence, so a new session is needed
-            underWay.remove(pending);
+            endTransmission(pending);
             recovering = true;
             SupervisorException failure = e instanceof SupervisorException known
                     ? known
@@ -268,12 +289,20 @@ final class Channel {
         }
     }
 
+    private boolean endTransmission(Pending pending) {
+        boolean wasUnderWay = underWay.remove(pending);
+        if (wasUnderWay) {
+            channels.requests.countSent(pending, -1);
+        }
+        return wasUnderWay;
+    }
+
     private void replied(Pending pending, Reply reply) {
         boolean known = false;
         boolean toBeRepeated = false;
         lock.lock();
         try {
-            known = underWay.remove(pending);
+            known = endTransmission(pending);
             boolean first = !recovering;
             if (reply instanceof Reply.Refused refusal) {
                 recovering = true;
@@ -342,6 +371,9 @@ final class Channel {
         lock.lock();
         try {
             usedNanos = nowNanos; // a tick follows each message, so sending needs no clock for this
+            if (reached) {
+                progressNanos = nowNanos;
+            }
             Pending oldest = underWay.peek();
             if (reached || (oldest != null && nowNanos - oldest.sentNanos > REFUSAL_NANOS)) {
                 reached = false;
@@ -351,7 +383,8 @@ final class Channel {
             Pending.takeExpired(waiting.iterator(), nowNanos, unreachable, expired);
             Pending.takeExpired(refused.iterator(), nowNanos, unreachable, expired);
             Pending.takeExpired(underWay.iterator(), nowNanos, false, expired);
-            if (!expired.isEmpty()) {
+            expired.stream().filter(each -> each.delivered).forEach(each -> channels.requests.countSent(each, -1));
+            if (!expired.isEmpty() || (!waiting.isEmpty() && waiting.element().isRefusableRequest())) {
                 flush();
             }
             watched = !waiting.isEmpty() || !underWay.isEmpty() || !refused.isEmpty();
@@ -360,6 +393,60 @@ final class Channel {
             lock.unlock();
             finishLate(expired); // always, because they have been removed from all lists
         }
+    }
+
+    boolean isStalledSince(long nanos) {
+        return progressNanos - nanos <= 0;
+    }
+
+    int waitingRequests() {
+        lock.lock();
+        try {
+            return (int) Stream.of(waiting, refused, underWay)
+                    .flatMap(Collection::stream)
+                    .filter(pending -> pending.blocks == Pending.Blocks.REQUEST)
+                    .count();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Fails at most this many unsent calls of requests. Returns how many. */
+    int refuseRequests(int max) {
+        return refuse(
+                max,
+                Pending::isRefusableRequest,
+                () -> ChannelFailures.tooManyRequests(
+                        name, route == null ? delay.delay() : null, channels.requests.limit()));
+    }
+
+    /** Fails the calls whose time ends before the child can have a node. */
+    private void refuseHopeless(Whereabouts.Found found) {
+        long earliest = channels.time.nanos() + TimeUnit.MILLISECONDS.toNanos(found.waitMillis());
+        refuse(
+                Integer.MAX_VALUE,
+                pending -> pending.isRefusable() && pending.deadlineNanos - earliest < 0,
+                () -> ChannelFailures.unavailable(name, found.delay()));
+    }
+
+    /** Fails unsent calls, the newest first. */
+    private int refuse(int max, Predicate<Pending> which, Supplier<RuntimeException> failure) {
+        List<Pending> chosen = new ArrayList<>();
+        lock.lock();
+        try {
+            for (Iterator<Pending> each = waiting.descendingIterator(); each.hasNext() && chosen.size() < max; ) {
+                Pending pending = each.next();
+                if (which.test(pending)) {
+                    each.remove();
+                    chosen.add(pending);
+                }
+            }
+            flush();
+        } finally {
+            lock.unlock();
+            chosen.forEach(pending -> finish(pending, null, failure.get()));
+        }
+        return chosen.size();
     }
 
     boolean hasUnsentCasts() {

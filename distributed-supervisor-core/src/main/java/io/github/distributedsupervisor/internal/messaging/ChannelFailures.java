@@ -8,6 +8,7 @@ import io.github.distributedsupervisor.exception.OutcomeUnknownException;
 import io.github.distributedsupervisor.exception.SupervisorClosedException;
 import io.github.distributedsupervisor.exception.SupervisorException;
 import io.github.distributedsupervisor.internal.support.SharedSpace;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The exceptions for messages that a {@link Channel} gives up. */
@@ -49,8 +50,21 @@ final class ChannelFailures {
                         + "' or the memory for messages on its node was full; nothing was"
                         + " executed. Slow down, or raise distributed-supervisor.mailbox.capacity or"
                         + " distributed-supervisor.mailbox.max-memory on its node")
-                : new ChildUnavailableException(
-                        "child '" + name + "' " + LATE + delay + "; nothing was executed, try again");
+                : unavailable(name, delay);
+    }
+
+    static ChildUnavailableException unavailable(String name, String delay) {
+        return new ChildUnavailableException(
+                "child '" + name + "' " + LATE + delay + "; nothing was executed, try again");
+    }
+
+    /** Refuses a call to free its thread. The delay is null for a child whose node is known. */
+    static ChildUnavailableException tooManyRequests(String name, @Nullable String delay, int limit) {
+        return unavailable(
+                name,
+                Objects.requireNonNullElse(delay, "it is busy, or its node is silent") + ". Already " + limit
+                        + " requests of this node wait for children that do not answer, which is half of the web server's"
+                        + " threads (such as server.tomcat.threads.max), and the others are kept for other work");
     }
 
     static MailboxFullException tooMany(String name, int capacity) {

@@ -9,7 +9,9 @@ import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.SharedSpace;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.support.Timer;
+import io.github.distributedsupervisor.internal.transactions.RequestThreads;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
@@ -41,6 +43,7 @@ public final class Channels {
     private final LongAdder lateReplies = new LongAdder();
     final Supplier<String> self;
     final Whereabouts whereabouts;
+    final RequestLimit requests;
     final Wire wire;
     final Time time;
     private final Timer timer;
@@ -64,6 +67,18 @@ public final class Channels {
 
     public Channels(
             Supplier<String> self, Whereabouts whereabouts, Wire wire, Time time, Timer timer, Capacity capacity) {
+        this(self, whereabouts, wire, time, timer, capacity, new RequestLimit(RequestThreads.NONE, false));
+    }
+
+    public Channels(
+            Supplier<String> self,
+            Whereabouts whereabouts,
+            Wire wire,
+            Time time,
+            Timer timer,
+            Capacity capacity,
+            RequestLimit requests) {
+        this.requests = requests;
         this.self = self;
         this.whereabouts = whereabouts;
         this.wire = wire;
@@ -169,8 +184,29 @@ public final class Channels {
                 FatalError.survived(LOG, "checking the deadlines of messages", e);
             }
         }
+        try {
+            refuseExcessRequests(now);
+        } catch (Throwable e) {
+            FatalError.survived(LOG, "limiting the requests that wait for children", e);
+        }
         ticking.set(false);
         tickSoon();
+    }
+
+    /** Refuses the unsent calls to stalled children that exceed the limit, beginning with the newest channel. */
+    private void refuseExcessRequests(long now) {
+        if (!requests.exceedLimit()) {
+            return;
+        }
+        long since = now - RequestLimit.stallNanos(whereabouts.isFailing());
+        List<Channel> stalled = watched.stream()
+                .distinct()
+                .filter(channel -> channel.isStalledSince(since))
+                .toList();
+        int excess = stalled.stream().mapToInt(Channel::waitingRequests).sum() - requests.limit();
+        for (int i = stalled.size() - 1; i >= 0 && excess > 0; i--) {
+            excess -= stalled.get(i).refuseRequests(excess);
+        }
     }
 
     private void retireIdle() {

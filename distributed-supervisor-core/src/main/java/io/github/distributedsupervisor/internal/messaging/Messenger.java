@@ -174,7 +174,10 @@ public final class Messenger {
         CompletableFuture<@Nullable Object> answer = new CompletableFuture<>();
         // decoding the answer runs user code, so it happens on this thread and not on the one that receives the answer
         CompletableFuture<Runnable> completion = new CompletableFuture<>();
-        send(call, waiting, answer, answer, (reply, step) -> completion.complete(step));
+        Pending.Blocks blocks = waiting.isEmpty() && channels.requests.isRequestThread()
+                ? Pending.Blocks.REQUEST
+                : Pending.Blocks.THREAD;
+        send(call, blocks, waiting, answer, answer, (reply, step) -> completion.complete(step));
         try {
             ElasticExecutor.await(completion).run();
             return answer.get();
@@ -216,7 +219,7 @@ public final class Messenger {
                     + " their own executor, for example with thenApplyAsync");
         }
         CompletableFuture<@Nullable Object> answer = new CompletableFuture<>();
-        send(call, List.of(), answer, end == null ? answer : end, this::callBack);
+        send(call, Pending.Blocks.NOBODY, List.of(), answer, end == null ? answer : end, this::callBack);
         return answer;
     }
 
@@ -233,6 +236,7 @@ public final class Messenger {
 
     private void send(
             Call call,
+            Pending.Blocks blocks,
             List<String> callers,
             CompletableFuture<@Nullable Object> answer,
             CompletableFuture<?> observed,
@@ -263,6 +267,7 @@ public final class Messenger {
                     complete(call, repeatable, answer, reply, failure, caller);
                 }));
         pending.repeatable = repeatable;
+        pending.blocks = blocks;
         send(name, pending, sending);
         causes.transactions.called(name, caller.transaction());
     }

@@ -42,6 +42,17 @@ final class Pending {
     /** Whether it may start a child of an on-demand type. Set before it is sent. */
     boolean creates = true;
 
+    /** Which thread waits for the result. */
+    enum Blocks {
+        NOBODY,
+        THREAD,
+        /** A thread of the web server. */
+        REQUEST
+    }
+
+    /** Set before it is sent. */
+    Blocks blocks = Blocks.NOBODY;
+
     private boolean createsWithoutReceipts;
 
     /** Null unless it is a call that takes effect once. Set before it is sent. */
@@ -81,6 +92,15 @@ final class Pending {
     /** The estimated number of bytes that this uses in memory. */
     long size() {
         return Envelope.sizeOf(payload, headers);
+    }
+
+    /** Whether a thread waits for this unsent message, and no earlier attempt can have been executed. */
+    boolean isRefusable() {
+        return blocks != Blocks.NOBODY && (repeatable == null || repeatable.loss == null);
+    }
+
+    boolean isRefusableRequest() {
+        return blocks == Blocks.REQUEST && isRefusable();
     }
 
     boolean isDone() {

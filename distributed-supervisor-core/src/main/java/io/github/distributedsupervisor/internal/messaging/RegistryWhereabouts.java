@@ -67,6 +67,16 @@ public final class RegistryWhereabouts implements Whereabouts {
     }
 
     @Override
+    public boolean isSilent(String node) {
+        return directory.isSilent(node);
+    }
+
+    @Override
+    public boolean isFailing() {
+        return directory.isFailing();
+    }
+
+    @Override
     public CompletableFuture<Found> find(String name) {
         return find(name, true);
     }
@@ -148,7 +158,8 @@ public final class RegistryWhereabouts implements Whereabouts {
         boolean takenAtOnce = FastFailover.isPromised(record) && records.searchWithoutHint(true) == Search.AT_ONCE;
         String shortage = takenAtOnce || (there && !directory.self().equals(node)) ? null : directory.shortage();
         if (shortage != null) {
-            return Found.delayed(shortage);
+            boolean hostIsLost = node != null && !directory.isMember(node);
+            return Found.delayedFor(hostIsLost ? directory.takeoverMillis() : 0, shortage);
         }
         if (node == null || !there) {
             return isTypeKnown(record.spec().type()) ? Found.ON_ITS_WAY : Found.delayed(typeNowhere(record));

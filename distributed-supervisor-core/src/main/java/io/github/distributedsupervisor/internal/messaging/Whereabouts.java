@@ -13,6 +13,16 @@ interface Whereabouts {
     /** Throws an exception when this node cannot know where children are. */
     default void requireAccess() {}
 
+    /** Whether a node has stopped answering, although it is still a member. */
+    default boolean isSilent(String node) {
+        return false;
+    }
+
+    /** Whether a node or the database is known not to answer. */
+    default boolean isFailing() {
+        return false;
+    }
+
     /** Looks for the child in the records of the cluster. */
     CompletableFuture<Found> find(String name);
 
@@ -31,6 +41,7 @@ interface Whereabouts {
      * @param remains the receipts in the tombstone of a child that has ended, or null
      * @param answer what {@code onStart} has thrown instead of letting the child exist, or null
      * @param pauseMillis the least time until the next search
+     * @param waitMillis for how long the child is known to have no node, or 0
      */
     record Found(
             boolean exists,
@@ -39,7 +50,8 @@ interface Whereabouts {
             String delay,
             byte @Nullable [] remains,
             Reply.@Nullable Failed answer,
-            long pauseMillis) {
+            long pauseMillis,
+            long waitMillis) {
 
         private static final long REFUSED_MILLIS = 400;
 
@@ -47,23 +59,23 @@ interface Whereabouts {
         static final Found ON_ITS_WAY = delayed("it is starting, moving or failing over");
 
         static Found ended(byte @Nullable [] remains) {
-            return new Found(false, null, null, "", remains, null, 0);
+            return new Found(false, null, null, "", remains, null, 0, 0);
         }
 
         Found answering(Reply.Failed thrown) {
-            return exists ? this : new Found(false, null, null, "", remains, thrown, 0);
+            return exists ? this : new Found(false, null, null, "", remains, thrown, 0, 0);
         }
 
         static Found at(String node) {
-            return new Found(true, node, null, "", null, null, 0);
+            return new Found(true, node, null, "", null, null, 0, 0);
         }
 
         static Found refused(String why) {
-            return new Found(true, null, why, "", null, null, 0);
+            return new Found(true, null, why, "", null, null, 0, 0);
         }
 
         static Found delayedByStore(String why) {
-            return new Found(true, null, null, why, null, null, REFUSED_MILLIS);
+            return new Found(true, null, null, why, null, null, REFUSED_MILLIS, 0);
         }
 
         boolean isDelayedByStore() {
@@ -71,7 +83,11 @@ interface Whereabouts {
         }
 
         static Found delayed(String why) {
-            return new Found(true, null, null, why, null, null, 0);
+            return delayedFor(0, why);
+        }
+
+        static Found delayedFor(long millis, String why) {
+            return new Found(true, null, null, why, null, null, 0, millis);
         }
     }
 }

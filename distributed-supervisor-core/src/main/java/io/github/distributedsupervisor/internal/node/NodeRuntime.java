@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.internal.node;
 import io.github.distributedsupervisor.ChildStatus;
 import io.github.distributedsupervisor.exception.NodeUnavailableException;
 import io.github.distributedsupervisor.internal.client.LocalNode;
+import io.github.distributedsupervisor.internal.cluster.Authority;
 import io.github.distributedsupervisor.internal.cluster.HazelcastEvents;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
@@ -147,6 +148,16 @@ final class NodeRuntime implements LocalNode {
                         Objects.requireNonNullElse(directory.shortage(), "no other node has confirmed it"));
             }
             await(node.restored().first(), RESTORE_MILLIS);
+            awaitTakeover();
+        }
+    }
+
+    /** Waits for the leases of lost predecessors, so that the first requests need not. */
+    private void awaitTakeover() {
+        Authority guard = context.guard();
+        long hold = Authority.holdOf(settings.lease()).toMillis();
+        if (guard.startAwaitsTakeover() && guard.waitMillis() <= hold) {
+            awaitWhile(() -> guard.waitMillis() > 0, hold);
         }
     }
 

@@ -74,6 +74,7 @@ import io.github.distributedsupervisor.internal.messaging.MessageSender;
 import io.github.distributedsupervisor.internal.messaging.Messenger;
 import io.github.distributedsupervisor.internal.messaging.PostOffice;
 import io.github.distributedsupervisor.internal.messaging.RegistryWhereabouts;
+import io.github.distributedsupervisor.internal.messaging.RequestLimit;
 import io.github.distributedsupervisor.internal.messaging.TimeoutCauses;
 import io.github.distributedsupervisor.internal.protocol.NodeReply;
 import io.github.distributedsupervisor.internal.protocol.NodeRequest;
@@ -105,6 +106,8 @@ import io.github.distributedsupervisor.internal.support.Threads;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.support.Timer;
 import io.github.distributedsupervisor.internal.transactions.ChildClass;
+import io.github.distributedsupervisor.internal.transactions.RequestThreads;
+import io.github.distributedsupervisor.internal.transport.DisconnectedMembers;
 import io.github.distributedsupervisor.internal.transport.HazelcastTransport;
 import io.github.distributedsupervisor.internal.transport.MapOperations;
 import io.github.distributedsupervisor.spi.ChildFactory;
@@ -292,7 +295,12 @@ public final class SupervisorAssembly {
                 (to, envelope, replyTo) -> streams.transmit(to, envelope, replyTo, host::deliver),
                 time,
                 threads.timer(),
-                new Channels.Capacity(settings.mailboxCapacity(), settings.maxInFlight(), space)));
+                new Channels.Capacity(settings.mailboxCapacity(), settings.maxInFlight(), space),
+                new RequestLimit(
+                        plan.store() instanceof ClusterDatabase database
+                                ? database.requestThreads()
+                                : RequestThreads.NONE,
+                        settings.behaviour().defaults().includes(Defaults.V0_6))));
         HostList hostList = new HostList(settings.nodes(), directory);
         Bottlenecks bottlenecks = new Bottlenecks(directory, time);
         CallerTransactions callers = new CallerTransactions(
@@ -372,6 +380,9 @@ public final class SupervisorAssembly {
         channels.get().start();
         if (directory.isClient()) {
             runtime.get().sweepAsClient(messenger.droppedCasts::summarize);
+        }
+        if (plan.store() instanceof ClusterDatabase database) {
+            database.watchStillMembers(new DisconnectedMembers(hazelcast)::removeAmong);
         }
         if (plan.bottleneck() != null || plan.store() != null) {
             bottlenecks.watch(() -> bottleneck(plan, context), threads.ownThread("bottleneck"));
@@ -561,6 +572,7 @@ public final class SupervisorAssembly {
                 switched,
                 locks == null ? Successors.NONE : new LockFiles(locks),
                 database.toleranceMillis(),
+                settings.behaviour().defaults().includes(Defaults.V0_6),
                 role -> events.dispatch(listener -> listener.roleChanged(role)));
         GroupRules rules = new GroupRules();
         return new Ownership(

@@ -3,9 +3,12 @@ package io.github.distributedsupervisor.internal.store;
 import io.github.distributedsupervisor.internal.group.Group;
 import io.github.distributedsupervisor.internal.group.GroupStore;
 import io.github.distributedsupervisor.internal.transactions.MessageTable;
+import io.github.distributedsupervisor.internal.transactions.RequestThreads;
 import io.github.distributedsupervisor.spi.ChildStore;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +37,14 @@ public interface ClusterDatabase extends ChildStore, Refusing {
     default @Nullable String writingTransaction() {
         return null;
     }
+
+    /** The threads of the application's web server. */
+    default RequestThreads requestThreads() {
+        return RequestThreads.NONE;
+    }
+
+    /** Reports the addresses whose members have stopped renewing their rows, each second. The listener may block. */
+    default void watchStillMembers(Consumer<Set<String>> listener) {}
 
     /** Null when this database has no durable messages. Does not block. */
     default @Nullable MessageTable messages() {

@@ -8,6 +8,7 @@ import io.github.distributedsupervisor.internal.protocol.Payload;
 import io.github.distributedsupervisor.internal.protocol.Reply;
 import io.github.distributedsupervisor.internal.support.SharedSpace;
 import io.github.distributedsupervisor.internal.support.Timer;
+import io.github.distributedsupervisor.internal.transactions.RequestThreads;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -27,6 +28,7 @@ final class HandDrivenNetwork implements Channels.Wire, Whereabouts {
 
     final List<Sent> sent = new ArrayList<>();
     final Set<String> here = new HashSet<>();
+    final Set<String> silent = new HashSet<>();
     /** What the senders got, by the texts of their messages. */
     final Map<String, Object> outcomes = new LinkedHashMap<>();
 
@@ -51,8 +53,12 @@ final class HandDrivenNetwork implements Channels.Wire, Whereabouts {
     }
 
     Channels channels(int perChild, int inAll) {
+        return channels(perChild, inAll, new RequestLimit(RequestThreads.NONE, false));
+    }
+
+    Channels channels(int perChild, int inAll, RequestLimit requests) {
         Channels.Capacity capacity = new Channels.Capacity(perChild, inAll, SharedSpace.ENDLESS);
-        Channels made = new Channels(() -> "me", this, this, time, new Timer(time), capacity);
+        Channels made = new Channels(() -> "me", this, this, time, new Timer(time), capacity, requests);
         made.start();
         return made;
     }
@@ -96,6 +102,16 @@ final class HandDrivenNetwork implements Channels.Wire, Whereabouts {
                 .toList();
         sent.clear();
         return all;
+    }
+
+    @Override
+    public boolean isSilent(String node) {
+        return silent.contains(node);
+    }
+
+    @Override
+    public boolean isFailing() {
+        return !silent.isEmpty();
     }
 
     @Override

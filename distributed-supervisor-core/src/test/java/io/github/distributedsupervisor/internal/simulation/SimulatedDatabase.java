@@ -98,6 +98,10 @@ final class SimulatedDatabase {
         cutOff.add(node);
     }
 
+    boolean isReachedBy(SimulatedNode node) {
+        return !children.failing && !cutOff.contains(node);
+    }
+
     void reconnect() {
         cutOff.clear();
     }
@@ -118,7 +122,7 @@ final class SimulatedDatabase {
         }
 
         private void connect() {
-            if (!onServer && (children.failing || cutOff.contains(node))) {
+            if (!onServer && !isReachedBy(node)) {
                 throw SimulatedTransport.NO_ANSWER;
             }
         }

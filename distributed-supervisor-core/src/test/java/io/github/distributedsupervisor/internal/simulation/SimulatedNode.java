@@ -324,6 +324,7 @@ final class SimulatedNode {
                         rows,
                         simulation.databaseFaults.successors(),
                         tolerance,
+                        simulation.usesAll(),
                         role -> simulation.trace(this, role.kind()));
                 yield new GroupGuard(setup, rules, simulation.databaseFaults.changes(rules), time, own) {
                     @Override

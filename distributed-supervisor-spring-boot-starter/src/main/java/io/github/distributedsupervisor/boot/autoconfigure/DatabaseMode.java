@@ -38,6 +38,7 @@ import java.util.Objects;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.core.env.Environment;
 import org.springframework.dao.DataAccessException;
@@ -48,6 +49,7 @@ final class DatabaseMode implements CompatibleMembers, AutoCloseable {
     private final DataSource dataSource;
     private final SupervisorProperties properties;
     private final Environment environment;
+    private final ConfigurableListableBeanFactory beans;
     private final Tables tables;
     private final DatabaseDiscovery discovery;
     private final StoreDatabase database;
@@ -61,11 +63,13 @@ final class DatabaseMode implements CompatibleMembers, AutoCloseable {
             StoreDatabase database,
             SupervisorProperties properties,
             Environment environment,
+            ConfigurableListableBeanFactory beans,
             Supplier<List<List<String>>> listenerNames) {
         this.dataSource = dataSource;
         this.database = database;
         this.properties = properties;
         this.environment = environment;
+        this.beans = beans;
         this.tables = new Tables(properties.store().table());
         this.listenerNames = listenerNames;
         this.missingListeners = new MissingListeners(this::listenerRows, listenerNames);
@@ -105,7 +109,11 @@ final class DatabaseMode implements CompatibleMembers, AutoCloseable {
     }
 
     StartSummary.Database found() {
-        return new StartSummary.Database(kind(), records(), isNamed());
+        return new StartSummary.Database(kind(), records(), isNamed(), tolerance());
+    }
+
+    ChosenTolerance tolerance() {
+        return ChosenTolerance.of(properties, records(), environment, beans);
     }
 
     private boolean isNamed() {
@@ -201,11 +209,13 @@ final class DatabaseMode implements CompatibleMembers, AutoCloseable {
                     ofTables,
                     owner,
                     own.lease(),
-                    OutageTolerance.millis(properties.cluster().outageTolerance()),
+                    OutageTolerance.millis(tolerance().value()),
                     locks,
                     place,
                     rows -> new SpringTransactions(methods, rows, messages),
-                    messages);
+                    messages,
+                    ServerThreads.of(environment),
+                    discovery::watchStillMembers);
         };
     }
 

@@ -100,13 +100,17 @@ final class ImpliedSettings {
     /** Further supervisors get the timeout of the first, so the longest lease counts. */
     private static Duration callTimeout(Environment environment) {
         SupervisorProperties first = SupervisorProperties.bind(environment, BindHandler.DEFAULT);
-        Duration lease = first.supervisors().keySet().stream()
-                .map(name -> FurtherSupervisors.propertiesOf(name, environment).lease())
-                .reduce(first.lease(), (one, other) -> one.compareTo(other) >= 0 ? one : other);
-        return FailoverTime.callTimeout(first.cluster().heartbeatTimeout(), lease);
+        return FailoverTime.callTimeout(first.cluster().heartbeatTimeout(), longestLease(environment));
     }
 
-    private static String textOf(Environment environment, String property) {
+    static Duration longestLease(Environment environment) {
+        SupervisorProperties first = SupervisorProperties.bind(environment, BindHandler.DEFAULT);
+        return first.supervisors().keySet().stream()
+                .map(name -> FurtherSupervisors.propertiesOf(name, environment).lease())
+                .reduce(first.lease(), (one, other) -> one.compareTo(other) >= 0 ? one : other);
+    }
+
+    static String textOf(Environment environment, String property) {
         return Binder.get(environment)
                 .bind(property, String.class)
                 .orElseGet(() -> "")

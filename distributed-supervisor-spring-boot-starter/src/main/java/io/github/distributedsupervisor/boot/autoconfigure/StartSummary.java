@@ -32,7 +32,7 @@ record StartSummary(List<String> guarantees, List<String> risks) {
      * @param records where they really are, which the properties do not tell
      * @param named whether the application has chosen the name of the cluster
      */
-    record Database(DatabaseKind kind, RecordPlace records, boolean named) {}
+    record Database(DatabaseKind kind, RecordPlace records, boolean named, ChosenTolerance tolerance) {}
 
     /**
      * Describes a set-up.
@@ -86,7 +86,8 @@ record StartSummary(List<String> guarantees, List<String> risks) {
         long millis = properties.callTimeout().toMillis();
         guarantees.add("A call waits up to " + (millis % 1_000 == 0 ? millis / 1_000 + " s" : millis + " ms")
                 + " (call-timeout). Running children outlast an outage of the database for: "
-                + properties.cluster().outageTolerance() + " (cluster.outage-tolerance).");
+                + database.tolerance().value() + " (cluster.outage-tolerance), because "
+                + database.tolerance().reason() + ". After a crash of all nodes, a new machine waits just as long.");
     }
 
     private void addRisks(Database database) {

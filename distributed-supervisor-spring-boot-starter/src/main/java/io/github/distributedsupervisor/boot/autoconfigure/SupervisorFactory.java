@@ -292,7 +292,11 @@ class SupervisorFactory {
                         supervisor.name(),
                         hazelcast.getConfig().getClusterName(),
                         role.address(),
-                        first.cluster().outageTolerance(),
+                        beanFactory.getBeanProvider(DatabaseMode.class).stream()
+                                .filter(mode -> !isOfTestKit())
+                                .map(mode -> mode.tolerance().value())
+                                .findFirst()
+                                .orElse(first.cluster().outageTolerance()),
                         role.kind());
                 return;
             }
@@ -314,9 +318,19 @@ class SupervisorFactory {
     }
 
     /** The test kit replaces the database and the network, so the properties say nothing about its nodes. */
+    private boolean isOfTestKit() {
+        return beanFactory.getBeanNamesForType(RowsOfTest.class).length > 0;
+    }
+
     private void logSummary() {
-        if (Defaults.parse(first.defaults()).includes(Defaults.V0_4)
-                && beanFactory.getBeanNamesForType(RowsOfTest.class).length == 0) {
+        if (isOfTestKit()) {
+            return;
+        }
+        if (ImpliedSettings.textOf(environment, "distributed-supervisor.defaults")
+                .isEmpty()) {
+            LOGGER.info("This node has the oldest defaults. For a new application, set"
+                    + " distributed-supervisor.defaults=v0.6 and distributed-supervisor.cluster.type=database");
+        } else if (Defaults.parse(first.defaults()).includes(Defaults.V0_4)) {
             StartSummary.Database database = first.cluster().type() == ClusterType.DATABASE
                     ? beanFactory.getBeanProvider(DatabaseMode.class).stream()
                             .map(DatabaseMode::found)

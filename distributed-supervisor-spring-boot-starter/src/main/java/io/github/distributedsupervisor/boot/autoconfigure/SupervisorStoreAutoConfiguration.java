@@ -85,10 +85,16 @@ class SupervisorStoreAutoConfiguration {
             StoreDatabase database,
             SupervisorProperties properties,
             Environment environment,
+            ConfigurableListableBeanFactory beanFactory,
             ObjectProvider<DurableListeners> provider) {
         DurableListeners listeners = provider.getIfAvailable();
         return new DatabaseMode(
-                dataSource, database, properties, environment, listeners == null ? List::of : listeners::names);
+                dataSource,
+                database,
+                properties,
+                environment,
+                beanFactory,
+                listeners == null ? List::of : listeners::names);
     }
 
     @Bean

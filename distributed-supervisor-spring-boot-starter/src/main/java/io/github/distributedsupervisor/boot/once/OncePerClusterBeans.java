@@ -331,6 +331,18 @@ public final class OncePerClusterBeans {
         transactional.forEach(each -> action.accept(each.getKey(), each.getValue()));
     }
 
+    /**
+     * Returns the names of the lifecycle beans and broker listeners, which run all the time.
+     *
+     * @return their names in the cluster
+     */
+    public List<String> unscheduled() {
+        return byName.entrySet().stream()
+                .filter(each -> !each.getValue().scheduled())
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
     /** Returns the permits of the lifecycle beans, by the names of the beans. */
     Map<String, LifecyclePermit> lifecycles() {
         return lifecycles;

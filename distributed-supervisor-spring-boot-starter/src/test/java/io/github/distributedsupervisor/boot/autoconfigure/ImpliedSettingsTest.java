@@ -33,6 +33,9 @@ class ImpliedSettingsTest {
 
     static final String BOTH = "defaults=v0.6 cluster.type=database";
 
+    private static final ChosenTolerance SHORT =
+            new ChosenTolerance("9s", "the application has only entities, listeners and jobs");
+
     /** Has a store, but starts no member. */
     static ApplicationContextRunner stores() {
         return new ApplicationContextRunner()
@@ -183,6 +186,15 @@ class ImpliedSettingsTest {
     }
 
     @Test
+    void nodeWithoutPropertiesNamesTheTwoSettings(CapturedOutput output) {
+        SupervisorRunner.create().run(context -> assertThat(context).hasNotFailed());
+
+        assertThat(output)
+                .containsOnlyOnce(
+                        "distributed-supervisor.defaults=v0.6 and distributed-supervisor.cluster.type=database");
+    }
+
+    @Test
     void missingDataSourceIsNamed() {
         SupervisorRunner.create(SupervisorStoreAutoConfiguration.class)
                 .withPropertyValues(properties(BOTH))
@@ -199,7 +211,7 @@ class ImpliedSettingsTest {
                 .run(context ->
                         assertThat(explanation(context.getStartupFailure())).contains("has no table"));
         inFile.run(context -> assertThat(context.getBean(DatabaseMode.class).found())
-                .isEqualTo(new StartSummary.Database(DatabaseKind.H2, RecordPlace.DATABASE, false)));
+                .isEqualTo(new StartSummary.Database(DatabaseKind.H2, RecordPlace.DATABASE, false, SHORT)));
     }
 
     @Test
@@ -207,9 +219,9 @@ class ImpliedSettingsTest {
         SupervisorProperties complete = bind(environment(BOTH + " cluster.interface=auto cluster.ssl.bundle=members"));
 
         StartSummary onPostgres = StartSummary.of(
-                complete, new StartSummary.Database(DatabaseKind.POSTGRESQL, RecordPlace.DATABASE, true), true);
+                complete, new StartSummary.Database(DatabaseKind.POSTGRESQL, RecordPlace.DATABASE, true, SHORT), true);
         StartSummary onMysql = StartSummary.of(
-                complete, new StartSummary.Database(DatabaseKind.MYSQL, RecordPlace.DATABASE, true), true);
+                complete, new StartSummary.Database(DatabaseKind.MYSQL, RecordPlace.DATABASE, true, SHORT), true);
 
         assertThat(onPostgres.risks()).isEmpty();
         assertThat(onPostgres.guarantees()).anyMatch(line -> line.contains("transactional children commit"));

@@ -11,7 +11,9 @@ import io.github.distributedsupervisor.boot.internal.store.MemberTable;
 import io.github.distributedsupervisor.internal.support.LogText;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -43,6 +45,7 @@ public final class DatabaseDiscovery implements AutoCloseable {
     private final MissingListeners missing;
     private volatile @Nullable Presence presence;
     private volatile Presence.Search search = Presence.Search.NODES;
+    private volatile Consumer<Set<String>> stillMembers = addresses -> {};
 
     /** Takes a function that opens the table for the name of a Hazelcast cluster. */
     public DatabaseDiscovery(Function<String, MemberTable> tables, MissingListeners missing) {
@@ -73,7 +76,12 @@ public final class DatabaseDiscovery implements AutoCloseable {
         config.addListenerConfig(new ListenerConfig(new Merges()));
         join.getDiscoveryConfig().setDiscoveryServiceProvider(settings -> {
             Address address = settings.getDiscoveryNode().getPrivateAddress();
-            Presence made = new Presence(tables.apply(config.getClusterName()), address, () -> search, missing);
+            Presence made = new Presence(
+                    tables.apply(config.getClusterName()),
+                    address,
+                    () -> search,
+                    missing,
+                    still -> stillMembers.accept(still));
             presence = made;
             return made;
         });
@@ -102,6 +110,11 @@ public final class DatabaseDiscovery implements AutoCloseable {
         } finally {
             search = Presence.Search.ALL;
         }
+    }
+
+    /** Sets who gets the addresses whose rows stand still. One listener is enough for all supervisors of the member. */
+    public void watchStillMembers(Consumer<Set<String>> listener) {
+        stillMembers = listener;
     }
 
     /** See {@link CompatibleMembers#running}. */

@@ -5,14 +5,17 @@ import com.hazelcast.spi.discovery.DiscoveryNode;
 import com.hazelcast.spi.discovery.SimpleDiscoveryNode;
 import com.hazelcast.spi.discovery.integration.DiscoveryService;
 import io.github.distributedsupervisor.boot.internal.store.MemberTable;
+import io.github.distributedsupervisor.internal.group.StillRows;
 import io.github.distributedsupervisor.internal.store.StoreBusyException;
 import io.github.distributedsupervisor.internal.support.LogText;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -44,6 +47,8 @@ final class Presence implements DiscoveryService {
     private final String address;
     private final Supplier<Search> search;
     private final MissingListeners missing;
+    private final Consumer<Set<String>> stillMembers;
+    private final StillRows stillRows = new StillRows();
     private final Thread thread = new Thread(this::keep, "distributed-supervisor-discovery");
 
     private volatile List<DiscoveryNode> others = List.of();
@@ -58,7 +63,13 @@ final class Presence implements DiscoveryService {
     /** The running nodes whose listeners have been compared with those of this process. */
     private List<String> compared = List.of();
 
-    Presence(MemberTable table, Address address, Supplier<Search> search, MissingListeners missing) {
+    Presence(
+            MemberTable table,
+            Address address,
+            Supplier<Search> search,
+            MissingListeners missing,
+            Consumer<Set<String>> stillMembers) {
+        this.stillMembers = stillMembers;
         this.missing = missing;
         this.table = table;
         this.address = address.getHost() + ":" + address.getPort();
@@ -103,22 +114,35 @@ final class Presence implements DiscoveryService {
     private void keep() {
         while (!ended) {
             LockSupport.parkNanos(READ_NANOS);
-            refresh();
+            report(refresh());
         }
         close();
     }
 
-    private synchronized void refresh() {
+    /** Passes the addresses on without the lock of this object, because the listener takes a lock of Hazelcast. */
+    private void report(Set<String> still) {
+        try {
+            stillMembers.accept(still);
+        } catch (RuntimeException e) {
+            LOGGER.debug("Cannot remove the members at {}; their heartbeat timeout applies", still, e);
+        }
+    }
+
+    /** Renews the own row and reads the others. Returns the addresses whose rows stand still. */
+    private synchronized Set<String> refresh() {
         if (ended) {
-            return;
+            return Set.of();
         }
         try {
             renew();
-            read();
+            List<MemberTable.Row> rows = read();
             if (failing) {
                 LOGGER.info("The database has the address {} of this member again", address);
             }
             failing = false;
+            return stillRows.see(rows.stream()
+                    .map(row -> new StillRows.Row(row.address(), row.seenAt(), row.renewsEachSecond()))
+                    .toList());
         } catch (RuntimeException e) {
             if (!failing) {
                 LOGGER.warn(
@@ -128,6 +152,8 @@ final class Presence implements DiscoveryService {
             }
             failing = true;
             running = List.of();
+            stillRows.interrupt();
+            return Set.of();
         }
     }
 
@@ -138,7 +164,7 @@ final class Presence implements DiscoveryService {
         }
     }
 
-    private void read() {
+    private List<MemberTable.Row> read() {
         List<MemberTable.Row> rows = table.others();
         clients.see(rows.stream().filter(MemberTable.Row::isClient).toList());
         List<String> notRenewed =
@@ -158,6 +184,7 @@ final class Presence implements DiscoveryService {
         if (compared.containsAll(running) || missing.check()) {
             compared = running;
         }
+        return rows;
     }
 
     private static List<DiscoveryNode> nodesAt(List<String> addresses) {

@@ -450,6 +450,7 @@ public record SupervisorProperties(
      *     members that hang or cannot be reached, because the end of a process is noticed at once.
      * @param outageTolerance With the type 'database': time that children run on while no node reaches the database. A
      *     standby waits just as long after the loss of all active nodes. At least three leases, or 'forever'.
+     *     With the defaults v0.6, an application with only entities, listeners and jobs gets three leases.
      * @param lockDirectory With the type 'database': folder for the file by which the next process on this machine sees
      *     that this one has died, and takes over within seconds. By default a folder of this user in java.io.tmpdir.
      *     Never use a folder that is copied or that other machines share.

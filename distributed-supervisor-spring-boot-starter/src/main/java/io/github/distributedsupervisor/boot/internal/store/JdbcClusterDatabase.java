@@ -6,6 +6,7 @@ import io.github.distributedsupervisor.internal.store.ClusterDatabase;
 import io.github.distributedsupervisor.internal.store.FencedStore;
 import io.github.distributedsupervisor.internal.store.RowTable;
 import io.github.distributedsupervisor.internal.transactions.MessageTable;
+import io.github.distributedsupervisor.internal.transactions.RequestThreads;
 import io.github.distributedsupervisor.internal.transactions.Transactions;
 import io.github.distributedsupervisor.spi.StoredChild;
 import java.nio.file.Path;
@@ -16,6 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -34,6 +36,8 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  * @param records whether the rows are to own the children
  * @param transactions gives the transactions of the application
  * @param messages null when this set-up has no durable messages
+ * @param requestThreads those of the application's web server
+ * @param stillMembers registers the listener of {@link #watchStillMembers}
  */
 public record JdbcClusterDatabase(
         JdbcChildStore reads,
@@ -46,7 +50,9 @@ public record JdbcClusterDatabase(
         @Nullable Path lockDirectory,
         RecordPlace records,
         Function<RowInTransaction, Transactions> transactions,
-        @Nullable MessageTable messages)
+        @Nullable MessageTable messages,
+        RequestThreads requestThreads,
+        Consumer<Consumer<Set<String>>> stillMembers)
         implements ClusterDatabase {
 
     private static final int MOST_SECONDS = 10;
@@ -56,6 +62,11 @@ public record JdbcClusterDatabase(
     public GroupStore openGroup() {
         int seconds = (int) Math.max(1, Math.min(MOST_SECONDS, lease.toSeconds() / 3));
         return new JdbcGroupStore(statements, seconds, tables, owner);
+    }
+
+    @Override
+    public void watchStillMembers(Consumer<Set<String>> listener) {
+        stillMembers.accept(listener);
     }
 
     @Override

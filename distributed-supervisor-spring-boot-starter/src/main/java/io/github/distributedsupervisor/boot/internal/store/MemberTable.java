@@ -89,6 +89,11 @@ public final class MemberTable {
     /** The row of a member, and its age by the clock of the database. */
     public record Row(String process, String address, Instant seenAt, Duration age) {
 
+        /** Whether its release is known to renew the row each second. */
+        public boolean renewsEachSecond() {
+            return process.contains(READS_11);
+        }
+
         public boolean isClient() {
             return process.endsWith(OF_CLIENT);
         }

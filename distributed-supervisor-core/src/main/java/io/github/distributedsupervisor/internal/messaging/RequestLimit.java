@@ -1,0 +1,70 @@
+package io.github.distributedsupervisor.internal.messaging;
+
+import io.github.distributedsupervisor.internal.transactions.RequestThreads;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/**
+ * Keeps children that do not answer from taking more than half of the web server's threads. Only an unsent call can be
+ * refused without doubt about its outcome. So beyond that half, a {@link Channel} holds back the calls that would only
+ * wait elsewhere, and {@link Channels} refuses them when their child has stalled. Any thread.
+ */
+public final class RequestLimit {
+
+    /** Long enough for the first calls of a cold JVM. */
+    private static final long STALL_NANOS = TimeUnit.SECONDS.toNanos(3);
+
+    /** Long enough for the children that the failure has spared. */
+    private static final long STALL_NANOS_IN_FAILURE = TimeUnit.MILLISECONDS.toNanos(250);
+
+    private final RequestThreads threads;
+    private final boolean includesBusyChildren;
+    private final AtomicInteger waiting = new AtomicInteger();
+    private final AtomicInteger sent = new AtomicInteger();
+
+    /**
+     * Creates the limit of one supervisor.
+     *
+     * @param includesBusyChildren whether it also applies to a child whose node answers
+     */
+    public RequestLimit(RequestThreads threads, boolean includesBusyChildren) {
+        this.threads = threads;
+        this.includesBusyChildren = includesBusyChildren;
+    }
+
+    boolean isRequestThread() {
+        return threads.includeCurrent().getAsBoolean();
+    }
+
+    int limit() {
+        return Math.max(1, threads.max() / 2);
+    }
+
+    void countWaiting(Pending call, int change) {
+        if (call.blocks == Pending.Blocks.REQUEST) {
+            waiting.addAndGet(change);
+        }
+    }
+
+    void countSent(Pending call, int change) {
+        if (call.blocks == Pending.Blocks.REQUEST) {
+            sent.addAndGet(change);
+        }
+    }
+
+    boolean exceedLimit() {
+        return waiting.get() > limit();
+    }
+
+    /** Whether a call must stay unsent for now, although the node of its child is known. */
+    boolean holdsBack(Pending call, boolean childIsBusy, String node, Whereabouts whereabouts) {
+        return call.isRefusableRequest()
+                && sent.get() >= limit()
+                && ((childIsBusy && includesBusyChildren) || whereabouts.isSilent(node));
+    }
+
+    /** How long a child may give no answer before it counts as stalled. */
+    static long stallNanos(boolean clusterIsFailing) {
+        return clusterIsFailing ? STALL_NANOS_IN_FAILURE : STALL_NANOS;
+    }
+}

@@ -1,0 +1,15 @@
+package io.github.distributedsupervisor.internal.transactions;
+
+import java.util.function.BooleanSupplier;
+
+/**
+ * The threads with which the application's web server handles requests.
+ *
+ * @param max the size of their pool
+ * @param includeCurrent tells whether the current thread is one of them
+ */
+public record RequestThreads(int max, BooleanSupplier includeCurrent) {
+
+    /** For an application whose requests cannot run out of threads. */
+    public static final RequestThreads NONE = new RequestThreads(Integer.MAX_VALUE, () -> false);
+}

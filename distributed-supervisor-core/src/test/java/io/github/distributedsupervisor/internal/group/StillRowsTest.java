@@ -1,0 +1,44 @@
+package io.github.distributedsupervisor.internal.group;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.distributedsupervisor.internal.group.StillRows.Row;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class StillRowsTest {
+
+    private static final Row DEAD = new Row("a:5701", Instant.EPOCH, true);
+
+    private final StillRows rows = new StillRows();
+
+    @ParameterizedTest
+    @CsvSource({"true, 2", "false, 7"})
+    void rowStandsStillAfterTheRenewalsOfItsRelease(boolean eachSecond, int renewals) {
+        List<Row> same = List.of(new Row("a:5701", Instant.EPOCH, eachSecond));
+        for (int i = 0; i < renewals; i++) {
+            assertThat(rows.see(same)).isEmpty();
+        }
+        assertThat(rows.see(same)).containsExactly("a:5701");
+    }
+
+    @Test
+    void failedStatementBeginsTheCountAgain() {
+        rows.see(List.of(DEAD));
+        rows.see(List.of(DEAD));
+        rows.interrupt();
+
+        assertThat(rows.see(List.of(DEAD))).isEmpty();
+    }
+
+    @Test
+    void rowOfAnEarlierProcessDoesNotCountAgainstItsSuccessor() {
+        for (int second = 1; second < 5; second++) {
+            assertThat(rows.see(List.of(DEAD, new Row("a:5701", Instant.ofEpochSecond(second), true))))
+                    .isEmpty();
+        }
+    }
+}

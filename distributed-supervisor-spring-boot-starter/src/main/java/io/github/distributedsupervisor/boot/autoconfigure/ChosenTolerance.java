@@ -1,0 +1,68 @@
+package io.github.distributedsupervisor.boot.autoconfigure;
+
+import io.github.distributedsupervisor.Defaults;
+import io.github.distributedsupervisor.boot.DistributedSupervisorCustomizer;
+import io.github.distributedsupervisor.boot.internal.children.ChildTypes;
+import io.github.distributedsupervisor.boot.internal.settings.RecordPlace;
+import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
+import io.github.distributedsupervisor.boot.once.OncePerClusterBeans;
+import io.github.distributedsupervisor.internal.group.FailoverTime;
+import io.github.distributedsupervisor.internal.transactions.ChildClass;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.core.env.Environment;
+
+/**
+ * The value of {@code cluster.outage-tolerance} that applies. Entities and listeners can do nothing without the
+ * database, so a long tolerance would only delay the successor of a lost node.
+ *
+ * @param value in the form of the property
+ * @param reason completes the word "because"
+ */
+record ChosenTolerance(String value, String reason) {
+
+    private static final String PROPERTY = "distributed-supervisor.cluster.outage-tolerance";
+    private static final String STARTER = "io.github.distributedsupervisor.boot.";
+
+    static ChosenTolerance of(
+            SupervisorProperties properties,
+            RecordPlace records,
+            Environment environment,
+            ConfigurableListableBeanFactory beans) {
+        String bound = properties.cluster().outageTolerance();
+        if (!ImpliedSettings.textOf(environment, PROPERTY).isEmpty()) {
+            return new ChosenTolerance(bound, "the application sets it");
+        }
+        if (!ImpliedSettings.hasDefaults(environment, Defaults.V0_6)) {
+            return new ChosenTolerance(bound, "the defaults are older than v0.6");
+        }
+        if (records != RecordPlace.DATABASE) {
+            return new ChosenTolerance(bound, "the records are in memory");
+        }
+        Duration shortest = FailoverTime.shortestTolerance(ImpliedSettings.longestLease(environment));
+        return worker(beans)
+                .map(name -> "'" + name + "' may be able to work without the database")
+                .or(() -> customizer(beans).map(name -> "the customizer '" + name + "' may add other children"))
+                .map(reason -> new ChosenTolerance(bound, reason))
+                .orElseGet(() -> new ChosenTolerance(
+                        shortest.plusMillis(999).toSeconds() + "s",
+                        "the application has only entities, listeners and jobs"));
+    }
+
+    private static Optional<String> worker(ConfigurableListableBeanFactory beans) {
+        Stream<String> classes = ChildTypes.find(beans).byType().values().stream()
+                .filter(entry -> !ChildClass.of(entry.childClass()).entity())
+                .map(entry -> entry.childClass().getName());
+        Stream<String> lifecycles =
+                beans.getBeanProvider(OncePerClusterBeans.class).stream().flatMap(once -> once.unscheduled().stream());
+        return Stream.concat(classes, lifecycles).findFirst();
+    }
+
+    private static Optional<String> customizer(ConfigurableListableBeanFactory beans) {
+        return Stream.of(beans.getBeanNamesForType(DistributedSupervisorCustomizer.class))
+                .filter(name -> !beans.getBean(name).getClass().getName().startsWith(STARTER))
+                .findFirst();
+    }
+}

@@ -1,0 +1,34 @@
+package io.github.distributedsupervisor.boot.autoconfigure;
+
+import io.github.distributedsupervisor.internal.transactions.RequestThreads;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.thread.Threading;
+import org.springframework.core.env.Environment;
+import org.springframework.util.ClassUtils;
+import org.springframework.web.context.request.RequestContextHolder;
+
+/** Finds the threads of the application's servlet container. */
+final class ServerThreads {
+
+    /** The default of both Tomcat and Jetty. */
+    private static final int DEFAULT_MAX = 200;
+
+    private ServerThreads() {}
+
+    static RequestThreads of(Environment environment) {
+        if (!isPresent("org.springframework.web.context.request.RequestContextHolder")
+                || Threading.VIRTUAL.isActive(environment)) {
+            return RequestThreads.NONE;
+        }
+        String server = isPresent("org.apache.catalina.startup.Tomcat") ? "tomcat" : "jetty";
+        int max = Binder.get(environment)
+                .bind("server." + server + ".threads.max", Integer.class)
+                .orElseGet(() -> DEFAULT_MAX);
+        return new RequestThreads(
+                max > 0 ? max : DEFAULT_MAX, () -> RequestContextHolder.getRequestAttributes() != null);
+    }
+
+    private static boolean isPresent(String className) {
+        return ClassUtils.isPresent(className, ServerThreads.class.getClassLoader());
+    }
+}
