@@ -1,7 +1,6 @@
 package io.github.distributedsupervisor.internal.node;
 
 import io.github.distributedsupervisor.ChildStatus;
-import io.github.distributedsupervisor.exception.NodeUnavailableException;
 import io.github.distributedsupervisor.internal.client.LocalNode;
 import io.github.distributedsupervisor.internal.cluster.Authority;
 import io.github.distributedsupervisor.internal.cluster.HazelcastEvents;
@@ -70,9 +69,6 @@ final class NodeRuntime implements LocalNode {
     private volatile @Nullable HazelcastEvents hazelcastEvents;
     private volatile boolean drained;
 
-    /** A client joins before each call, but compares its settings only until they are found to fit. */
-    private volatile boolean hasSameSettings;
-
     /** The drain that has begun while the application still served requests. Guarded by this object. */
     private @Nullable CompletableFuture<Boolean> earlyDrain;
     /** The nodes that were ready when that was tried. Guarded by this object. */
@@ -98,18 +94,9 @@ final class NodeRuntime implements LocalNode {
         await(node.announce(), JOIN_MILLIS);
     }
 
-    /** A client has no reconcile loop, and the nodes announce their changes to it. So it only forgets those that are gone. */
-    void sweepAsClient(Runnable atEachSweep) {
-        hazelcastEvents = new HazelcastEvents(
-                context, node.lost(), () -> {}); // it can become the master, which repairs partitions
-        long period = settings.sweepInterval().toMillis();
-        context.threads().timer().on(changes).repeat(period, period, () -> {
-            if (context.leases().memberRuns()) {
-                directory.prune();
-                directory.electorate();
-                atEachSweep.run();
-            }
-        });
+    /** Follows the members and partitions until this node is closed. */
+    void listenToHazelcast(Runnable onChange) {
+        hazelcastEvents = new HazelcastEvents(context, node.lost(), onChange);
     }
 
     @Override
@@ -123,14 +110,10 @@ final class NodeRuntime implements LocalNode {
         if (closed.get()) {
             throw new IllegalStateException("the supervisor is closed");
         }
-        if (directory.isClient()) {
-            awaitNodes();
-            return;
-        }
         directory.requireSameSettings();
         if (joined.compareAndSet(false, true)) {
             if (!settings.eventsSuppressed()) {
-                hazelcastEvents = new HazelcastEvents(context, node.lost(), node.checks()::look);
+                listenToHazelcast(node.checks()::look);
             }
             boolean takesChildren = hostList.includesThisNode();
             hostList.report();
@@ -158,22 +141,6 @@ final class NodeRuntime implements LocalNode {
         long hold = Authority.holdOf(settings.lease()).toMillis();
         if (guard.startAwaitsTakeover() && guard.waitMillis() <= hold) {
             awaitWhile(() -> guard.waitMillis() > 0, hold);
-        }
-    }
-
-    /** Only the announcement of a node tells a client where the valid records are. */
-    private void awaitNodes() {
-        if (!directory.knowsActiveNode()) {
-            var unused = directory.exchange();
-            awaitWhile(
-                    () -> !directory.knowsActiveNode(), settings.callTimeout().toMillis());
-            if (!directory.knowsActiveNode()) {
-                throw new NodeUnavailableException(NodeDirectory.NONE_FOR_CLIENT);
-            }
-        }
-        if (!hasSameSettings) {
-            directory.requireSameSettings();
-            hasSameSettings = true;
         }
     }
 
@@ -241,7 +208,7 @@ final class NodeRuntime implements LocalNode {
 
     @Override
     public boolean onlySends() {
-        return directory.isClient() || (drained && directory.state() == NodeState.ABSENT);
+        return drained && directory.state() == NodeState.ABSENT;
     }
 
     /** Moves all children and partitions to other nodes. Returns whether all children left in time. */
@@ -390,7 +357,7 @@ final class NodeRuntime implements LocalNode {
         return !emptied.isCompletedExceptionally() && emptied.getNow(false);
     }
 
-    private static void awaitWhile(BooleanSupplier condition, long millis) {
+    static void awaitWhile(BooleanSupplier condition, long millis) {
         long deadline = Time.SYSTEM.millis() + millis;
         try {
             while (condition.getAsBoolean() && Time.SYSTEM.millis() < deadline) {
@@ -428,7 +395,12 @@ final class NodeRuntime implements LocalNode {
 
     /** Moves all children to other nodes and stops everything except the threads. False when it was closed already. */
     @Override
-    public synchronized boolean close(BooleanSupplier castsAreUnsent) {
+    public boolean close(BooleanSupplier castsAreUnsent) {
+        return close(castsAreUnsent, LAST_CASTS_MILLIS);
+    }
+
+    /** Closes this node, and waits so long for its unsent casts. */
+    synchronized boolean close(BooleanSupplier castsAreUnsent, long castsMillis) {
         if (closed.get()) {
             return false;
         }
@@ -437,9 +409,7 @@ final class NodeRuntime implements LocalNode {
             host.stops().reportBusyChildren();
         }
         // the casts in the mailboxes of this node have returned to their senders, and some of them to this node
-        awaitWhile(
-                () -> castsAreUnsent.getAsBoolean() && context.leases().memberRuns() && !isAlone(),
-                directory.isClient() ? settings.drainTimeout().toMillis() : LAST_CASTS_MILLIS);
+        awaitWhile(() -> castsAreUnsent.getAsBoolean() && context.leases().memberRuns() && !isAlone(), castsMillis);
         await(
                 node.keeper().policy.retire(true),
                 context.saves().outage() == null ? settings.lease().toMillis() : 0);

@@ -22,8 +22,8 @@ import io.github.distributedsupervisor.internal.group.GroupRules;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
 import io.github.distributedsupervisor.internal.host.HostParts;
 import io.github.distributedsupervisor.internal.node.BackLinks;
+import io.github.distributedsupervisor.internal.node.CoordinatorAssembly;
 import io.github.distributedsupervisor.internal.node.NodeParts;
-import io.github.distributedsupervisor.internal.node.SupervisorAssembly;
 import io.github.distributedsupervisor.internal.quorum.NoQuorum;
 import io.github.distributedsupervisor.internal.quorum.WeakGuard;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
@@ -214,13 +214,13 @@ final class SimulatedNode {
                 simulation);
         NodeContext context =
                 new NodeContext(hazelcast.instance(), directory, records, transport, threads, guard, time, settings);
-        this.parts = SupervisorAssembly.coordinate(
+        this.parts = CoordinatorAssembly.coordinate(
                 context,
                 host,
                 TYPES,
                 takenNames(context),
                 links,
-                new SupervisorAssembly.Surroundings(
+                new CoordinatorAssembly.Surroundings(
                         reply -> {},
                         reply -> {},
                         update -> CompletableFuture.failedFuture(new AssertionError("there are no declarations")),
@@ -230,7 +230,7 @@ final class SimulatedNode {
 
     private TakenNames takenNames(NodeContext context) {
         return simulation.uses(Mitigation.TAKEN_NAMES)
-                ? SupervisorAssembly.takenNames(context)
+                ? CoordinatorAssembly.takenNames(context)
                 : new TakenNames(0, directory.partitions()::partitionOf, () -> true) {
                     @Override
                     protected boolean isTaken(String name, long nowMillis) {

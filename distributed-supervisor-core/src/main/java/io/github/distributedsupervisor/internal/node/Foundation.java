@@ -1,0 +1,83 @@
+package io.github.distributedsupervisor.internal.node;
+
+import com.hazelcast.core.HazelcastInstance;
+import io.github.distributedsupervisor.internal.child.ChildWatch;
+import io.github.distributedsupervisor.internal.client.DefaultSupervisor;
+import io.github.distributedsupervisor.internal.client.LocalNode;
+import io.github.distributedsupervisor.internal.cluster.ClusterTime;
+import io.github.distributedsupervisor.internal.cluster.NodeIdentity;
+import io.github.distributedsupervisor.internal.host.ChildTypes;
+import io.github.distributedsupervisor.internal.messaging.Channels;
+import io.github.distributedsupervisor.internal.support.Settings;
+import io.github.distributedsupervisor.internal.support.ThreadPools;
+import io.github.distributedsupervisor.internal.transactions.ChildClass;
+import io.github.distributedsupervisor.spi.ChildFactory;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * What exists before the parts of a node, and what they all build on.
+ *
+ * @param closed set when the node is closed
+ */
+record Foundation(
+        NodePlan plan,
+        ChildTypes types,
+        NodeIdentity identity,
+        ChildWatch watch,
+        ClusterTime time,
+        ThreadPools threads,
+        BackLinks links,
+        Late<NodeRuntime> runtime,
+        Late<LocalNode> node,
+        Late<DefaultSupervisor> supervisor,
+        Late<Channels> channels,
+        AtomicBoolean closed) {
+
+    static Foundation of(NodePlan plan) {
+        HazelcastInstance hazelcast = plan.hazelcast();
+        String name = plan.name();
+        Settings settings = plan.settings();
+        HazelcastChecks.check(hazelcast);
+        // created before the threads, because it can throw an exception
+        ChildTypes types = plan.types();
+        NodeIdentity identity = new NodeIdentity(plan.nodeName(), CommonSettings.of(plan));
+        String node = identity.nameOf(hazelcast.getCluster().getLocalMember());
+        ChildWatch watch =
+                hazelcast.getUserContext().get(ChildWatch.KEY) instanceof ChildWatch set ? set : ChildWatch.NONE;
+        ClusterTime time = plan.time(watch.clock(), node);
+        ThreadPools threads =
+                new ThreadPools(name, settings.childThreads(), settings.virtualThreads(), plan.classLoader());
+
+        BackLinks links = new BackLinks(
+                typesWhere(plan, ChildFactory::actsOnlyInRuns),
+                typesWhere(
+                        plan,
+                        factory -> factory.childClass()
+                                .filter(found -> ChildClass.of(found).fastFailover())
+                                .isPresent()));
+        return new Foundation(
+                plan,
+                types,
+                identity,
+                watch,
+                time,
+                threads,
+                links,
+                new Late<>(),
+                new Late<>(),
+                new Late<>(),
+                new Late<>(),
+                new AtomicBoolean());
+    }
+
+    private static Set<String> typesWhere(NodePlan plan, Predicate<ChildFactory> wanted) {
+        return plan.factories().entrySet().stream()
+                .filter(each -> wanted.test(each.getValue()))
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
+    }
+}

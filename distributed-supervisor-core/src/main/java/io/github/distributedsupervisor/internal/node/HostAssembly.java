@@ -1,0 +1,95 @@
+package io.github.distributedsupervisor.internal.node;
+
+import io.github.distributedsupervisor.internal.calls.CallRules;
+import io.github.distributedsupervisor.internal.child.ChildProcess;
+import io.github.distributedsupervisor.internal.child.ChildThreads;
+import io.github.distributedsupervisor.internal.child.ChildWatch;
+import io.github.distributedsupervisor.internal.child.InstanceMaker;
+import io.github.distributedsupervisor.internal.child.Invoker;
+import io.github.distributedsupervisor.internal.child.Mailbox;
+import io.github.distributedsupervisor.internal.child.Observing;
+import io.github.distributedsupervisor.internal.child.ProcessServices;
+import io.github.distributedsupervisor.internal.child.RunningChild;
+import io.github.distributedsupervisor.internal.cluster.NodeContext;
+import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
+import io.github.distributedsupervisor.internal.host.ChildHost;
+import io.github.distributedsupervisor.internal.host.ChildTypes;
+import io.github.distributedsupervisor.internal.host.HostParts;
+import io.github.distributedsupervisor.internal.messaging.ClusterStreams;
+import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.streams.Streams;
+import io.github.distributedsupervisor.internal.support.Settings;
+import io.github.distributedsupervisor.internal.support.SharedSpace;
+import io.github.distributedsupervisor.internal.support.ThreadPools;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
+
+/** The parts that run the children of a node. */
+record HostAssembly(
+        ChildHost host,
+        Streams streams,
+        CallRules calls,
+        @Nullable Observing observing,
+        SharedSpace space) {
+
+    static HostAssembly of(Foundation base, ClusterAssembly cluster) {
+        NodePlan plan = base.plan();
+        Settings settings = plan.settings();
+        ThreadPools threads = base.threads();
+        NodeContext context = cluster.context();
+        NodeDirectory directory = context.directory();
+        CallRules calls = plan.calls().inCluster(directory::useFormat8);
+        Observing observing = plan.observing();
+        SharedSpace space = new SharedSpace(settings.messageMemory());
+        Streams streams = new Streams(new Streams.Parts(
+                new ClusterStreams(directory, cluster.transport(), threads.timer()),
+                plan.codec(),
+                ClusterStreams.threads(plan.name(), plan.classLoader()),
+                base.time(),
+                space,
+                settings.maxStreams()));
+        base.watch().attach(threads.control());
+        base.watch().attach(threads.timer());
+        ProcessServices services = new ProcessServices(
+                base.watch().hold(threads.children()),
+                threads.timer(),
+                plan.codec(),
+                settings.sizeLimits(),
+                base.time(),
+                base.supervisor()::get,
+                directory::localNode,
+                child -> base.supervisor().get().ref(child),
+                error -> base.runtime().get().withdraw(error),
+                plan.name(),
+                observing,
+                context.guard()::holds,
+                calls);
+        ChildHost host = new ChildHost(new HostParts(
+                cluster.records(),
+                cluster.transport()::control,
+                processes(services, streams.invoker(), base.types(), threads, base.watch()),
+                base.links(),
+                cluster.events(),
+                threads,
+                base.time(),
+                settings));
+        return new HostAssembly(host, streams, calls, observing, space);
+    }
+
+    private static BiFunction<ChildRecord, Mailbox, RunningChild> processes(
+            ProcessServices services, Invoker invoker, ChildTypes types, ThreadPools threads, ChildWatch watch) {
+        ChildThreads shared = new ChildThreads(services.executor(), watch.hold(threads.reserve()), false);
+        ChildThreads urgent = new ChildThreads(watch.hold(threads.urgentChildren()), task -> {}, true);
+        return (record, mailbox) -> {
+            InstanceMaker maker = watch.watch(record.name(), record.incarnation(), types.makerOf(record.spec()));
+            return new ChildProcess(
+                    record.name(),
+                    record.incarnation(),
+                    mailbox,
+                    services,
+                    maker,
+                    invoker,
+                    types.isUrgent(record.spec().type()) ? urgent : shared);
+        };
+    }
+}

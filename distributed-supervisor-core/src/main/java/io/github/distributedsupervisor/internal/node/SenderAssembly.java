@@ -1,0 +1,109 @@
+package io.github.distributedsupervisor.internal.node;
+
+import io.github.distributedsupervisor.Defaults;
+import io.github.distributedsupervisor.internal.cluster.NodeContext;
+import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
+import io.github.distributedsupervisor.internal.host.ChildHost;
+import io.github.distributedsupervisor.internal.messaging.Bottlenecks;
+import io.github.distributedsupervisor.internal.messaging.CallerTransactions;
+import io.github.distributedsupervisor.internal.messaging.Channels;
+import io.github.distributedsupervisor.internal.messaging.MessageSender;
+import io.github.distributedsupervisor.internal.messaging.Messenger;
+import io.github.distributedsupervisor.internal.messaging.PostOffice;
+import io.github.distributedsupervisor.internal.messaging.RegistryWhereabouts;
+import io.github.distributedsupervisor.internal.messaging.RequestLimit;
+import io.github.distributedsupervisor.internal.messaging.TimeoutCauses;
+import io.github.distributedsupervisor.internal.store.ClusterDatabase;
+import io.github.distributedsupervisor.internal.support.Settings;
+import io.github.distributedsupervisor.internal.support.ThreadPools;
+import io.github.distributedsupervisor.internal.transactions.RequestThreads;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** The parts that send calls and durable messages to children. */
+record SenderAssembly(
+        Messenger messenger,
+        MessageSender.@Nullable Parts messages,
+        HostList hostList,
+        Bottlenecks bottlenecks,
+        TimeoutCauses causes) {
+
+    static SenderAssembly of(Foundation base, ClusterAssembly cluster, HostAssembly children) {
+        NodePlan plan = base.plan();
+        Settings settings = plan.settings();
+        ThreadPools threads = base.threads();
+        NodeContext context = cluster.context();
+        NodeDirectory directory = context.directory();
+        ChildHost host = children.host();
+        RegistryWhereabouts whereabouts = new RegistryWhereabouts(
+                directory,
+                cluster.records(),
+                host,
+                base.types(),
+                // a client, or a node that has left, needs no lease to ask the coordinators
+                () -> context.guard().isCutOff() && !base.node().get().onlySends(),
+                () -> base.node().get().onlySends() ? CompletableFuture.completedFuture(null) : host.confirmation(),
+                (child, creates) -> base.supervisor().get().wake(child, creates),
+                threads.timer());
+        Channels channels = base.channels()
+                .set(new Channels(
+                        directory::self,
+                        whereabouts,
+                        (to, envelope, replyTo) -> children.streams().transmit(to, envelope, replyTo, host::deliver),
+                        base.time(),
+                        threads.timer(),
+                        new Channels.Capacity(settings.mailboxCapacity(), settings.maxInFlight(), children.space()),
+                        new RequestLimit(
+                                plan.store() instanceof ClusterDatabase database
+                                        ? database.requestThreads()
+                                        : RequestThreads.NONE,
+                                settings.behaviour().defaults().includes(Defaults.V0_6))));
+        HostList hostList = new HostList(settings.nodes(), directory);
+        Bottlenecks bottlenecks = new Bottlenecks(directory, base.time());
+        CallerTransactions callers = new CallerTransactions(
+                plan.store() instanceof ClusterDatabase database ? database::writingTransaction : () -> null,
+                base.types()::isTransactionalEntity);
+        TimeoutCauses causes = new TimeoutCauses(
+                host,
+                settings.childThreads(),
+                threads::childrenWait,
+                hostList::problem,
+                bottlenecks,
+                callers,
+                base.time());
+        Messenger messenger = new Messenger(
+                channels,
+                children.streams(),
+                plan.codec(),
+                settings.sizeLimits(),
+                base.time(),
+                threads.callbacks(),
+                children.observing(),
+                children.calls(),
+                causes,
+                settings.behaviour().expireCasts());
+        MessageSender.Parts messages = plan.messages()
+                .map(table -> new MessageSender.Parts(
+                        context,
+                        base.types(),
+                        host,
+                        children.calls().contexts(),
+                        children.observing(),
+                        table,
+                        new PostOffice(context, table, channels, host, base.types())))
+                .orElse(null);
+        Optional<PostOffice> office = Optional.ofNullable(messages).map(MessageSender.Parts::office);
+        office.ifPresent(base.links()::follow);
+        return new SenderAssembly(messenger, messages, hostList, bottlenecks, causes);
+    }
+
+    /** Does their regular work. Does not block. */
+    void sweep() {
+        causes.watchThreads();
+        messenger.droppedCasts.summarize();
+        if (messages != null) {
+            messages.office().sweep.begin();
+        }
+    }
+}
