@@ -127,6 +127,15 @@ public final class ChildTypes {
         return all;
     }
 
+    /** Whether a child is known not to be reentrant. Its name need not tell its type. */
+    public boolean isSequential(String child) {
+        String type = child.substring(0, Math.max(0, child.indexOf(':')));
+        Set<String> possible = onDemand.containsKey(type) ? Set.of(type) : factories.keySet();
+        return possible.stream()
+                .flatMap(each -> classOf(each).stream())
+                .noneMatch(each -> ChildClass.of(each).reentrant());
+    }
+
     /** Null for an ordinary type. */
     public @Nullable DurableListener listenerOf(String type) {
         return factories.get(type) instanceof DurableListener.Factory factory ? factory.listener() : null;

@@ -180,7 +180,7 @@ final class Channel {
 
     private boolean isHeldBack(Pending next) {
         return channels.requests.holdsBack(
-                next, !underWay.isEmpty(), Objects.requireNonNull(route), channels.whereabouts);
+                next, name, !underWay.isEmpty(), Objects.requireNonNull(route), channels.whereabouts);
     }
 
     boolean hasRoute() {

@@ -9,7 +9,6 @@ import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.SharedSpace;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.support.Timer;
-import io.github.distributedsupervisor.internal.transactions.RequestThreads;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
@@ -67,7 +66,7 @@ public final class Channels {
 
     public Channels(
             Supplier<String> self, Whereabouts whereabouts, Wire wire, Time time, Timer timer, Capacity capacity) {
-        this(self, whereabouts, wire, time, timer, capacity, new RequestLimit(RequestThreads.NONE, false));
+        this(self, whereabouts, wire, time, timer, capacity, RequestLimit.none());
     }
 
     public Channels(
@@ -195,7 +194,7 @@ public final class Channels {
 
     /** Refuses the unsent calls to stalled children that exceed the limit, beginning with the newest channel. */
     private void refuseExcessRequests(long now) {
-        if (!requests.exceedLimit()) {
+        if (!requests.isExceeded(whereabouts)) {
             return;
         }
         long since = now - RequestLimit.stallNanos(whereabouts.isFailing());

@@ -94,9 +94,12 @@ final class Pending {
         return Envelope.sizeOf(payload, headers);
     }
 
-    /** Whether a thread waits for this unsent message, and no earlier attempt can have been executed. */
+    /**
+     * Whether a thread waits for this unsent message, and no earlier attempt can have been executed. The call of a
+     * child is never refused early, because the child would use up its attempts or restarts sooner.
+     */
     boolean isRefusable() {
-        return blocks != Blocks.NOBODY && (repeatable == null || repeatable.loss == null);
+        return blocks != Blocks.NOBODY && callers.isEmpty() && (repeatable == null || repeatable.loss == null);
     }
 
     boolean isRefusableRequest() {

@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.internal.messaging;
 import io.github.distributedsupervisor.internal.transactions.RequestThreads;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 
 /**
  * Keeps children that do not answer from taking more than half of the web server's threads. Only an unsent call can be
@@ -18,18 +19,25 @@ public final class RequestLimit {
     private static final long STALL_NANOS_IN_FAILURE = TimeUnit.MILLISECONDS.toNanos(250);
 
     private final RequestThreads threads;
-    private final boolean includesBusyChildren;
+    private final boolean onlyInFailures;
+    private final Predicate<String> isSequential;
     private final AtomicInteger waiting = new AtomicInteger();
     private final AtomicInteger sent = new AtomicInteger();
 
     /**
      * Creates the limit of one supervisor.
      *
-     * @param includesBusyChildren whether it also applies to a child whose node answers
+     * @param onlyInFailures whether it applies only while a node or the database is known to have failed
+     * @param isSequential whether a child takes one call at a time. The calls of another may wait for each other
      */
-    public RequestLimit(RequestThreads threads, boolean includesBusyChildren) {
+    public RequestLimit(RequestThreads threads, boolean onlyInFailures, Predicate<String> isSequential) {
         this.threads = threads;
-        this.includesBusyChildren = includesBusyChildren;
+        this.onlyInFailures = onlyInFailures;
+        this.isSequential = isSequential;
+    }
+
+    static RequestLimit none() {
+        return new RequestLimit(RequestThreads.NONE, true, name -> false);
     }
 
     boolean isRequestThread() {
@@ -52,15 +60,15 @@ public final class RequestLimit {
         }
     }
 
-    boolean exceedLimit() {
-        return waiting.get() > limit();
+    boolean isExceeded(Whereabouts whereabouts) {
+        return waiting.get() > limit() && (!onlyInFailures || whereabouts.isFailing());
     }
 
     /** Whether a call must stay unsent for now, although the node of its child is known. */
-    boolean holdsBack(Pending call, boolean childIsBusy, String node, Whereabouts whereabouts) {
+    boolean holdsBack(Pending call, String child, boolean isBusy, String node, Whereabouts whereabouts) {
         return call.isRefusableRequest()
                 && sent.get() >= limit()
-                && ((childIsBusy && includesBusyChildren) || whereabouts.isSilent(node));
+                && ((isBusy && !onlyInFailures && isSequential.test(child)) || whereabouts.isSilent(node));
     }
 
     /** How long a child may give no answer before it counts as stalled. */

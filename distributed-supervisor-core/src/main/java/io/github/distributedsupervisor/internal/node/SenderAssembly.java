@@ -58,7 +58,8 @@ record SenderAssembly(
                                 plan.store() instanceof ClusterDatabase database
                                         ? database.requestThreads()
                                         : RequestThreads.NONE,
-                                settings.behaviour().defaults().includes(Defaults.V0_6))));
+                                !settings.behaviour().defaults().includes(Defaults.V0_6),
+                                base.types()::isSequential)));
         HostList hostList = new HostList(settings.nodes(), directory);
         Bottlenecks bottlenecks = new Bottlenecks(directory, base.time());
         CallerTransactions callers = new CallerTransactions(

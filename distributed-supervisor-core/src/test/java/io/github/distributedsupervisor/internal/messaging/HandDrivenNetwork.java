@@ -8,7 +8,6 @@ import io.github.distributedsupervisor.internal.protocol.Payload;
 import io.github.distributedsupervisor.internal.protocol.Reply;
 import io.github.distributedsupervisor.internal.support.SharedSpace;
 import io.github.distributedsupervisor.internal.support.Timer;
-import io.github.distributedsupervisor.internal.transactions.RequestThreads;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -53,7 +52,7 @@ final class HandDrivenNetwork implements Channels.Wire, Whereabouts {
     }
 
     Channels channels(int perChild, int inAll) {
-        return channels(perChild, inAll, new RequestLimit(RequestThreads.NONE, false));
+        return channels(perChild, inAll, RequestLimit.none());
     }
 
     Channels channels(int perChild, int inAll, RequestLimit requests) {

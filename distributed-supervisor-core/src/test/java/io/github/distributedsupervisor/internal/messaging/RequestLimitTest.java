@@ -28,8 +28,12 @@ class RequestLimitTest {
     private Channels channels = channels(true);
     private int calls;
 
-    private Channels channels(boolean includesBusyChildren) {
-        return network.channels(100, 100, new RequestLimit(new RequestThreads(8, () -> true), includesBusyChildren));
+    private Channels channels(boolean newestDefaults) {
+        return network.channels(
+                100,
+                100,
+                new RequestLimit(
+                        new RequestThreads(8, () -> true), !newestDefaults, name -> !name.equals("reentrant")));
     }
 
     private Pending next(Blocks blocks, Duration timeout) {
@@ -99,6 +103,23 @@ class RequestLimitTest {
 
         assertThat(sent()).hasSize(8);
         assertThat(refused()).isEmpty();
+    }
+
+    @Test
+    void earlierDefaultsRefuseNoCallToAChildThatStartsSlowly() {
+        channels = channels(false);
+        network.search = name -> new CompletableFuture<>();
+        request(8, i -> "slow");
+        time.pass(STALL);
+
+        assertThat(refused()).isEmpty();
+    }
+
+    @Test
+    void reentrantChildGetsTheCallThatTheOthersWaitFor() {
+        request(8, i -> "reentrant");
+
+        assertThat(sent()).hasSize(8);
     }
 
     @Test

@@ -8,7 +8,7 @@ import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperti
 import io.github.distributedsupervisor.boot.once.OncePerClusterBeans;
 import io.github.distributedsupervisor.internal.group.FailoverTime;
 import io.github.distributedsupervisor.internal.transactions.ChildClass;
-import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -41,13 +41,15 @@ record ChosenTolerance(String value, String reason) {
         if (records != RecordPlace.DATABASE) {
             return new ChosenTolerance(bound, "the records are in memory");
         }
-        Duration shortest = FailoverTime.shortestTolerance(ImpliedSettings.longestLease(environment));
+        long millis = FailoverTime.shortestTolerance(ImpliedSettings.longestLease(environment))
+                .toMillis();
         return worker(beans)
                 .map(name -> "'" + name + "' may be able to work without the database")
-                .or(() -> customizer(beans).map(name -> "the customizer '" + name + "' may add other children"))
+                .or(() -> customizer(properties, beans)
+                        .map(name -> "the customizer '" + name + "' may add other children"))
                 .map(reason -> new ChosenTolerance(bound, reason))
                 .orElseGet(() -> new ChosenTolerance(
-                        shortest.plusMillis(999).toSeconds() + "s",
+                        millis % 1_000 == 0 ? millis / 1_000 + "s" : millis + "ms",
                         "the application has only entities, listeners and jobs"));
     }
 
@@ -60,9 +62,14 @@ record ChosenTolerance(String value, String reason) {
         return Stream.concat(classes, lifecycles).findFirst();
     }
 
-    private static Optional<String> customizer(ConfigurableListableBeanFactory beans) {
+    /** Finds one of the application. Those of further supervisors must not be created yet: they may need the first. */
+    private static Optional<String> customizer(SupervisorProperties properties, ConfigurableListableBeanFactory beans) {
+        List<String> ofFirst = new SupervisorBeans(
+                        beans, properties.supervisors().keySet())
+                .shared(DistributedSupervisorCustomizer.class, properties.name());
         return Stream.of(beans.getBeanNamesForType(DistributedSupervisorCustomizer.class))
-                .filter(name -> !beans.getBean(name).getClass().getName().startsWith(STARTER))
+                .filter(name -> !ofFirst.contains(name)
+                        || !beans.getBean(name).getClass().getName().startsWith(STARTER))
                 .findFirst();
     }
 }

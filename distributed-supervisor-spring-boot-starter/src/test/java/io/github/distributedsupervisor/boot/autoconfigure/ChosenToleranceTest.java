@@ -34,7 +34,7 @@ class ChosenToleranceTest {
     @ParameterizedTest
     @CsvSource({
         "lease=3s, DATABASE, 9s, only entities",
-        "lease=3500ms, DATABASE, 11s, only entities",
+        "lease=3500ms, DATABASE, 10500ms, only entities",
         "supervisors.rooms.lease=5s, DATABASE, 15s, only entities",
         "cluster.outage-tolerance=2m, DATABASE, 2m, sets it",
         "defaults=v0.5, DATABASE, 2m, older than v0.6",

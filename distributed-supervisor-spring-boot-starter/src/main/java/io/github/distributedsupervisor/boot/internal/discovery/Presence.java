@@ -123,7 +123,7 @@ final class Presence implements DiscoveryService {
     private void report(Set<String> still) {
         try {
             stillMembers.accept(still);
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | LinkageError e) {
             LOGGER.debug("Cannot remove the members at {}; their heartbeat timeout applies", still, e);
         }
     }
