@@ -51,7 +51,6 @@
     <archunit.version>1.5.1</archunit.version>
     <kubernetes-client.version>25.0.0</kubernetes-client.version>
     <spring-modulith.version>2.1.1</spring-modulith.version>
-    <jmh.version>1.37</jmh.version>
     <reactive-streams-tck.version>1.0.4</reactive-streams-tck.version>
     <spring-ai.version>2.0.2</spring-ai.version>
     <pekko.version>1.7.0</pekko.version>

@@ -28,9 +28,4 @@ interface Contestant {
 
     /** Starts new objects, and returns when other nodes know of each. */
     void start(List<String> names) throws Exception;
-
-    /** Prepares a stream from another process. */
-    default QuoteSource quotes() {
-        throw new UnsupportedOperationException("no streams");
-    }
 }

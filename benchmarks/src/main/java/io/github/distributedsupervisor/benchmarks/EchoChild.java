@@ -8,7 +8,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /** Returns each message to its sender. */
 @SupervisedChild("echo")
-public class EchoChild implements Child, Echo {
+public class EchoChild implements Child {
 
     /** How many children of this class run in this process. */
     static final AtomicInteger RUNNING = new AtomicInteger();
@@ -26,10 +26,5 @@ public class EchoChild implements Child, Echo {
     @Override
     public Object onCall(Object message) {
         return message;
-    }
-
-    @Override
-    public long echo(long number) {
-        return number;
     }
 }

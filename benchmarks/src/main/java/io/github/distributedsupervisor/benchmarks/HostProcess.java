@@ -1,8 +1,6 @@
 package io.github.distributedsupervisor.benchmarks;
 
-import java.io.IOException;
 import java.lang.management.ManagementFactory;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -10,24 +8,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 
-/** Another process of a benchmark, which runs the same program. It ends with the process that has started it. */
+/** Starts and ends the processes of a benchmark. */
 final class HostProcess {
 
-    private static final String HOST = "host";
-    private static final String RUNNING = "running ";
     private static final long LONGEST_MINUTES = 90;
 
-    private final Process process;
-
-    private HostProcess(Process process) {
-        this.process = process;
-    }
-
-    static HostProcess start(Class<?> benchmark) throws IOException {
-        return new HostProcess(java(System.getProperty("java.class.path"), benchmark, HOST)
-                .redirectError(ProcessBuilder.Redirect.INHERIT)
-                .start());
-    }
+    private HostProcess() {}
 
     /** A process with the options of this JVM. */
     static ProcessBuilder java(String classPath, Class<?> main, String... arguments) {
@@ -45,45 +31,6 @@ final class HostProcess {
                 .filter(each -> each.startsWith("-D"))
                 .map(each -> each.substring(2).split("=", 2))
                 .forEach(pair -> System.setProperty(pair[0], pair[1]));
-    }
-
-    /** Whether these are the arguments of such a process. */
-    static boolean is(String[] arguments) {
-        return arguments.length > 0 && arguments[0].equals(HOST);
-    }
-
-    /** Answers {@link #running} until the parent process has ended, then ends this one. */
-    static void serve() throws IOException {
-        while (System.in.read() >= 0) {
-            System.out.println(RUNNING + EchoChild.RUNNING.get());
-        }
-        end();
-    }
-
-    /** Lets this process continue when it waits for a byte of input. */
-    void signal() throws IOException {
-        process.getOutputStream().write(0);
-        process.getOutputStream().flush();
-    }
-
-    /** How many children run in this process. Waits until it has started. */
-    int running() throws IOException {
-        signal();
-        String answer = process.inputReader()
-                .lines()
-                .filter(line -> line.startsWith(RUNNING))
-                .findFirst()
-                .orElseThrow();
-        return Integer.parseInt(answer.substring(RUNNING.length()));
-    }
-
-    /** The processor time that this process has used so far. */
-    Duration cpu() {
-        return process.info().totalCpuDuration().orElse(Duration.ZERO);
-    }
-
-    void kill() {
-        process.destroyForcibly();
     }
 
     /** Ends the current process and those that it has started, without moving their children. */

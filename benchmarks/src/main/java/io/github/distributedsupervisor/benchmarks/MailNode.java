@@ -5,7 +5,6 @@ import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.EntityChild;
 import io.github.distributedsupervisor.SupervisedEntity;
 import io.github.distributedsupervisor.SupervisorNode;
-import java.io.IOException;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
@@ -61,7 +60,7 @@ final class MailNode {
         DatabaseServer.current().create(jdbc, "CREATE TABLE IF NOT EXISTS orders (id TEXT PRIMARY KEY)");
     }
 
-    public static void main(String[] arguments) throws IOException {
+    public static void main(String[] arguments) throws Exception {
         HostProcess.endOnFailure();
         Kind kind = Kind.valueOf(arguments[0]);
         System.setProperty("distributed-supervisor.enabled", Boolean.toString(kind == Kind.LISTENER));
@@ -69,7 +68,7 @@ final class MailNode {
         System.setProperty("spring.modulith.events.jdbc.schema-initialization.enabled", "true");
         System.setProperty("spring.task.execution.pool.core-size", Integer.toString(Mailers.THREADS));
         MailNode node = new MailNode(TransactionBenchmark.start(Application.class, kind.name()));
-        DeliveryNode.serve((command, number) -> node.run(Command.valueOf(command), number));
+        MeasuredNode.serve((command, number) -> new double[] {node.run(Command.valueOf(command), number)});
     }
 
     private double run(Command command, int count) {

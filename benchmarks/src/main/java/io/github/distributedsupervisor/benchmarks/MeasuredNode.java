@@ -28,7 +28,6 @@ public final class MeasuredNode {
     private final Contestant contestant;
     private final Map<Boolean, LongFunction<CompletionStage<?>>> calls = new HashMap<>();
     private int started;
-    private @Nullable QuoteSource quotes;
     private @Nullable CalledNames called;
 
     /** What a process runs. */
@@ -48,8 +47,6 @@ public final class MeasuredNode {
         AWAIT_NODES,
         /** Answers calls per second, and the median and p99 of single calls in microseconds. 1 is remote, 0 local. */
         CALL,
-        /** Answers what {@link QuoteSource#measure} returns. */
-        STREAM,
         /** Starts this many more objects, and answers the starts per second. */
         START,
         /** Answers how many children run in this process. */
@@ -108,10 +105,6 @@ public final class MeasuredNode {
                 yield new double[0];
             }
             case CALL -> call(number == 1);
-            case STREAM -> {
-                quotes = quotes == null ? contestant.quotes() : quotes;
-                yield quotes.measure();
-            }
             case START -> new double[] {start(number)};
             case RUNNING -> new double[] {EchoChild.RUNNING.get()};
             case HEAP -> new double[] {(double) Rounds.heap()};

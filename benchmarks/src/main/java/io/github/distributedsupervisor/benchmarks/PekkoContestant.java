@@ -81,9 +81,6 @@ final class PekkoContestant implements Contestant {
         system = ActorSystem.create(Behaviors.empty(), "benchmark", more.withFallback(config));
         sharding = ClusterSharding.get(system);
         sharding.init(Entity.of(ECHO, context -> echo()));
-        if (!remembers) {
-            PekkoQuotes.host(system);
-        }
     }
 
     private static Behavior<Request> echo() {
@@ -123,10 +120,5 @@ final class PekkoContestant implements Contestant {
     @Override
     public void start(List<String> names) throws InterruptedException {
         Rounds.all(names.size(), STARTS_IN_FLIGHT, i -> ask(names.get((int) i), i));
-    }
-
-    @Override
-    public QuoteSource quotes() {
-        return new PekkoQuotes(system);
     }
 }

@@ -4,11 +4,7 @@ import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.StartResult;
 import java.lang.management.ManagementFactory;
-import java.lang.management.ThreadInfo;
-import java.lang.management.ThreadMXBean;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -16,7 +12,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.function.LongFunction;
 import java.util.function.LongPredicate;
-import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Measurements that several benchmarks use. */
@@ -73,33 +68,6 @@ final class Rounds {
                 throw new IllegalStateException(result.name() + " did not start", result.failure());
             }
         }
-    }
-
-    /**
-     * Sleeps and measures the processor time of the threads of this process. The compiler and the garbage collector are
-     * not among them.
-     *
-     * @return the load of the threads whose names match a regular expression, in percent of one core
-     */
-    static ToDoubleFunction<String> load(long seconds) throws InterruptedException {
-        Map<String, Long> before = threadNanos();
-        TimeUnit.SECONDS.sleep(seconds);
-        Map<String, Long> after = threadNanos();
-        return names -> after.entrySet().stream()
-                        .filter(thread -> thread.getKey().matches(names))
-                        .mapToLong(thread -> Math.max(0, thread.getValue() - before.getOrDefault(thread.getKey(), 0L)))
-                        .sum()
-                * 100.0
-                / TimeUnit.SECONDS.toNanos(seconds);
-    }
-
-    private static Map<String, Long> threadNanos() {
-        ThreadMXBean threads = ManagementFactory.getThreadMXBean();
-        Map<String, Long> nanos = new HashMap<>();
-        for (ThreadInfo thread : threads.dumpAllThreads(false, false, 0)) {
-            nanos.merge(thread.getThreadName(), threads.getThreadCpuTime(thread.getThreadId()), Long::sum);
-        }
-        return nanos;
     }
 
     static double median(List<Double> values) {

@@ -29,7 +29,6 @@ final class SupervisorContestant implements Contestant {
                 hazelcast,
                 DistributedSupervisor.builder(hazelcast)
                         .childType(EchoChild.class)
-                        .childType(QuotesChild.class)
                         .quorum(quorum)
                         .startTimeout(Duration.ofMinutes(3))
                         .build());
@@ -75,10 +74,5 @@ final class SupervisorContestant implements Contestant {
                 names.stream()
                         .map(name -> ChildSpec.of(EchoChild.class).name(name))
                         .toList());
-    }
-
-    @Override
-    public QuoteSource quotes() {
-        return QuotesChild.startElsewhere(supervisor);
     }
 }
