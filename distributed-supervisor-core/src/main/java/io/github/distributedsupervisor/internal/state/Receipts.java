@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.internal.state;
 
 import io.github.distributedsupervisor.internal.records.ReceiptFrame;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -33,6 +34,20 @@ public final class Receipts {
     private int bytesOfDetails;
     private int bytesOfNumbers;
     private long prunedAt;
+
+    /** The last result of {@link #frame()}. */
+    private byte @Nullable [] frame;
+
+    private boolean changed;
+
+    /** The size of the keyed receipts at the end of that frame; 0 when one of them has changed. */
+    private int framedKeyBytes;
+
+    /** When the last of them expires. */
+    private long keysUntil;
+
+    /** The keyed receipts that follow them. */
+    private final Map<Id, Receipt> newKeys = new LinkedHashMap<>();
 
     /**
      * Identifies a call.
@@ -161,29 +176,52 @@ public final class Receipts {
     }
 
     /** The bytes to save: the state itself when there are no receipts. */
-    @SuppressWarnings("ByteBufferBackingArray") // the frame is a whole array
     public byte[] addTo(byte[] state) {
-        if (bytes() == 0) {
-            return state;
+        return Objects.requireNonNull(ReceiptFrame.joined(frame(), state));
+    }
+
+    /**
+     * Returns the receipts without a state, or null when there are none. The array stays the same until they change, so
+     * nobody may write to it.
+     */
+    public byte @Nullable [] frame() {
+        if (changed) {
+            byte[] next = bytes() == 0 ? null : encode();
+            frame = Arrays.equals(next, frame) ? frame : next; // others compare it with theirs at each call
+            framedKeyBytes = bytesOfKeys + bytesOfDetails;
+            newKeys.clear();
+            changed = false;
         }
-        long until = 0;
-        for (Receipt receipt : keyed.values()) {
-            until = Math.max(until, receipt.until);
+        return frame;
+    }
+
+    /** Copies the keyed receipts of the last frame if they are unchanged, and encodes the others. */
+    @SuppressWarnings("ByteBufferBackingArray") // the frame is a whole array
+    private byte[] encode() {
+        Collection<Receipt> keys = (framedKeyBytes == 0 ? keyed : newKeys).values();
+        keysUntil = framedKeyBytes == 0 ? 0 : keysUntil;
+        for (Receipt receipt : keys) {
+            keysUntil = Math.max(keysUntil, receipt.until);
         }
+        long until = keysUntil;
         for (Sender sender : senders.values()) {
             until = Math.max(until, sender.until);
         }
         ByteBuffer out =
-                ReceiptFrame.around(state, Integer.BYTES + bytes(), until).putInt(senders.size());
+                ReceiptFrame.around(new byte[0], Integer.BYTES + bytes(), until).putInt(senders.size());
         senders.forEach(
                 (id, sender) -> write(id, out).putLong(sender.lowestOpen).putLong(sender.until));
         senders.values().forEach(sender -> sender.receipts.values().forEach(receipt -> write(receipt, out)));
-        keyed.values().forEach(receipt -> write(receipt, out));
+        if (frame != null) {
+            out.put(frame, frame.length - framedKeyBytes, framedKeyBytes);
+        }
+        keys.forEach(receipt -> write(receipt, out));
         return out.array();
     }
 
     /** Notes that a sender waits for no call below a number, and drops the receipts of those. */
     public void heardFrom(UUID id, long lowestOpen, long until) {
+        changed = true;
         Sender sender = senders.get(id);
         if (sender == null) {
             sender = new Sender();
@@ -234,20 +272,30 @@ public final class Receipts {
 
     public void put(Receipt receipt) {
         Id id = receipt.id;
-        if (!isClosed(id)) {
-            count(receipt, 1);
-            uncount(
-                    id.isKey()
-                            ? keyed.put(id, receipt)
-                            : Objects.requireNonNull(senders.get(id.source()))
-                                    .receipts
-                                    .put(id.number(), receipt));
+        if (isClosed(id)) {
+            return;
+        }
+        changed = true;
+        count(receipt, 1);
+        if (id.isKey()) {
+            replaced(keyed.put(id, receipt), framedKeyBytes == 0 ? null : newKeys.put(id, receipt));
+        } else {
+            uncount(Objects.requireNonNull(senders.get(id.source())).receipts.put(id.number(), receipt));
         }
     }
 
     /** Frees the request key of a call that has had no effect. */
     public void cancel(Id id) {
-        uncount(keyed.remove(id));
+        changed = true;
+        replaced(keyed.remove(id), newKeys.remove(id));
+    }
+
+    /** Forgets a keyed receipt. Unless it was among the new ones, the next frame cannot copy from the last. */
+    private void replaced(@Nullable Receipt old, @Nullable Receipt amongNew) {
+        uncount(old);
+        if (old != null && amongNew == null) {
+            framedKeyBytes = 0;
+        }
     }
 
     /** Drops what has expired. It looks at all receipts, so it does that at most once a second. */
@@ -256,8 +304,11 @@ public final class Receipts {
             return;
         }
         prunedAt = now;
-        keyed.values().removeIf(receipt -> receipt.until <= now);
-        senders.values().removeIf(sender -> sender.until <= now);
+        if (keyed.values().removeIf(receipt -> receipt.until <= now)) {
+            changed = true;
+            framedKeyBytes = 0;
+        }
+        changed |= senders.values().removeIf(sender -> sender.until <= now);
         bytesOfKeys = 0;
         bytesOfDetails = 0;
         bytesOfNumbers = senders.size() * Sender.BYTES;
