@@ -88,7 +88,7 @@ final class InstanceState {
 
     /** The receipts without the state, as a tombstone keeps them; null when there are none. */
     byte @Nullable [] onlyReceipts() {
-        return receipts == null || receipts.bytes() == 0 ? null : receipts.addTo(new byte[0]);
+        return receipts == null ? null : receipts.frame();
     }
 
     /** Captures the state of a child that keeps running. The capture at its stop reports what fails. */
