@@ -11,7 +11,7 @@ import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.FastFailover;
 import io.github.distributedsupervisor.internal.records.Outcome;
 import io.github.distributedsupervisor.internal.records.Phase;
-import io.github.distributedsupervisor.internal.records.RecordFormat;
+import io.github.distributedsupervisor.internal.records.RecordEncoder;
 import io.github.distributedsupervisor.internal.records.RecordSaves;
 import io.github.distributedsupervisor.internal.records.Registry;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
@@ -85,6 +85,9 @@ final class ChildWriter {
     /** Whether each write has the promise of {@link FastFailover}. It stays until the child leaves this node. */
     private volatile boolean fastFailover;
 
+    /** Created by the first transaction, and used only by the one that holds the record. */
+    private @Nullable RecordEncoder encoder;
+
     private sealed interface Write {}
 
     /** Runs on the control thread, and must end with {@link #next}. */
@@ -113,7 +116,8 @@ final class ChildWriter {
         public boolean write(ChildChange change, Transaction transaction) {
             own.change = change;
             written = Registry.resultOf(record, promised(applied(change, record)));
-            return transaction.write(RecordFormat.toStored(written));
+            encoder = encoder == null ? new RecordEncoder() : encoder;
+            return transaction.write(encoder.toStored(written));
         }
 
         @Override

@@ -39,12 +39,19 @@ public final class RecordFormat {
     private static final byte LAST_USED = 6;
     private static final Set<Byte> READABLE = Set.of(EARLIEST, FIXED_WIDTH, VERSION, WITH_RECEIPTS, TRANSACTIONAL);
 
+    /** Room for all that {@link ChildRecord#bytes} leaves out, so that a buffer with a large state need not grow. */
+    private static final int SMALL_PARTS_BYTES = 512;
+
     private RecordFormat() {}
 
     public static byte[] toBytes(ChildRecord record) {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        return toBytes(record, SpecFormat::write);
+    }
+
+    private static byte[] toBytes(ChildRecord record, WireValues.Writer<StoredSpec> specs) {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream(record.bytes() + SMALL_PARTS_BYTES);
         try {
-            write(record, new DataOutputStream(bytes));
+            write(record, specs, new DataOutputStream(bytes));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -52,6 +59,10 @@ public final class RecordFormat {
     }
 
     public static StoredChild toStored(ChildRecord record) {
+        return toStored(record, SpecFormat::write);
+    }
+
+    static StoredChild toStored(ChildRecord record, WireValues.Writer<StoredSpec> specs) {
         return new StoredChild(
                 record.name(),
                 record.spec().type(),
@@ -59,7 +70,7 @@ public final class RecordFormat {
                 !record.live(),
                 record.incarnation(),
                 record.revision(),
-                toBytes(record.requireWhole()));
+                toBytes(record.requireWhole(), specs));
     }
 
     public static boolean isTransactional(StoredChild child) {
@@ -71,9 +82,14 @@ public final class RecordFormat {
     }
 
     static void write(ChildRecord record, DataOutput out) throws IOException {
+        write(record, SpecFormat::write, out);
+    }
+
+    private static void write(ChildRecord record, WireValues.Writer<StoredSpec> specs, DataOutput out)
+            throws IOException {
         out.writeByte(
                 record.transactional() ? TRANSACTIONAL : ReceiptFrame.isIn(record.state()) ? WITH_RECEIPTS : VERSION);
-        SpecFormat.write(record.spec(), out);
+        specs.write(record.spec(), out);
         writeNumber(record.revision(), out);
         writeId(record.changeId(), out);
         out.writeByte(record.phase().ordinal());
