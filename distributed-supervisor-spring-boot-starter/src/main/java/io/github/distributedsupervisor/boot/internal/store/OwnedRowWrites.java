@@ -96,15 +96,16 @@ record OwnedRowWrites(Statements statements, Tables tables, Owner owner, String 
     }
 
     private Sql update(Row row, String condition, Object... values) {
-        return updateIn(tables.child(), row, condition, values);
+        return new Sql(updateIn(tables.child()) + condition, valuesOfUpdate(row, values));
     }
 
-    Sql updateIn(String table, Row row, String condition, Object... values) {
-        String sql = "UPDATE " + table + " SET updated_at = ?, " + ASSIGNED + Owner.WHERE + " AND child_name = ?"
-                + condition;
-        return new Sql(
-                sql,
-                List.of(RowSaves.now(), valuesOf(row), owner.key(), row.child().name(), List.of(values)));
+    /** Returns the update of one row, to which further conditions can be appended. */
+    static String updateIn(String table) {
+        return "UPDATE " + table + " SET updated_at = ?, " + ASSIGNED + Owner.WHERE + " AND child_name = ?";
+    }
+
+    List<?> valuesOfUpdate(Row row, Object... ofConditions) {
+        return List.of(RowSaves.now(), valuesOf(row), owner.key(), row.child().name(), List.of(ofConditions));
     }
 
     List<Taken> take(List<Take> takes) {

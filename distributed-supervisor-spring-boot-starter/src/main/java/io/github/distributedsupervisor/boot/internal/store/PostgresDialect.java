@@ -10,7 +10,6 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Turns and messages on PostgreSQL. All settings end with the transaction, so a pooler may give the session to somebody else next. */
@@ -72,13 +71,19 @@ final class PostgresDialect extends TransactionDialect {
     @Override
     void begin(Connection connection, RowInTransaction turn, int idleSeconds) throws SQLException {
         if (turn.hasMethod()) {
-            long millis = Math.min(Integer.MAX_VALUE, idleSeconds * 1_000L);
             boolean limitsTcp = connection.getMetaData().getDatabaseMajorVersion() >= 12;
-            try (PreparedStatement statement = connection.prepareStatement("SET LOCAL " + MARK
-                    + " = 'on'; SET LOCAL idle_in_transaction_session_timeout = " + millis
-                    + (limitsTcp ? "; SET LOCAL tcp_user_timeout = " + millis : ""))) {
+            Beginning beginning = new Beginning(Math.min(Integer.MAX_VALUE, idleSeconds * 1_000L), limitsTcp);
+            try (PreparedStatement statement = connection.prepareStatement(turn.text(beginning, beginning::sql))) {
                 statement.execute();
             }
+        }
+    }
+
+    private record Beginning(long millis, boolean limitsTcp) {
+
+        String sql() {
+            return "SET LOCAL " + MARK + " = 'on'; SET LOCAL idle_in_transaction_session_timeout = " + millis
+                    + (limitsTcp ? "; SET LOCAL tcp_user_timeout = " + millis : "");
         }
     }
 
@@ -86,18 +91,19 @@ final class PostgresDialect extends TransactionDialect {
     @Override
     List<Integer> write(Connection connection, RowInTransaction turn, List<Sql> changes, String child)
             throws SQLException {
-        String limits = LIMITS.replace("#", Long.toString(turn.lease().toMillis()))
-                + turn.place().condition() + "; ";
-        String sql = changes.stream().map(Sql::text).collect(Collectors.joining("; ", limits, ""));
+        List<String> texts = new ArrayList<>(changes.size());
+        List<Object> values = new ArrayList<>(changes.size() + 1);
+        values.add(turn.place().database());
+        for (Sql change : changes) {
+            texts.add(change.text());
+            values.add(change.values());
+        }
+        String sql = turn.text(
+                texts,
+                () -> LIMITS.replace("#", Long.toString(turn.lease().toMillis()))
+                        + turn.place().condition() + "; " + String.join("; ", texts));
         try (PreparedStatement statement = connection.prepareStatement(sql)) {
-            turn.writes()
-                    .statements()
-                    .bind(
-                            statement,
-                            1,
-                            List.of(
-                                    turn.place().database(),
-                                    changes.stream().map(Sql::values).toList()));
+            turn.writes().statements().bind(statement, 1, values);
             statement.execute();
             ResultSet checks = statement.getResultSet();
             if (!checks.next() || (turn.hasMethod() && !checks.getBoolean(2))) {

@@ -10,6 +10,9 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataAccessException;
 
@@ -17,13 +20,30 @@ import org.springframework.dao.DataAccessException;
  * The statements that the library adds to a transaction of the application.
  *
  * @param hasMethod whether code of the application runs in that transaction
+ * @param texts the statements that were built so far
  */
-public record RowInTransaction(OwnedRowWrites writes, TablePlace place, Duration lease, boolean hasMethod)
+public record RowInTransaction(
+        OwnedRowWrites writes, TablePlace place, Duration lease, boolean hasMethod, Map<Object, String> texts)
         implements TurnStatements {
+
+    private static final String AS_CONFIRMED = " AND incarnation = ? AND revision = ?";
+
+    RowInTransaction(OwnedRowWrites writes, TablePlace place, Duration lease, boolean hasMethod) {
+        this(writes, place, lease, hasMethod, new ConcurrentHashMap<>());
+    }
+
+    /**
+     * Builds a statement once. The driver then finds it in its cache without hashing and comparing the text.
+     *
+     * @param variant what tells it from the other statements; must have only a few values
+     */
+    String text(Object variant, Supplier<String> build) {
+        return texts.computeIfAbsent(variant, missing -> build.get());
+    }
 
     @Override
     public TurnStatements withoutMethod() {
-        return new RowInTransaction(writes, place, lease, false);
+        return new RowInTransaction(writes, place, lease, false, texts);
     }
 
     @Override
@@ -45,12 +65,9 @@ public record RowInTransaction(OwnedRowWrites writes, TablePlace place, Duration
             all.add(JdbcMessageTable.deletion(place, handled));
         }
         if (row != null) {
-            all.add(writes.updateIn(
-                    place.child,
-                    new Row(row, 0),
-                    " AND incarnation = ? AND revision = ?",
-                    row.incarnation(),
-                    row.revision() - 1));
+            all.add(new Sql(
+                    text(AS_CONFIRMED, () -> OwnedRowWrites.updateIn(place.child) + AS_CONFIRMED),
+                    writes.valuesOfUpdate(new Row(row, 0), row.incarnation(), row.revision() - 1)));
         }
         connection.clearWarnings();
         try {
