@@ -1,0 +1,41 @@
+package io.github.distributedsupervisor.boot.wallets;
+
+import io.github.distributedsupervisor.EntityChild;
+import io.github.distributedsupervisor.RequestKey;
+import io.github.distributedsupervisor.SupervisedEntity;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.transaction.annotation.Transactional;
+
+/** An application whose entities collect receipts, and run no SQL of their own. */
+@EnableAutoConfiguration
+public class Wallets {
+
+    public interface Wallet {
+        long pay(@RequestKey String key);
+
+        long balance();
+    }
+
+    @SupervisedEntity("wallet")
+    static class WalletEntity extends EntityChild<Long> implements Wallet {
+
+        WalletEntity() {
+            super(0L);
+        }
+
+        @Override
+        @Transactional
+        public long pay(String key) {
+            setState(state() + 1);
+            return state();
+        }
+
+        @Override
+        public long balance() {
+            return state();
+        }
+    }
+
+    @SupervisedEntity(value = "fast-wallet", fastFailover = true)
+    static class FastWalletEntity extends WalletEntity {}
+}
