@@ -97,11 +97,24 @@
   <build>
     <finalName>benchmarks</finalName>
     <plugins>
-      <!-- Only one process of ListenerBenchmark gets these jars. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
+          <!-- BuildsBenchmark combines these libraries with the jars of other builds. -->
+          <execution>
+            <id>libraries</id>
+            <phase>package</phase>
+            <goals>
+              <goal>build-classpath</goal>
+            </goals>
+            <configuration>
+              <includeScope>runtime</includeScope>
+              <excludeGroupIds>${project.groupId}</excludeGroupIds>
+              <outputFile>${project.build.directory}/libraries.classpath</outputFile>
+            </configuration>
+          </execution>
+          <!-- Only one process of ListenerBenchmark gets these jars. -->
           <execution>
             <id>modulith</id>
             <phase>package</phase>

@@ -120,7 +120,7 @@ public final class CompareBenchmark {
     }
 
     /** Copies this jar and puts the library of another build into it, so that the same code measures both builds. */
-    static Path withLibraryOf(Path other, Path own) throws IOException {
+    private static Path withLibraryOf(Path other, Path own) throws IOException {
         Path mixed = Files.createTempFile("benchmarks", ".jar");
         mixed.toFile().deleteOnExit();
         Files.copy(own, mixed, StandardCopyOption.REPLACE_EXISTING);

@@ -8,8 +8,6 @@ import io.github.distributedsupervisor.SupervisorNode;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -73,7 +71,8 @@ final class MailNode {
 
     private double run(Command command, int count) {
         switch (command) {
-            case AWAIT_NODES -> until(() -> count == 1 || supervisor().nodes().size() == count);
+            case AWAIT_NODES ->
+                Rounds.until(() -> count == 1 || supervisor().nodes().size() == count);
             case ORDERS -> {
                 return perSecond(
                         count,
@@ -125,7 +124,7 @@ final class MailNode {
     private double perSecond(int count, Runnable cause) {
         long began = System.nanoTime();
         cause.run();
-        until(() -> Mailers.SENT.size() >= count
+        Rounds.until(() -> Mailers.SENT.size() >= count
                 && jdbc.queryForList("SELECT 1 FROM " + mailer.table() + " LIMIT 1")
                         .isEmpty());
         double rate = count * 1e9 / (System.nanoTime() - began);
@@ -134,12 +133,6 @@ final class MailNode {
         }
         Mailers.SENT.clear();
         return rate;
-    }
-
-    private static void until(BooleanSupplier done) {
-        while (!done.getAsBoolean()) {
-            LockSupport.parkNanos(5_000_000);
-        }
     }
 
     private void separate() {
@@ -158,7 +151,7 @@ final class MailNode {
 
     private double oneOrder() {
         if (!publishes) {
-            until(() -> !Mailers.SENT.isEmpty());
+            Rounds.until(() -> !Mailers.SENT.isEmpty());
             return (double) Mailers.SENT.remove();
         }
         AtomicLong committed = new AtomicLong();

@@ -21,7 +21,7 @@ final class SupervisedCarts implements Carts {
                     "distributed-supervisor.defaults=v0.6",
                     "distributed-supervisor.call-timeout=1m",
                     "distributed-supervisor.cluster.type=database",
-                    "distributed-supervisor.cluster.name=${carts.cluster:carts}",
+                    "distributed-supervisor.cluster.name=carts",
                     "distributed-supervisor.store.initialize-schema=always")
             .run();
 

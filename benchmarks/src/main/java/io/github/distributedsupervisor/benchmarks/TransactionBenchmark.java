@@ -16,6 +16,7 @@ import java.util.stream.IntStream;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Profile;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -31,10 +32,10 @@ public final class TransactionBenchmark {
     private static final int ROUNDS = Integer.getInteger("rounds", 11);
     private static final long ROUND_NANOS = TimeUnit.MILLISECONDS.toNanos(700);
     private static final double MYSQL_TARGET = 0.5;
-    private static final String PROFILE = "transactions";
+    static final String PROFILE = "transactions";
     private static final String PLAIN = ", plain";
     private static final List<Load> LOADS = List.of(
-            new Load("one caller", 1, 1, 0.6),
+            new Load("one caller", 1, 1, 0.85),
             new Load("16 callers, 16 children", 16, 16, 0.55),
             new Load("16 callers, one child", 16, 1, 0.85));
 
@@ -46,30 +47,18 @@ public final class TransactionBenchmark {
         HostProcess.endOnFailure();
         HostProcess.takeProperties(arguments);
         JdbcTemplate database = SupervisedCarts.database();
-        DatabaseServer.current()
-                .create(database, "CREATE TABLE account (id TEXT PRIMARY KEY, balance BIGINT NOT NULL)");
-        DatabaseServer.current()
-                .create(
-                        database,
-                        "CREATE TABLE booking (id BIGINT GENERATED ALWAYS AS IDENTITY PRIMARY KEY, account TEXT NOT NULL, amount BIGINT NOT NULL)");
-        IntStream.range(0, 16)
-                .forEach(number -> database.update("INSERT INTO account VALUES (?, 0)", "plain-" + number));
+        createTables(database);
         ApplicationContext context = start(Application.class, PROFILE);
         DistributedSupervisor supervisor = context.getBean(DistributedSupervisor.class);
-        LockedAccounts locked = context.getBean(LockedAccounts.class);
-        List<Account> children = IntStream.range(0, 16)
-                .mapToObj(number -> supervisor.entity("account", "child-" + number, Account.class))
-                .toList();
-        List<Account> rows = IntStream.range(0, 16)
-                .<Account>mapToObj(number -> amount -> locked.deposit("plain-" + number, amount))
-                .toList();
+        List<Account> children = children(supervisor, "account");
+        List<Account> rows = rows(context.getBean(LockedAccounts.class));
 
         Figures figures = new Figures();
         for (int round = -WARM_UP; round < ROUNDS; round++) {
             Figures kept = round < 0 ? new Figures() : figures;
             for (Load load : LOADS) {
-                kept.add(load.name(), perSecond(load, children));
-                kept.add(load.name() + PLAIN, perSecond(load, rows));
+                kept.add(load.name(), perSecond(load.callers(), children.subList(0, load.accounts())));
+                kept.add(load.name() + PLAIN, perSecond(load.callers(), rows.subList(0, load.accounts())));
             }
         }
 
@@ -88,9 +77,33 @@ public final class TransactionBenchmark {
         HostProcess.end();
     }
 
-    static ApplicationContext start(Class<?> application, String profile) {
+    static void createTables(JdbcTemplate database) {
+        DatabaseServer.current()
+                .create(database, "CREATE TABLE account (id TEXT PRIMARY KEY, balance BIGINT NOT NULL)");
+        DatabaseServer.current()
+                .create(
+                        database,
+                        "CREATE TABLE booking (id BIGINT GENERATED ALWAYS AS IDENTITY PRIMARY KEY,"
+                                + " account TEXT NOT NULL, amount BIGINT NOT NULL)");
+        IntStream.range(0, 16)
+                .forEach(number -> database.update("INSERT INTO account VALUES (?, 0)", "plain-" + number));
+    }
+
+    static List<Account> children(DistributedSupervisor supervisor, String type) {
+        return IntStream.range(0, 16)
+                .mapToObj(number -> supervisor.entity(type, "child-" + number, Account.class))
+                .toList();
+    }
+
+    static List<Account> rows(LockedAccounts locked) {
+        return IntStream.range(0, 16)
+                .<Account>mapToObj(number -> amount -> locked.deposit("plain-" + number, amount))
+                .toList();
+    }
+
+    static ConfigurableApplicationContext start(Class<?> application, String... profiles) {
         return new SpringApplicationBuilder(application)
-                .profiles(profile)
+                .profiles(profiles)
                 .properties(
                         "spring.main.banner-mode=off",
                         "logging.config=classpath:logback-warnings.xml",
@@ -106,18 +119,17 @@ public final class TransactionBenchmark {
                 .run();
     }
 
-    private static double perSecond(Load load, List<Account> accounts) {
+    static double perSecond(int callers, List<Account> accounts) {
         long begin = System.nanoTime();
         LongAdder calls = new LongAdder();
         IntFunction<CompletableFuture<?>> caller = number -> CompletableFuture.runAsync(
                 () -> {
                     for (; System.nanoTime() - begin < ROUND_NANOS; calls.increment()) {
-                        accounts.get(number % load.accounts()).deposit(1);
+                        accounts.get(number % accounts.size()).deposit(1);
                     }
                 },
                 task -> new Thread(task).start());
-        CompletableFuture.allOf(
-                        IntStream.range(0, load.callers()).mapToObj(caller).toArray(CompletableFuture<?>[]::new))
+        CompletableFuture.allOf(IntStream.range(0, callers).mapToObj(caller).toArray(CompletableFuture<?>[]::new))
                 .join();
         return calls.sum() * 1e9 / (System.nanoTime() - begin);
     }
@@ -133,7 +145,7 @@ public final class TransactionBenchmark {
         }
     }
 
-    private static void book(JdbcTemplate jdbc, String account, long amount) {
+    static void book(JdbcTemplate jdbc, String account, long amount) {
         jdbc.update("INSERT INTO booking (account, amount) VALUES (?, ?)", account, amount);
     }
 

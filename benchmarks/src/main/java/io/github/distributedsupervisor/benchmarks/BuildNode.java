@@ -1,0 +1,93 @@
+package io.github.distributedsupervisor.benchmarks;
+
+import io.github.distributedsupervisor.Child;
+import io.github.distributedsupervisor.Defaults;
+import io.github.distributedsupervisor.DistributedSupervisor;
+import io.github.distributedsupervisor.Durable;
+import io.github.distributedsupervisor.Stateful;
+import io.github.distributedsupervisor.SupervisedChild;
+import io.github.distributedsupervisor.benchmarks.TransactionBenchmark.Account;
+import java.util.Collections;
+import java.util.EnumSet;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Profile;
+import org.springframework.jdbc.core.JdbcTemplate;
+
+/** A process of {@link BuildsBenchmark}. It uses the API of release 0.4.0, and the newest defaults of its build. */
+final class BuildNode {
+
+    private static final String PROFILE = "builds";
+
+    private final DistributedSupervisor supervisor;
+    private final Orders orders;
+
+    enum Kind {
+        SUPERVISOR
+    }
+
+    /** Each load takes the number of its callers or messages, and answers with its throughput. */
+    enum Command {
+        AWAIT_NODES,
+        PLAIN,
+        DURABLE,
+        TRANSACTIONAL,
+        MESSAGES
+    }
+
+    private BuildNode(ApplicationContext context) {
+        TransactionBenchmark.createTables(context.getBean(JdbcTemplate.class));
+        supervisor = context.getBean(DistributedSupervisor.class);
+        orders = new Orders(context);
+    }
+
+    public static void main(String[] arguments) throws Exception {
+        HostProcess.endOnFailure();
+        String newest = Collections.max(EnumSet.allOf(Defaults.class)).name();
+        System.setProperty(
+                "distributed-supervisor.defaults", newest.replace('V', 'v').replace('_', '.'));
+        BuildNode node = new BuildNode(TransactionBenchmark.start(
+                TransactionBenchmark.Application.class, TransactionBenchmark.PROFILE, Orders.PROFILE, PROFILE));
+        MeasuredNode.serve((command, number) -> new double[] {node.run(Command.valueOf(command), number)});
+    }
+
+    private double run(Command command, int number) {
+        return switch (command) {
+            case AWAIT_NODES -> 0;
+            case PLAIN -> calls("plain", number);
+            case DURABLE -> calls("durable", number);
+            case TRANSACTIONAL -> calls("account", number);
+            case MESSAGES -> orders.byMessages(number);
+        };
+    }
+
+    private double calls(String type, int callers) {
+        return TransactionBenchmark.perSecond(callers, TransactionBenchmark.children(supervisor, type));
+    }
+
+    @Profile(PROFILE)
+    @SupervisedChild(value = "plain", onDemand = true)
+    static class PlainChild implements Account, Child, Stateful<Long> {
+        private long balance;
+
+        @Override
+        public long deposit(long amount) {
+            balance += amount;
+            return balance;
+        }
+
+        @Override
+        public Long captureState() {
+            return balance;
+        }
+
+        @Override
+        public void restoreState(Long saved) {
+            balance = saved;
+        }
+    }
+
+    @Profile(PROFILE)
+    @Durable
+    @SupervisedChild(value = "durable", onDemand = true)
+    static class DurableChild extends PlainChild {}
+}
