@@ -13,7 +13,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the due messages of one receiver, and has the statements of a listener. */
-record DueMessages(Statements statements, String table, Owner owner, Owner pauses) implements EventRows {
+record DueMessages(Statements statements, String table, Owner owner, Owner pauses, IndexHints hints)
+        implements EventRows {
 
     /** A larger message is read alone. */
     static final int SMALL_BYTES = 16_384;
@@ -32,7 +33,7 @@ record DueMessages(Statements statements, String table, Owner owner, Owner pause
     @Override
     public List<StoredMessage> due(String receiver, Set<Long> except, boolean withRetries, int limit) {
         Sql excepted = dialect().hasId(except);
-        return query(
+        return hints.run(() -> query(
                 BEGINNING,
                 byDueTime() + OF_RECEIVER + " AND (SELECT MIN(receiver) FROM " + byDueTime() + OF_RECEIVER + ") IS NULL"
                         + (withRetries ? "" : " AND failure IS NULL")
@@ -44,7 +45,7 @@ record DueMessages(Statements statements, String table, Owner owner, Owner pause
                 receiver,
                 pauses.key(),
                 Collections.nCopies(2, MessageTable.typeOf(receiver)),
-                except.isEmpty() ? List.of() : excepted.values());
+                except.isEmpty() ? List.of() : excepted.values()));
     }
 
     private TransactionDialect dialect() {
@@ -55,8 +56,9 @@ record DueMessages(Statements statements, String table, Owner owner, Owner pause
         return Objects.requireNonNull(statements.dialect()).limit(rows);
     }
 
+    /** Returns the table for a query that must follow the index on the due time. See {@link IndexHints#run}. */
     String byDueTime() {
-        return dialect().byDueTime(table);
+        return hints.tableWith(IndexHints.DUE).orElse(table);
     }
 
     /** Continues a query of the due messages whose receivers come after this expression. */

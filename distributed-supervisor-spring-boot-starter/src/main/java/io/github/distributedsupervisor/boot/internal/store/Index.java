@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import org.springframework.jdbc.core.ColumnMapRowMapper;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
@@ -63,6 +64,17 @@ record Index(String name, List<String> columns, String condition, boolean unique
                         table.substring(dot + 1),
                         dot < 0 ? null : table.substring(0, dot));
         };
+        return merged(parts);
+    }
+
+    /** Asks MySQL on a connection of the store. */
+    static List<Index> allOfMysql(Statements.Runner reads, String table) {
+        return merged(reads.query("SHOW INDEX FROM " + table, new ColumnMapRowMapper()).stream()
+                .map(Index::ofMysql)
+                .toList());
+    }
+
+    private static List<Index> merged(List<Index> parts) {
         Map<String, Index> byName = new LinkedHashMap<>();
         parts.forEach(part -> byName.merge(part.name(), part, Index::followedBy));
         return List.copyOf(byName.values());
@@ -78,7 +90,7 @@ record Index(String name, List<String> columns, String condition, boolean unique
                 !"NO".equals(row.get("Visible")) && !"YES".equals(row.get("Ignored")));
     }
 
-    private Index followedBy(Index next) {
+    Index followedBy(Index next) {
         List<String> all = new ArrayList<>(columns);
         all.addAll(next.columns);
         return new Index(name, all, condition, unique, usable);

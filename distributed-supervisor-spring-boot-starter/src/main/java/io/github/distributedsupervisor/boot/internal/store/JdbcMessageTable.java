@@ -90,7 +90,7 @@ public final class JdbcMessageTable implements MessageTable {
         this.dialect = Objects.requireNonNull(statements.dialect());
         this.forms = place.dialect;
         this.policies = policies;
-        this.rows = new DueMessages(statements, table, owner, pauses);
+        this.rows = new DueMessages(statements, table, owner, pauses, new IndexHints(statements, table));
         this.sender = sender;
     }
 
@@ -261,6 +261,10 @@ public final class JdbcMessageTable implements MessageTable {
 
     @Override
     public boolean releaseDelayed(long now) {
+        return rows.hints().run(() -> releaseBatch(now));
+    }
+
+    private boolean releaseBatch(long now) {
         String due = "SELECT id FROM " + rows.byDueTime() + Owner.WHERE
                 + " AND due_at > 0 AND due_at <= ? ORDER BY due_at" + dialect.limit(RELEASED_AT_ONCE);
         return updateBatch("due_at = 0 WHERE due_at > 0 AND due_at <= ?", List.of(now), due, List.of(owner.key(), now));
@@ -268,7 +272,7 @@ public final class JdbcMessageTable implements MessageTable {
 
     @Override
     public List<Head> heads(String after, int limit) {
-        return forms.heads(rows, after, limit);
+        return rows.hints().run(() -> forms.heads(rows, after, limit));
     }
 
     // ---- operators
