@@ -208,12 +208,6 @@ final class MysqlDialect extends TransactionDialect {
         return false;
     }
 
-    /** The statistics of a queue are always out of date. */
-    @Override
-    String byDueTime(String table) {
-        return table + " FORCE INDEX (supervised_message_due)";
-    }
-
     @Override
     String updateByIds(String table) {
         return "UPDATE " + table + " FORCE INDEX (PRIMARY)";

@@ -111,11 +111,6 @@ abstract sealed class TransactionDialect permits PostgresDialect, MysqlDialect, 
         return true;
     }
 
-    /** The table for a query that must follow the index on the due time. */
-    String byDueTime(String table) {
-        return table;
-    }
-
     /** Begins a statement whose condition names the ids. */
     String updateByIds(String table) {
         return "UPDATE " + table;
