@@ -29,7 +29,20 @@ public interface MessageTable {
      *
      * @param more whether later ones may be due
      */
-    record Batch(List<StoredMessage> messages, boolean more) {}
+    record Batch(List<StoredMessage> messages, boolean more) {
+
+        /** Takes the first messages that fit into {@link #BATCH_BYTES}, but at least one. */
+        public static Batch limited(List<StoredMessage> read, boolean more) {
+            int bytes = 0;
+            for (int i = 0; i < read.size(); i++) {
+                bytes += read.get(i).content().length;
+                if (i > 0 && bytes > BATCH_BYTES) {
+                    return new Batch(List.copyOf(read.subList(0, i)), true);
+                }
+            }
+            return new Batch(read, more);
+        }
+    }
 
     /** A place in the list of failed messages, which has the dead letters first, and the refused messages last. */
     record Position(int rank, long id) {
@@ -83,7 +96,10 @@ public interface MessageTable {
     /** Deletes a due message, unless its receiver exists. */
     boolean drop(StoredMessage message);
 
-    /** Deletes what ended children have sent to themselves. The names are given by the ids of their starts. */
+    /**
+     * Deletes what ended children have sent to themselves. The names are given by the ids of their starts. Due messages
+     * may stay, because their delivery drops them.
+     */
     void deleteOwn(Map<UUID, String> ended);
 
     /** Gives a cause to some due messages of a type that have none, without delaying them. Returns whether more may be left. */

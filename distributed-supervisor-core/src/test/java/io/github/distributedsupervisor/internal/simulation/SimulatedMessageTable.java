@@ -1,11 +1,14 @@
 package io.github.distributedsupervisor.internal.simulation;
 
+import io.github.distributedsupervisor.internal.batching.Batch;
 import io.github.distributedsupervisor.internal.records.rows.MemoryRows;
 import io.github.distributedsupervisor.internal.simulation.SimulatedMessages.Rule;
+import io.github.distributedsupervisor.internal.store.RowTable.Head;
 import io.github.distributedsupervisor.internal.transactions.EventRows;
 import io.github.distributedsupervisor.internal.transactions.MessageFailure;
 import io.github.distributedsupervisor.internal.transactions.MessagePolicies;
 import io.github.distributedsupervisor.internal.transactions.MessageTable;
+import io.github.distributedsupervisor.internal.transactions.MessageTable.NewMessage;
 import io.github.distributedsupervisor.internal.transactions.StoredMessage;
 import io.github.distributedsupervisor.operations.MessageBacklog;
 import io.github.distributedsupervisor.spi.StoredChild;
@@ -13,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Collectors;
 
@@ -48,8 +52,11 @@ record SimulatedMessageTable(Simulation simulation, SimulatedMessages messages, 
         NavigableMap<Long, StoredMessage> rows =
                 rows().tailMap(messages.uses(Rule.NO_CURSOR) ? 0 : messages.lastDeleted(), false);
         List<StoredMessage> next = (messages.uses(Rule.LOWEST_FIRST) ? rows : rows.descendingMap())
-                .values().stream().limit(BATCH).toList();
-        return new Batch(next, next.size() == BATCH);
+                .values().stream()
+                        .filter(row -> row.receiver().equals(receiver))
+                        .limit(BATCH)
+                        .toList();
+        return Batch.limited(next, next.size() == BATCH);
     }
 
     /** A late commit may have locked the row. The statement then waits for it, or runs out of time. */
@@ -63,7 +70,8 @@ record SimulatedMessageTable(Simulation simulation, SimulatedMessages messages, 
         simulation.table.awaitLock();
         StoredChild receiver = connection.run(tables -> tables.children().get(message.receiver()));
         boolean owned = incarnation == ANY_INCARNATION || (receiver != null && receiver.incarnation() == incarnation);
-        if (!owned || !rows.containsKey(message.id())) {
+        StoredMessage row = rows.get(message.id());
+        if (!owned || row == null || row.dueSince() != message.dueSince()) {
             return false;
         }
         simulation.referee.check(
@@ -87,8 +95,10 @@ record SimulatedMessageTable(Simulation simulation, SimulatedMessages messages, 
 
     @Override
     public List<Head> heads(String after, int limit) {
-        return rows().values().stream()
-                .limit(1)
+        NavigableMap<String, StoredMessage> firsts = new TreeMap<>();
+        rows().values().forEach(row -> firsts.putIfAbsent(row.receiver(), row));
+        return firsts.tailMap(after, false).values().stream()
+                .limit(limit)
                 .map(first -> new Head(
                         first.receiver(),
                         first.failure() == null ? 0 : first.failure().retryAt()))
@@ -97,7 +107,10 @@ record SimulatedMessageTable(Simulation simulation, SimulatedMessages messages, 
 
     @Override
     public Set<String> withMessages(List<String> receivers, boolean alsoDelayed) {
-        return rows().values().stream().map(StoredMessage::receiver).collect(Collectors.toSet());
+        return rows().values().stream()
+                .map(StoredMessage::receiver)
+                .filter(receivers::contains)
+                .collect(Collectors.toSet());
     }
 
     // ---- not simulated

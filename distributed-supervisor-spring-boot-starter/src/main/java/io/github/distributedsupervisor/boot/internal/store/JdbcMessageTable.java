@@ -15,7 +15,6 @@ import io.github.distributedsupervisor.operations.MessageBacklog;
 import java.nio.ByteBuffer;
 import java.sql.Connection;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -126,19 +125,13 @@ public final class JdbcMessageTable implements MessageTable {
     @Override
     public Batch next(String receiver) {
         List<StoredMessage> read = rows.due(receiver, Set.of(), true, BATCH);
-        List<StoredMessage> small = new ArrayList<>();
-        int bytes = 0;
-        for (StoredMessage message : read) {
-            bytes += message.content().length;
-            if (message.content().length >= SMALL_BYTES || bytes > BATCH_BYTES) {
-                break;
-            }
-            small.add(message);
-        }
+        List<StoredMessage> small = read.stream()
+                .takeWhile(message -> message.content().length < SMALL_BYTES)
+                .toList();
         if (small.isEmpty() && !read.isEmpty()) {
             return new Batch(Stream.ofNullable(rows.whole(read.get(0))).toList(), true);
         }
-        return new Batch(small, small.size() < read.size() || read.size() == BATCH);
+        return Batch.limited(small, small.size() < read.size() || read.size() == BATCH);
     }
 
     @Override

@@ -1,18 +1,25 @@
 package io.github.distributedsupervisor.test.internal.transactions;
 
+import io.github.distributedsupervisor.internal.batching.Batch;
+import io.github.distributedsupervisor.internal.store.RowTable.Head;
 import io.github.distributedsupervisor.internal.transactions.EventRows;
 import io.github.distributedsupervisor.internal.transactions.MessageFailure;
 import io.github.distributedsupervisor.internal.transactions.MessagePolicies;
 import io.github.distributedsupervisor.internal.transactions.MessageTable;
+import io.github.distributedsupervisor.internal.transactions.MessageTable.NewMessage;
 import io.github.distributedsupervisor.internal.transactions.StoredMessage;
 import io.github.distributedsupervisor.internal.transactions.Transactions;
 import io.github.distributedsupervisor.operations.FailedMessage;
 import io.github.distributedsupervisor.operations.MessageBacklog;
+import io.github.distributedsupervisor.spi.StoredChild;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -23,11 +30,20 @@ import org.jspecify.annotations.Nullable;
  *
  * @param rows fails while the node cannot reach the database
  * @param application the transactions of the node
+ * @param children finds the row of a child; null in a test without a cluster, where nothing competes for a receiver
  */
-public record MemoryMessages(Supplier<MessageRows> rows, Supplier<Transactions> application, MessagePolicies policies)
+public record MemoryMessages(
+        Supplier<MessageRows> rows,
+        Supplier<Transactions> application,
+        MessagePolicies policies,
+        @Nullable Function<String, Optional<StoredChild>> children)
         implements MessageTable, EventRows {
 
     private static final int BATCH = 50;
+
+    public MemoryMessages(Supplier<MessageRows> rows, Supplier<Transactions> application, MessagePolicies policies) {
+        this(rows, application, policies, null);
+    }
 
     @Override
     public boolean insertInTransaction(NewMessage message, Runnable committed) {
@@ -53,12 +69,20 @@ public record MemoryMessages(Supplier<MessageRows> rows, Supplier<Transactions> 
     @Override
     public Batch next(String receiver) {
         List<StoredMessage> next = rows.get().next(receiver, BATCH);
-        return new Batch(next, next.size() == BATCH);
+        return Batch.limited(next, next.size() == BATCH);
     }
 
     @Override
     public boolean fail(StoredMessage message, MessageFailure failure, long incarnation) {
-        return rows.get().fail(message.id(), failure);
+        boolean owned = incarnation == ANY_INCARNATION
+                || children == null
+                || hasReceiver(message, child -> child.incarnation() == incarnation);
+        return owned && rows.get().fail(message, failure);
+    }
+
+    private boolean hasReceiver(StoredMessage message, Predicate<StoredChild> condition) {
+        return children != null
+                && children.apply(message.receiver()).filter(condition).isPresent();
     }
 
     @Override
@@ -81,18 +105,17 @@ public record MemoryMessages(Supplier<MessageRows> rows, Supplier<Transactions> 
 
     @Override
     public boolean putOff(StoredMessage event, MessageFailure failure, long now) {
-        return rows.get().putOff(event.id(), failure, failure.dueAt(now) > 0);
+        return rows.get().putOff(event, failure, failure.dueAt(now) > 0);
     }
 
     @Override
     public void delete(List<StoredMessage> events) {
-        events.forEach(this::drop);
+        events.forEach(rows.get()::deleteEvent);
     }
 
     @Override
     public boolean rename(String former, String receiver) {
-        rows.get().rename(former, receiver);
-        return false;
+        return rows.get().rename(former, receiver);
     }
 
     @Override
@@ -175,7 +198,7 @@ public record MemoryMessages(Supplier<MessageRows> rows, Supplier<Transactions> 
 
     @Override
     public boolean drop(StoredMessage message) {
-        return rows.get().delete(message.id());
+        return !hasReceiver(message, child -> !child.removed()) && rows.get().drop(message);
     }
 
     @Override

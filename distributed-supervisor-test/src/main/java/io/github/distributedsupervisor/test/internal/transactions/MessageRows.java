@@ -124,20 +124,38 @@ public final class MessageRows {
         return rows.remove(id) != null;
     }
 
-    synchronized boolean fail(long id, MessageFailure failure) {
-        return isDue(id) && note(id, failure);
+    synchronized void deleteEvent(StoredMessage event) {
+        rows.computeIfPresent(event.id(), (id, row) -> row.dueSince() == event.dueSince() ? null : row);
     }
 
-    synchronized void rename(String former, String receiver) {
+    synchronized boolean drop(StoredMessage message) {
+        return isStillDue(message) && delete(message.id());
+    }
+
+    private boolean isStillDue(StoredMessage read) {
+        StoredMessage row = rows.get(read.id());
+        return row != null
+                && isDue(row)
+                && row.dueSince() == read.dueSince()
+                && row.receiver().equals(read.receiver());
+    }
+
+    synchronized boolean fail(StoredMessage message, MessageFailure failure) {
+        return isStillDue(message) && note(message.id(), failure);
+    }
+
+    synchronized boolean rename(String former, String receiver) {
+        boolean found = rows.values().stream().anyMatch(row -> row.receiver().equals(former));
         rows.replaceAll((id, row) -> row.receiver().equals(former)
                 ? new StoredMessage(id, receiver, row.dueSince(), row.content(), row.failure())
                 : row);
+        return found;
     }
 
-    synchronized boolean putOff(long id, MessageFailure failure, boolean waits) {
-        boolean noted = fail(id, failure);
+    synchronized boolean putOff(StoredMessage event, MessageFailure failure, boolean waits) {
+        boolean noted = fail(event, failure);
         if (noted && waits) {
-            delayed.add(id);
+            delayed.add(event.id());
         }
         return noted;
     }
@@ -175,7 +193,6 @@ public final class MessageRows {
     }
 
     synchronized Map<String, MessageBacklog> backlog(long now) {
-        releaseDelayed(now);
         return rows.values().stream()
                 .collect(Collectors.groupingBy(
                         MessageRows::typeOf,
@@ -185,8 +202,9 @@ public final class MessageRows {
     private MessageBacklog backlogOf(List<StoredMessage> all, long now) {
         long dead = all.stream().filter(row -> has(row, Status.DEAD_LETTER)).count();
         long refused = all.stream().filter(row -> has(row, Status.REFUSED)).count();
-        List<StoredMessage> due =
-                all.stream().filter(row -> isDue(row) || row.holdsBack(0)).toList();
+        List<StoredMessage> due = all.stream()
+                .filter(row -> isDue(row) || row.holdsBack(0) || (delayed.contains(row.id()) && row.dueSince() <= now))
+                .toList();
         long oldest = due.stream().mapToLong(StoredMessage::dueSince).min().orElse(now);
         return new MessageBacklog(
                 due.size() - dead,
