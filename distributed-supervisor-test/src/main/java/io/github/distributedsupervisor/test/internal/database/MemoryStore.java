@@ -59,7 +59,11 @@ record MemoryStore(
     }
 
     MemoryMessages table() {
-        return new MemoryMessages(() -> run(rows -> rows.messages), access::transactions, access.policies());
+        return new MemoryMessages(
+                () -> run(rows -> rows.messages),
+                access::transactions,
+                access.policies(),
+                name -> run(rows -> Optional.ofNullable(rows.children.get(name))));
     }
 
     @Override
