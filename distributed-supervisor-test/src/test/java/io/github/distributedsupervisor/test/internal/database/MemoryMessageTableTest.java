@@ -1,0 +1,27 @@
+package io.github.distributedsupervisor.test.internal.database;
+
+import io.github.distributedsupervisor.MessageTableContract;
+import io.github.distributedsupervisor.internal.transactions.MessageTable;
+import io.github.distributedsupervisor.spi.StoredChild;
+import org.junit.jupiter.api.AfterEach;
+
+class MemoryMessageTableTest extends MessageTableContract {
+
+    private final MemoryDatabase database = new MemoryDatabase();
+    private final MemoryStore store = (MemoryStore) database.connect(1).storeOf("rooms", 0, true);
+
+    @AfterEach
+    void close() {
+        database.close();
+    }
+
+    @Override
+    protected MessageTable table() {
+        return store.table();
+    }
+
+    @Override
+    protected void save(StoredChild child) {
+        store.run(rows -> rows.children.put(child.name(), child));
+    }
+}

@@ -1,0 +1,169 @@
+package io.github.distributedsupervisor;
+
+import static io.github.distributedsupervisor.internal.transactions.MessageFailure.NEVER;
+import static io.github.distributedsupervisor.internal.transactions.MessageFailure.REFUSED;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.distributedsupervisor.internal.calls.MessageContent;
+import io.github.distributedsupervisor.internal.transactions.EventRows;
+import io.github.distributedsupervisor.internal.transactions.MessageTable.Head;
+import io.github.distributedsupervisor.internal.transactions.MessageTable.NewMessage;
+import io.github.distributedsupervisor.internal.transactions.MessageTable.Position;
+import io.github.distributedsupervisor.internal.transactions.StoredMessage;
+import io.github.distributedsupervisor.operations.MessageBacklog;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+
+/** The rest of a {@link MessageTable}, which the simulation lacks: delays, listeners, ends and operators. */
+public abstract class MessageTableContract extends MessageDeliveryContract {
+
+    private void delay(String receiver, long until) {
+        commit(new NewMessage(receiver, until, true, new byte[1]));
+    }
+
+    private List<Long> due(String receiver) {
+        return ids(table().events().due(receiver, Set.of(), true, 9));
+    }
+
+    @Test
+    void aDelayedMessageIsDueOnlyWhenItIsReleased() {
+        delay("a:1", 50);
+        assertThat(table().releaseDelayed(49)).isFalse();
+
+        assertThat(table().backlog(60)).containsEntry("a", new MessageBacklog(1, 0, 0, 0, Duration.ofMillis(10)));
+        assertThat(table().heads("", 9)).isEmpty();
+        assertThat(table().withMessages(List.of("a:1"), false)).isEmpty();
+        assertThat(table().withMessages(List.of("a:1"), true)).containsExactly("a:1");
+        table().releaseDelayed(50);
+        assertThat(due("a:1")).hasSize(1);
+    }
+
+    @Test
+    void aRefusedMessageHoldsNothingBack() {
+        StoredMessage refused = send("a:1");
+        StoredMessage next = send("a:1");
+        fail(refused, REFUSED);
+
+        assertThat(due("a:1")).containsExactly(next.id());
+        assertThat(fail(refused, 50)).isFalse();
+        assertThat(table().drop(refused)).isFalse();
+        assertThat(table().failedOf("a:1")).isEmpty();
+        fail(next, NEVER);
+        assertThat(ids(table().failedOf("a:1"))).containsExactly(next.id());
+    }
+
+    @Test
+    void aMessageIsDroppedOnlyWithoutItsReceiver() {
+        child("a:1", 1, false);
+        child("a:2", 1, true);
+
+        assertThat(table().drop(send("a:1"))).isFalse();
+        assertThat(table().drop(send("a:2"))).isTrue();
+        assertThat(table().drop(send("a:3"))).isTrue();
+        assertThat(table().drop(withIdOf(send("a:4")))).isFalse();
+        assertThat(table().heads("", 9)).extracting(Head::receiver).containsExactly("a:1", "a:4");
+    }
+
+    @Test
+    void anEndedChildLosesOnlyWhatItHasSentToItself() {
+        UUID ended = UUID.randomUUID();
+        List<UUID> lives = List.of(ended, UUID.randomUUID(), MessageContent.ANY_LIFE);
+        for (UUID life : lives) {
+            byte[] content = new MessageContent(UUID.randomUUID(), "m", Map.of(), new byte[0], life).toBytes();
+            commit(new NewMessage("a:1", 50, true, content));
+        }
+
+        table().deleteOwn(Map.of(ended, "a:1"));
+
+        table().releaseDelayed(50);
+        assertThat(table().next("a:1").messages())
+                .extracting(MessageContent::onlyFor)
+                .isEqualTo(lives.subList(1, 3));
+    }
+
+    @Test
+    void anEventWaitsForItsRetryAlone() {
+        EventRows events = table().events();
+        StoredMessage failed = send("a:events");
+        StoredMessage other = send("a:events");
+
+        assertThat(events.putOff(failed, until(50), 20)).isTrue();
+        assertThat(events.putOff(failed, until(60), 20)).isFalse();
+        table().releaseDelayed(49);
+        assertThat(due("a:events")).containsExactly(other.id());
+        table().releaseDelayed(50);
+        assertThat(ids(events.due("a:events", Set.of(), true, 1))).containsExactly(failed.id());
+        assertThat(ids(events.due("a:events", Set.of(), false, 9))).containsExactly(other.id());
+        assertThat(ids(events.due("a:events", Set.of(failed.id()), true, 9))).containsExactly(other.id());
+    }
+
+    @Test
+    void eventsAreDeletedAndRenamed() {
+        child("a:events", 1, false);
+        StoredMessage finished = send("a:events");
+        StoredMessage other = send("a:events");
+
+        table().events().delete(List.of(finished, withIdOf(other)));
+
+        assertThat(table().events().rename("a:events", "b:events")).isTrue();
+        assertThat(table().events().rename("a:events", "b:events")).isFalse();
+        assertThat(table().events().putOff(other, until(50), 20)).isFalse();
+        assertThat(due("b:events")).containsExactly(other.id());
+    }
+
+    @Test
+    void aPauseHidesTheMessagesOfItsType() {
+        table().setPaused("a", true);
+        assertThat(table().hasAny()).isTrue();
+        commit(new NewMessage("a:1", 10, false, new byte[1]));
+        send("ab:1");
+
+        assertThat(table().pausedTypes()).containsExactly("a");
+        assertThat(table().next("a:1").messages()).isEmpty();
+        assertThat(table().events().due("a:1", Set.of(), false, 9)).isEmpty();
+        table().setPaused("a", false);
+        assertThat(due("a:1")).hasSize(1);
+        table().setPaused("a", true);
+        table().clear();
+        assertThat(table().hasAny()).isFalse();
+    }
+
+    @Test
+    void operatorsSeeAndChangeOnlyFailedMessages() {
+        List<StoredMessage> rows = List.of(send("a:1"), send("a:2"), send("a:3"), send("a:4"), send("b:1"));
+        List<Long> ids = ids(rows);
+        fail(rows.get(0), REFUSED);
+        fail(rows.get(1), 50);
+        table().events().putOff(rows.get(2), until(NEVER), 20);
+        delay("a:5", 99);
+        assertThat(table().explain("a", "no node")).isFalse();
+
+        assertThat(table().backlog(30)).containsEntry("a", new MessageBacklog(2, 1, 1, 1, Duration.ofMillis(20)));
+        assertThat(table().retrying()).isEqualTo(Map.of("a", 2L));
+        assertThat(table().nextAttempts(ids)).isEqualTo(Map.of(ids.get(1), 50L, ids.get(3), 10L));
+        List<StoredMessage> page = table().failed(null, Position.FIRST, 2);
+        assertThat(ids(page)).containsExactly(ids.get(2), ids.get(1));
+        assertThat(ids(table().failed("a", Position.of(page.get(1)), 9))).containsExactly(ids.get(3), ids.get(0));
+        assertThat(table().failedIds("a", true, 0, 9)).isEqualTo(ids.subList(0, 4));
+        assertThat(table().failedIds("a", false, ids.get(0), 9)).isEqualTo(ids.subList(1, 3));
+
+        assertThat(table().discard(ids.subList(3, 5))).isOne();
+        assertThat(table().repeat(ids)).isEqualTo(3);
+        assertThat(table().heads("", 9)).hasSize(4).allMatch(head -> head.retryAt() == 0);
+    }
+
+    @Test
+    void allMessagesOfAReceiverAreDeleted() {
+        fail(send("a:1"), REFUSED);
+        send("a:1");
+        delay("a:1", 50);
+
+        assertThat(table().deleteAll("a:2")).isFalse();
+        assertThat(table().deleteAll("a:1")).isTrue();
+        assertThat(table().hasAny()).isFalse();
+    }
+}
