@@ -69,7 +69,7 @@ record DueMessages(Statements statements, String table, Owner owner, Owner pause
     /** Runs such a query. The values follow those of the owner. */
     List<MessageTable.Head> heads(String sql, int rows, Object... values) {
         return statements
-                .of(Purpose.READ)
+                .of(Purpose.BACKGROUND_READ)
                 .query(
                         sql + limit(rows),
                         (row, number) -> new MessageTable.Head(row.getString(1), row.getLong(2)),
@@ -91,7 +91,9 @@ record DueMessages(Statements statements, String table, Owner owner, Owner pause
     }
 
     private List<StoredMessage> query(String content, String source, Object... values) {
-        return statements.of(Purpose.READ).query(COLUMNS + content + " FROM " + source, DueMessages::messageIn, values);
+        return statements
+                .of(Purpose.BACKGROUND_READ)
+                .query(COLUMNS + content + " FROM " + source, DueMessages::messageIn, values);
     }
 
     private static StoredMessage messageIn(ResultSet row, int number) throws SQLException {
@@ -124,7 +126,7 @@ record DueMessages(Statements statements, String table, Owner owner, Owner pause
                         .write(dialect().updateByIds(table) + " SET " + noted + THIS_ONE + condition, note, which)
                 || (!dialect().countsUnchangedRows()
                         && statements
-                                .of(Purpose.READ)
+                                .of(Purpose.BACKGROUND_READ)
                                 .exists(
                                         "SELECT 1 FROM " + table + THIS_ONE + condition + " AND "
                                                 + noted.replace(",", " AND"),
@@ -137,7 +139,9 @@ record DueMessages(Statements statements, String table, Owner owner, Owner pause
         Sql these = dialect()
                 .hasId(events.stream().map(StoredMessage::id).toList())
                 .and(dialect().isOneOf(events));
-        statements.of(Purpose.WRITE).change(dialect().deleteByIds(table) + " WHERE " + these.text(), these.values());
+        statements
+                .of(Purpose.BACKGROUND_WRITE)
+                .change(dialect().deleteByIds(table) + " WHERE " + these.text(), these.values());
     }
 
     @Override

@@ -168,7 +168,7 @@ public final class JdbcMessageTable implements MessageTable {
     @Override
     public boolean drop(StoredMessage message) {
         String sql = forms.deleteByIds(table) + THIS_ONE + " AND NOT " + hasChild("NOT c.removed");
-        return statements.of(Purpose.WRITE).write(sql, keyOf(message), owner.key(), message.receiver());
+        return statements.of(Purpose.BACKGROUND_WRITE).write(sql, keyOf(message), owner.key(), message.receiver());
     }
 
     /** Format 11 has the id of the start behind its number and the key. */
@@ -298,7 +298,7 @@ public final class JdbcMessageTable implements MessageTable {
         String due = "(retry_at > 0 OR due_at BETWEEN 0 AND " + now + ")";
         String dead = "retry_at = " + MessageFailure.NEVER;
         return statements
-                .of(Purpose.READ)
+                .of(Purpose.BACKGROUND_READ)
                 .query(
                         "SELECT "
                                 + RowSaves.each(
@@ -339,7 +339,7 @@ public final class JdbcMessageTable implements MessageTable {
 
     private <K> Map<K, Long> numbers(Class<K> key, Sql sql) {
         return statements
-                .of(Purpose.READ)
+                .of(Purpose.BACKGROUND_READ)
                 .query(sql.text(), (row, number) -> Map.entry(row.getObject(1, key), row.getLong(2)), sql.values())
                 .stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
@@ -360,7 +360,9 @@ public final class JdbcMessageTable implements MessageTable {
     public List<Long> failedIds(String type, boolean alsoNoted, long after, int limit) {
         String sql = "SELECT id FROM " + table + FAILED + (alsoNoted ? "" : " AND retry_at <> 0") + " AND " + TYPE
                 + " = ? AND id > ? ORDER BY id" + dialect.limit(limit);
-        return statements.of(Purpose.READ).query(sql, (row, number) -> row.getLong(1), owner.key(), type, after);
+        return statements
+                .of(Purpose.BACKGROUND_READ)
+                .query(sql, (row, number) -> row.getLong(1), owner.key(), type, after);
     }
 
     @Override
@@ -403,6 +405,8 @@ public final class JdbcMessageTable implements MessageTable {
     }
 
     private int changeFailed(String change, List<Long> ids) {
-        return statements.once(Purpose.WRITE).change(new Sql(change + FAILED, owner.key()).and(forms.hasId(ids)));
+        return statements
+                .once(Purpose.BACKGROUND_WRITE)
+                .change(new Sql(change + FAILED, owner.key()).and(forms.hasId(ids)));
     }
 }

@@ -7,7 +7,10 @@ enum Purpose {
     /** The list of active nodes, and their addresses. Its statements are never repeated. */
     MEMBERSHIP(1, 1),
     READ(2, 9),
-    WRITE(3, 9);
+    WRITE(3, 9),
+    /** Reads of deliveries, sweeps and operators. Their number and duration can grow with a backlog. */
+    BACKGROUND_READ(2, 9),
+    BACKGROUND_WRITE(3, 9);
 
     /** How many purposes are more urgent. */
     final int rank;
@@ -20,12 +23,25 @@ enum Purpose {
         this.seconds = seconds;
     }
 
-    /** How many connections this purpose and the less urgent ones may use together. */
+    /** How many connections the purposes that it {@link #covers} may use together. */
     int shareOf(int limit) {
-        return Math.max(1, limit - rank);
+        return Math.max(1, limit - rank - (isBackground() ? 1 : 0));
+    }
+
+    /** Whether the connections of another purpose count towards the share of this one. */
+    boolean covers(Purpose other) {
+        return other.rank >= rank && (other.isBackground() || !isBackground());
     }
 
     boolean isForChildren() {
-        return this == READ || this == WRITE;
+        return rank >= READ.rank;
+    }
+
+    boolean isWrite() {
+        return rank == WRITE.rank;
+    }
+
+    private boolean isBackground() {
+        return this == BACKGROUND_READ || this == BACKGROUND_WRITE;
     }
 }

@@ -112,7 +112,7 @@ public final class Statements {
 
     /** Writes a {@link StorableText}, whose refusal is not reported as a failure of the database. */
     Runner tryingText() {
-        return new Runner(Purpose.WRITE, Purpose.WRITE.seconds, true, true);
+        return new Runner(Purpose.BACKGROUND_WRITE, Purpose.BACKGROUND_WRITE.seconds, true, true);
     }
 
     /** Runs the statements of one purpose. All values are parameters, and a list among them stands for its elements. */
@@ -189,13 +189,13 @@ public final class Statements {
         }
 
         private <T> T run(String sql, Object[] values, Result<T> result) {
-            RuntimeException known = purpose == Purpose.WRITE ? refusals.withoutTrying() : null;
+            RuntimeException known = purpose.isWrite() ? refusals.withoutTrying() : null;
             if (known != null) {
                 throw new DataAccessResourceFailureException(String.valueOf(known.getMessage()), known.getCause());
             }
             try {
                 T value = send(sql, values, result);
-                if (purpose == Purpose.WRITE) {
+                if (purpose.isWrite()) {
                     refusals.succeeded();
                 }
                 return value;
@@ -209,11 +209,10 @@ public final class Statements {
             if (triesText && failure.getCause() instanceof SQLException refusal && SqlFailure.isOfText(refusal)) {
                 return;
             }
-            if ((purpose == Purpose.WRITE || purpose == Purpose.MEMBERSHIP)
-                    && !(failure instanceof DuplicateKeyException)) {
+            if ((purpose.isWrite() || purpose == Purpose.MEMBERSHIP) && !(failure instanceof DuplicateKeyException)) {
                 refusals.failed(failure);
             }
-            if (purpose == Purpose.WRITE
+            if (purpose.isWrite()
                     && failure.getCause() instanceof SQLException cause
                     && SqlFailure.of(cause).refusesAllWrites()) {
                 refusals.failedForAll(failure);

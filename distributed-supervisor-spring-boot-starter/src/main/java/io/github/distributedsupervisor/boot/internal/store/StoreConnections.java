@@ -6,9 +6,11 @@ import java.sql.SQLTransientConnectionException;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +22,10 @@ import org.jspecify.annotations.Nullable;
  * <p>The limit counts connections <em>on the server</em>, which a usual pool cannot do: a statement that waits for a
  * synchronous replica stays there after its client has closed the socket. So such a statement keeps its place until the
  * server says that it has ended. Logins run on threads of their own, so one that is too slow for its statement serves the
- * next one. Any thread.
+ * next one.
+ *
+ * <p>Reads and writes get their connections in the order of their arrival. Background work leaves the others one
+ * connection of each share, unless the share has only one. Any thread.
  */
 final class StoreConnections implements AutoCloseable {
 
@@ -51,7 +56,13 @@ final class StoreConnections implements AutoCloseable {
 
     private final List<Place> inUse = new ArrayList<>();
     private final List<Place> abandoned = new ArrayList<>();
-    private final List<Purpose> waiting = new ArrayList<>();
+
+    /** What each waiting thread needs, in the order of arrival. */
+    private final Map<Thread, Purpose> waiting = new LinkedHashMap<>();
+
+    /** These admit one background statement of each kind to {@link #waiting}, so a call never queues behind more. */
+    private final Map<Purpose, Semaphore> entrances =
+            Map.of(Purpose.BACKGROUND_READ, new Semaphore(1, true), Purpose.BACKGROUND_WRITE, new Semaphore(1, true));
 
     /** When each login that is under way began. */
     private final Map<Thread, Long> logins = new HashMap<>();
@@ -98,7 +109,7 @@ final class StoreConnections implements AutoCloseable {
 
     /** Waits for a connection. It must be given back or discarded. */
     Place take(Purpose purpose, int seconds) throws SQLException {
-        Place place = awaitPlace(purpose, seconds * 1_000L);
+        Place place = enter(purpose, seconds * 1_000L);
         try {
             if (place.link == null) {
                 place.link = connector.borrow();
@@ -111,9 +122,33 @@ final class StoreConnections implements AutoCloseable {
         }
     }
 
-    private synchronized Place awaitPlace(Purpose purpose, long millis) throws SQLException {
+    private Place enter(Purpose purpose, long millis) throws SQLException {
         long began = System.nanoTime();
-        waiting.add(purpose);
+        Semaphore entrance = entrances.get(purpose);
+        try {
+            if (entrance == null) {
+                return awaitPlace(purpose, began, millis);
+            }
+            if (!entrance.tryAcquire(millis, TimeUnit.MILLISECONDS)) {
+                throw busy();
+            }
+            try {
+                return awaitPlace(purpose, began, millis);
+            } finally {
+                entrance.release();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new SQLTransientConnectionException("interrupted while waiting for a connection", e);
+        }
+    }
+
+    private synchronized Place awaitPlace(Purpose purpose, long began, long millis)
+            throws SQLException, InterruptedException {
+        if (purpose.isWrite() && !idle.isEmpty()) {
+            notifyAll(); // an earlier read may take a spare connection now
+        }
+        waiting.put(Thread.currentThread(), purpose);
         try {
             while (!closed && millisSince(began) < millis) {
                 Place place = hasTurn(purpose) ? findPlace(purpose, began) : null;
@@ -122,33 +157,47 @@ final class StoreConnections implements AutoCloseable {
                 }
                 wait(GROW_MILLIS);
             }
-            throw new StoreBusyException(whyNone(), failedLogin == null ? null : failedLogin.cause());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new SQLTransientConnectionException("interrupted while waiting for a connection", e);
+            throw busy();
         } finally {
-            waiting.remove(purpose);
+            waiting.remove(Thread.currentThread());
             notifyAll();
         }
     }
 
+    private synchronized StoreBusyException busy() {
+        return new StoreBusyException(whyNone(), failedLogin == null ? null : failedLogin.cause());
+    }
+
+    /** Whether this thread is next. Only checks and heartbeats overtake a statement that has room. */
     private boolean hasTurn(Purpose purpose) {
-        for (Purpose each : Purpose.values()) {
-            if (each.rank < purpose.rank && waiting.contains(each)) {
-                return false;
-            }
-            if (each.rank <= purpose.rank && takenFrom(each) >= each.shareOf(limit)) {
+        if (!hasRoom(purpose)) {
+            return false;
+        }
+        boolean earlier = purpose.isForChildren();
+        for (Map.Entry<Thread, Purpose> each : waiting.entrySet()) {
+            Purpose other = each.getValue();
+            earlier = earlier && !each.getKey().equals(Thread.currentThread());
+            if (other.isForChildren() ? (earlier && hasRoom(other)) : other.rank < purpose.rank) {
                 return false;
             }
         }
         return true;
     }
 
-    /** How many places this purpose and the less urgent ones have. */
+    private boolean hasRoom(Purpose purpose) {
+        for (Purpose each : Purpose.values()) {
+            if (each.covers(purpose) && takenFrom(each) >= each.shareOf(limit)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Counts the places in the share of this purpose. */
     private int takenFrom(Purpose purpose) {
         int count = 0;
         for (Place place : taken()) {
-            count += place.purpose.rank >= purpose.rank ? 1 : 0;
+            count += purpose.covers(place.purpose) ? 1 : 0;
         }
         return count;
     }
@@ -187,7 +236,8 @@ final class StoreConnections implements AutoCloseable {
     }
 
     private boolean anyWrites() {
-        return waiting.contains(Purpose.WRITE) || inUse.stream().anyMatch(place -> place.purpose == Purpose.WRITE);
+        return waiting.values().stream().anyMatch(Purpose::isWrite)
+                || inUse.stream().anyMatch(place -> place.purpose.isWrite());
     }
 
     private boolean keepsLinkOf(Place place) {

@@ -1,0 +1,79 @@
+package io.github.distributedsupervisor.boot.autoconfigure;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.github.distributedsupervisor.internal.store.ClusterDatabase;
+import io.github.distributedsupervisor.internal.store.WriteResult;
+import io.github.distributedsupervisor.internal.transactions.MessageTable;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import javax.sql.DataSource;
+import org.aopalliance.intercept.MethodInterceptor;
+import org.junit.jupiter.api.Test;
+import org.springframework.aop.framework.ProxyFactory;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
+
+class BackgroundReadsTest {
+
+    private final CompletableFuture<Boolean> end = new CompletableFuture<>();
+    private final AtomicInteger hanging = new AtomicInteger();
+
+    /** Lets each query of messages hang until the end of the test. */
+    private DataSource withHangingReads(DataSource real) {
+        return new DelegatingDataSource(real) {
+            @Override
+            public Connection getConnection() throws SQLException {
+                ProxyFactory proxy = new ProxyFactory(Connection.class, (MethodInterceptor) call -> {
+                    if (Arrays.toString(call.getArguments()).matches(".*retry_at.* FROM supervised_message.*")) {
+                        hanging.incrementAndGet();
+                        end.join();
+                    }
+                    return call.proceed();
+                });
+                proxy.setTarget(super.getConnection());
+                return (Connection) proxy.getProxy();
+            }
+        };
+    }
+
+    @Test
+    void aSaveGetsAConnectionWhileAllReadsOfMessagesHang() {
+        TestDatabase database = TestDatabase.inMemory();
+        StoreContexts.runner()
+                .withPropertyValues(database.mode("shop"))
+                .withPropertyValues("distributed-supervisor.cluster.records=database")
+                .withBean("supervisorStoreDataSource", DataSource.class, () -> withHangingReads(database.unpooled()))
+                .run(context -> saveBesideReads((ClusterDatabase) StoreContexts.storeOf(context, "shop")));
+    }
+
+    private void saveBesideReads(ClusterDatabase store) throws InterruptedException {
+        MessageTable table = store.messages();
+        List<Thread> readers = List.of(
+                new Thread(() -> table.events().due("a:events", Set.of(), true, 9)),
+                new Thread(() -> table.events().due("b:events", Set.of(), false, 9)),
+                new Thread(() -> table.next("c:1")),
+                new Thread(() -> table.heads("", 9)),
+                new Thread(() -> table.backlog(9)));
+        readers.forEach(Thread::start);
+        try {
+            await().until(() -> hanging.get() >= 2
+                    && readers.stream().allMatch(each -> each.getState().name().endsWith("WAITING")));
+
+            assertThat(store.load(List.of("ann"))).isEmpty();
+            assertThat(store.fencedFor("unlisted").saveAll(List.of(StoreContexts.ann(1))))
+                    .containsExactly(WriteResult.REFUSED);
+            assertThat(hanging).hasValue(2);
+        } finally {
+            end.complete(true);
+            for (Thread reader : readers) {
+                reader.join();
+            }
+        }
+    }
+}
