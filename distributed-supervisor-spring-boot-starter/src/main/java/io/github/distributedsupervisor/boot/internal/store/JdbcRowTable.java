@@ -184,7 +184,7 @@ final class JdbcRowTable implements RowTable {
                         + " AND phase = 'PASSIVE' AND due_at BETWEEN 0 AND " + mark + " AND (due_at, child_name) > ("
                         + mark + ", ?) ORDER BY due_at, child_name"
                         + dialect.limit(limit) + ") s GROUP BY child_type";
-        return statements.of(Purpose.READ, SEARCH_SECONDS).query(sql, COUNT, owner.key(), after);
+        return statements.of(Purpose.BACKGROUND_READ, SEARCH_SECONDS).query(sql, COUNT, owner.key(), after);
     }
 
     private static boolean isMarked(@Nullable ChildStatus status) {
@@ -218,7 +218,7 @@ final class JdbcRowTable implements RowTable {
                 + String.join(" AND ", conditions.keySet()) + " ORDER BY cluster_name, supervisor_name, " + name
                 + dialect.limit(limit);
         return statements
-                .of(Purpose.READ, SEARCH_SECONDS)
+                .of(Purpose.BACKGROUND_READ, SEARCH_SECONDS)
                 .query(query.replace("#", rows), mapper, owner.key(), List.copyOf(conditions.values()));
     }
 

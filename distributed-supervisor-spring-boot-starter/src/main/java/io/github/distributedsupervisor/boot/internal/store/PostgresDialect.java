@@ -140,7 +140,7 @@ final class PostgresDialect extends TransactionDialect {
     @Override
     int changeSelected(Statements statements, Sql change, Sql ids) {
         return statements
-                .of(Purpose.WRITE)
+                .of(Purpose.BACKGROUND_WRITE)
                 .change(change.and(Sql.of("id = ANY (ARRAY(" + ids.text() + "))", ids.values())));
     }
 

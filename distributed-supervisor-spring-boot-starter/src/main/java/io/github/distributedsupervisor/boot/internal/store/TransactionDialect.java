@@ -152,8 +152,9 @@ abstract sealed class TransactionDialect permits PostgresDialect, MysqlDialect, 
      * @param change ends with a condition
      */
     int changeSelected(Statements statements, Sql change, Sql ids) {
-        List<Long> found = statements.of(Purpose.READ).query(ids.text(), (row, number) -> row.getLong(1), ids.values());
-        return found.isEmpty() ? 0 : statements.of(Purpose.WRITE).change(change.and(hasId(found)));
+        List<Long> found =
+                statements.of(Purpose.BACKGROUND_READ).query(ids.text(), (row, number) -> row.getLong(1), ids.values());
+        return found.isEmpty() ? 0 : statements.of(Purpose.BACKGROUND_WRITE).change(change.and(hasId(found)));
     }
 
     /** Ends such a query, so that it leaves out what others are changing. */
