@@ -54,6 +54,7 @@ final class EventQueue implements QueueOwner.Attempts {
 
     // guarded by this object; times are in nanoseconds
     private final ReadyEvents ready;
+    private final ReadAhead readAhead;
     private final List<StoredMessage> finished = new ArrayList<>();
 
     /** The events that a read must leave out. An id goes only when the change of its row has committed. */
@@ -66,7 +67,8 @@ final class EventQueue implements QueueOwner.Attempts {
     private final Step runs;
     private final Step deletions;
     private long failedOverAt;
-    private boolean mayHaveMore;
+    private boolean mayHaveUntried;
+    private boolean mayHaveRetries;
     private Stage stage = Stage.OPEN;
 
     /** The slot for the next attempt; null until one is needed. */
@@ -144,6 +146,8 @@ final class EventQueue implements QueueOwner.Attempts {
         this.methods = new RunningMethods(parts);
         this.delivery = new EventDelivery(parts, reception, methods);
         this.batch = BATCH + parts.type().concurrency();
+        this.readAhead =
+                new ReadAhead(batch, parts.type().interval(), parts.time().nanos());
         this.failedOverAt = reception.failedOverAt();
         this.reads = new Step(1, failedOverAt > 0 ? AFTER_FAILOVER : 0);
         this.runs = new Step(
@@ -154,7 +158,10 @@ final class EventQueue implements QueueOwner.Attempts {
     }
 
     void hinted() {
-        change(() -> mayHaveMore = true);
+        change(() -> {
+            mayHaveUntried = true;
+            mayHaveRetries = true;
+        });
     }
 
     private synchronized void change(Runnable change) {
@@ -181,15 +188,8 @@ final class EventQueue implements QueueOwner.Attempts {
             begin(ready.next());
         }
         // while nothing can be deleted, each further run might have to be repeated
-        if (stage == Stage.OPEN
-                && mayHaveMore
-                && ready.untried() < batch / 2
-                && known.size() < 5 * batch
-                && reads.mayBegin()) {
-            Set<Long> except = Set.copyOf(known);
-            mayHaveMore = false;
-            boolean withRetries = ready.retries() < batch / 2;
-            reads.begin(() -> read(except, withRetries));
+        if (stage == Stage.OPEN && (mayHaveUntried || mayHaveRetries) && known.size() < 5 * batch) {
+            readIfNeeded();
         }
         if (stage != Stage.OVER && !finished.isEmpty() && deletions.mayBegin()) {
             List<StoredMessage> events = List.copyOf(finished);
@@ -229,10 +229,29 @@ final class EventQueue implements QueueOwner.Attempts {
         return slot == null ? () -> {} : slot::release;
     }
 
-    private Runnable read(Set<Long> except, boolean withRetries) {
-        List<StoredMessage> events = new ArrayList<>(rows.due(parts.name(), except, withRetries, batch));
-        if (events.size() == batch && events.stream().allMatch(event -> event.failure() != null)) {
-            events.addAll(rows.due(parts.name(), except, false, batch)); // retries keep their low ids
+    private void readIfNeeded() {
+        long now = parts.time().nanos();
+        // the first read after a failover must find all suspects
+        int size = failedOverAt > 0 ? batch : readAhead.size(runs.most - runs.underWay, now);
+        boolean withRetries = 2 * ready.retries() < size;
+        boolean seeksUntried = mayHaveUntried;
+        boolean needed = 2 * ready.untried() < size && (seeksUntried || withRetries);
+        // an event would expire during a long interval, whose end comes back here
+        if (needed && (runs.notBefore - now <= FRESH / 2 || runs.mayBegin()) && reads.mayBegin()) {
+            Set<Long> except = Set.copyOf(known);
+            mayHaveUntried = false;
+            mayHaveRetries = mayHaveRetries && !withRetries;
+            reads.begin(() -> read(except, withRetries, seeksUntried, size));
+        }
+    }
+
+    private Runnable read(Set<Long> except, boolean withRetries, boolean seeksUntried, int size) {
+        long began = parts.time().nanos();
+        List<StoredMessage> events = new ArrayList<>(rows.due(parts.name(), except, withRetries, size));
+        boolean full = events.size() == size;
+        boolean readsTwice = full && seeksUntried && events.stream().allMatch(event -> event.failure() != null);
+        if (readsTwice) {
+            events.addAll(rows.due(parts.name(), except, false, size)); // retries keep their low ids
         }
         return () -> {
             for (StoredMessage event : events) {
@@ -242,9 +261,11 @@ final class EventQueue implements QueueOwner.Attempts {
                     suspects.add(event.id());
                 }
             }
+            readAhead.readEnded(began, parts.time().nanos());
             failedOverAt = 0;
-            mayHaveMore |= events.size() >= batch;
-            reads.pause(events.size() > 1 && events.size() < batch ? READ_PAUSE : 0);
+            mayHaveUntried |= seeksUntried && events.size() == (readsTwice ? 2 * size : size);
+            mayHaveRetries |= withRetries && full;
+            reads.pause(events.size() > 1 && !full ? READ_PAUSE : 0);
         };
     }
 
@@ -260,6 +281,7 @@ final class EventQueue implements QueueOwner.Attempts {
     private void begin(StoredMessage event) {
         boolean suspected = suspects.remove(event.id());
         runs.pause(parts.type().interval().toNanos());
+        readAhead.attemptBegins(parts.time().nanos());
         Runnable freeSlot = takeSlot();
         runs.begin(() -> {
             EventDelivery.Result result = attempt(event, suspected);
@@ -270,7 +292,8 @@ final class EventQueue implements QueueOwner.Attempts {
 
     private void readAgain(StoredMessage event) {
         known.remove(event.id());
-        mayHaveMore = true;
+        mayHaveUntried |= event.failure() == null;
+        mayHaveRetries = true;
     }
 
     private void ended(StoredMessage event, EventDelivery.Result result) {
