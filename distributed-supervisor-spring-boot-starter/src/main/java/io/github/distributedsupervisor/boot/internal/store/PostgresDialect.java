@@ -149,15 +149,24 @@ final class PostgresDialect extends TransactionDialect {
         return " FOR UPDATE SKIP LOCKED";
     }
 
-    /** Skips through the index from one receiver to the next, so a long backlog of one costs nothing. */
     @Override
     List<MessageTable.Head> heads(DueMessages due, String after, int limit) {
+        return readyHeads(due, Long.MAX_VALUE, after, limit);
+    }
+
+    /** Skips through the index from one receiver to the next, so a long backlog of one costs nothing. */
+    @Override
+    List<MessageTable.Head> readyHeads(DueMessages due, long now, String after, int limit) {
+        int maxSkipped = 50_000; // then waiting receivers fill the page, which bounds the time of the statement
         String first = "SELECT receiver, retry_at" + due.behind("#") + " LIMIT 1";
         return due.heads(
                 "WITH RECURSIVE h AS ((" + first.replace("#", "?") + ") UNION ALL SELECT n.* FROM h, LATERAL ("
-                        + first.replace("#", "h.receiver") + ") n) SELECT * FROM h",
+                        + first.replace("#", "h.receiver")
+                        + ") n) SELECT * FROM (SELECT *, row_number() OVER () AS step FROM h) s"
+                        + " WHERE retry_at <= ? OR step > " + maxSkipped,
                 limit,
                 after,
-                due.owner().key());
+                due.owner().key(),
+                now);
     }
 }

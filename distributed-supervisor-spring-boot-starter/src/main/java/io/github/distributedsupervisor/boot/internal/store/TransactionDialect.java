@@ -164,4 +164,9 @@ abstract sealed class TransactionDialect permits PostgresDialect, MysqlDialect, 
 
     /** See {@link MessageTable#heads}. */
     abstract List<MessageTable.Head> heads(DueMessages due, String after, int limit);
+
+    /** See {@link MessageTable#readyHeads}. */
+    List<MessageTable.Head> readyHeads(DueMessages due, long now, String after, int limit) {
+        return heads(due, after, limit);
+    }
 }
