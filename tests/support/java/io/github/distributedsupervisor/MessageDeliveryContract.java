@@ -105,6 +105,20 @@ public abstract class MessageDeliveryContract {
     }
 
     @Test
+    void aSweepFindsEachReceiverThatMayBeTried() {
+        fail(send("a:2"), 50);
+        send("a:1");
+        fail(send("a:3"), 0);
+        fail(send("a:4"), 51);
+        send("a:4");
+
+        assertThat(table().readyHeads(50, "", 2)).containsExactly(new Head("a:1", 0), new Head("a:2", 50));
+        assertThat(table().readyHeads(50, "a:2", 9))
+                .filteredOn(head -> head.retryAt() <= 50)
+                .containsExactly(new Head("a:3", 0));
+    }
+
+    @Test
     void onlyTheOwnerOfTheReceiverNotesAFailure() {
         StoredMessage message = send("a:1");
         assertThat(table().fail(message, until(40), 2)).isFalse();

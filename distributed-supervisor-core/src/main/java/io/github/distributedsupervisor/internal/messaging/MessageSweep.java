@@ -96,7 +96,7 @@ public final class MessageSweep {
         }
         paused = table.pausedTypes();
         releaseDelayed();
-        List<MessageTable.Head> page = table.heads(afterOfAll, PAGE);
+        List<MessageTable.Head> page = table.readyHeads(context.time().epochMillis(), afterOfAll, PAGE);
         if (page.size() == PAGE || !afterOfAll.isEmpty()) {
             receiving.forEach(type -> afterOfType.putIfAbsent(type, type + ":"));
         }

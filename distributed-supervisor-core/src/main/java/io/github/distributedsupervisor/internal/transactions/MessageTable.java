@@ -122,6 +122,11 @@ public interface MessageTable {
     /** The next receivers that have due messages, in the order of the index. */
     List<Head> heads(String after, int limit);
 
+    /** Like {@link #heads}, but may leave out the receivers whose first message has to wait beyond this time. */
+    default List<Head> readyHeads(long now, String after, int limit) {
+        return heads(after, limit);
+    }
+
     /** By type. */
     Map<String, MessageBacklog> backlog(long now);
 

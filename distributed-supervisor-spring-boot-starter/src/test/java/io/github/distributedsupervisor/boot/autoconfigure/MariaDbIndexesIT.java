@@ -26,6 +26,7 @@ class MariaDbIndexesIT {
             table -> assertThat(table.next("a:1").messages()).hasSize(1),
             table -> assertThat(table.events().due("a:1", Set.of(), false, 9)).hasSize(1),
             table -> assertThat(table.heads("", 9)).hasSize(1),
+            table -> assertThat(table.readyHeads(9, "", 9)).hasSize(1),
             table -> assertThat(table.releaseDelayed(9)).isFalse());
 
     private final TestDatabase database = MessageStore.newDatabase();

@@ -49,9 +49,20 @@ public enum Dialect {
 
     /** That script, and what has been added to the table since. Messages work without the additions. */
     List<String> messagesScripts() {
-        return this == MYSQL
-                ? List.of(messagesScript())
-                : List.of(messagesScript(), script().replace("cluster-", "messages-2-"));
+        return switch (this) {
+            case POSTGRESQL -> List.of(messagesScript(), messagesAddition(2), messagesAddition(3));
+            case MYSQL -> List.of(messagesScript(), messagesAddition(3));
+            case H2 -> List.of(messagesScript(), messagesAddition(2));
+        };
+    }
+
+    /** Returns the script with the index for the delayed messages of a receiver. */
+    String awaitedIndexScript() {
+        return this == MYSQL ? messagesScript() : messagesAddition(2);
+    }
+
+    private String messagesAddition(int number) {
+        return script().replace("cluster-", "messages-" + number + "-");
     }
 
     TransactionDialect transactions() {

@@ -35,8 +35,8 @@ record DueMessages(Statements statements, String table, Owner owner, Owner pause
         Sql excepted = dialect().hasId(except);
         return hints.run(() -> query(
                 BEGINNING,
-                byDueTime() + OF_RECEIVER + " AND (SELECT MIN(receiver) FROM " + byDueTime() + OF_RECEIVER + ") IS NULL"
-                        + (withRetries ? "" : " AND failure IS NULL")
+                (withRetries ? byDueTime() + OF_RECEIVER : untriedOfReceiver()) + " AND (SELECT MIN(receiver) FROM "
+                        + byDueTime() + OF_RECEIVER + ") IS NULL"
                         + (except.isEmpty() ? "" : " AND NOT (" + excepted.text() + ")")
                         + " ORDER BY receiver, id"
                         + limit(limit),
@@ -46,6 +46,14 @@ record DueMessages(Statements statements, String table, Owner owner, Owner pause
                 pauses.key(),
                 Collections.nCopies(2, MessageTable.typeOf(receiver)),
                 except.isEmpty() ? List.of() : excepted.values()));
+    }
+
+    /** Selects what has not failed. MySQL has no partial index for that, but such a row has no time for a retry. */
+    private String untriedOfReceiver() {
+        return hints.tableWith(IndexHints.READY)
+                        .map(hinted -> hinted + OF_RECEIVER + " AND retry_at = 0")
+                        .orElseGet(() -> byDueTime() + OF_RECEIVER)
+                + " AND failure IS NULL";
     }
 
     private TransactionDialect dialect() {

@@ -20,6 +20,10 @@ final class IndexHints {
     static final Index DUE =
             Index.needed("supervised_message_due", "", "cluster_name", "supervisor_name", "due_at", "receiver", "id");
 
+    /** The optional index of {@code messages-3-mysql.sql}. */
+    static final Index READY = Index.needed(
+            "supervised_message_ready", "", "cluster_name", "supervisor_name", "due_at", "retry_at", "receiver", "id");
+
     private static final Logger LOGGER = LogText.logger(IndexHints.class);
 
     /** The error for an index that is missing, invisible or ignored. */

@@ -21,6 +21,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -57,6 +58,9 @@ public final class JdbcMessageTable implements MessageTable {
 
     /** Has one row for each paused type, so that a pause needs no other table. No supervisor can have this name. */
     private final Owner pauses;
+
+    /** Lies in the future when a test has released the retries of events early, which a sweep must then find. */
+    private final AtomicLong releasedUntil = new AtomicLong();
 
     private volatile boolean exists;
 
@@ -202,11 +206,10 @@ public final class JdbcMessageTable implements MessageTable {
         Set<String> found =
                 alsoDelayed ? names(sql + "= 0 UNION " + sql + "> 0", values, values) : names(sql + "= 0", values);
         if (alsoDelayed && StoreConnections.millisSince(began) > SLOW_LOOKUP_MILLIS && !advisedIndex.getAndSet(true)) {
-            List<String> scripts = dialect.messagesScripts();
             LOGGER.info(
                     "It was slow to look for delayed messages to children that expire. If the table '{}' lacks the index for that, create it{}",
                     table,
-                    ClusterSchema.howToRun(scripts.get(scripts.size() - 1), true));
+                    ClusterSchema.howToRun(dialect.awaitedIndexScript(), true));
         }
         return found;
     }
@@ -254,6 +257,7 @@ public final class JdbcMessageTable implements MessageTable {
 
     @Override
     public boolean releaseDelayed(long now) {
+        releasedUntil.accumulateAndGet(now, Math::max);
         return rows.hints().run(() -> releaseBatch(now));
     }
 
@@ -266,6 +270,11 @@ public final class JdbcMessageTable implements MessageTable {
     @Override
     public List<Head> heads(String after, int limit) {
         return rows.hints().run(() -> forms.heads(rows, after, limit));
+    }
+
+    @Override
+    public List<Head> readyHeads(long now, String after, int limit) {
+        return rows.hints().run(() -> new ReadyHeads(rows, Math.max(now, releasedUntil.get())).after(after, limit));
     }
 
     // ---- operators

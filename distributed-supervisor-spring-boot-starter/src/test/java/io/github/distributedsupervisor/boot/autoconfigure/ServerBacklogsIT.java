@@ -1,0 +1,157 @@
+package io.github.distributedsupervisor.boot.autoconfigure;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.distributedsupervisor.boot.Clusters;
+import io.github.distributedsupervisor.internal.transactions.MessageFailure;
+import io.github.distributedsupervisor.internal.transactions.MessageTable;
+import io.github.distributedsupervisor.internal.transactions.MessageTable.Head;
+import java.util.Collections;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.IntConsumer;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.condition.EnabledIf;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.jdbc.core.JdbcTemplate;
+
+/** Counts what the server reads beside a backlog and ten times that: pages on PostgreSQL, and rows on MySQL. */
+@EnabledIf(Clusters.HAS_SERVER)
+class ServerBacklogsIT {
+
+    /** Enough for PostgreSQL to consider a generic plan. */
+    private static final int RUNS = 15;
+
+    private static final long NOW = 1_000;
+    private static final long LATER = NOW + 3_600_000;
+
+    private final TestDatabase database = MessageStore.newDatabase();
+    private final JdbcTemplate sql = database.sql();
+    private final boolean postgres = database.url().startsWith("jdbc:postgresql");
+
+    @BeforeEach
+    void createTable() {
+        new MessageStore(database).close();
+        sql.execute("ALTER TABLE supervised_message "
+                + (postgres ? "SET (autovacuum_enabled = false)" : "STATS_AUTO_RECALC = 0"));
+    }
+
+    /** Inserts due messages, which have failed if they have a time for a retry. A {@code #} becomes their number. */
+    private void insert(String receiver, int count, long retryAt) {
+        String row = "('shop', 'rooms', '" + receiver + "', 0, 1, " + retryAt + (retryAt > 0 ? ", 'down'" : ", NULL")
+                + ", '')";
+        sql.execute("INSERT INTO supervised_message"
+                + " (cluster_name, supervisor_name, receiver, due_at, due_since, retry_at, failure, content) VALUES "
+                + IntStream.range(0, count)
+                        .mapToObj(i -> row.replace("#", count + "-" + i))
+                        .collect(Collectors.joining(", ")));
+    }
+
+    private void analyze() {
+        sql.execute((postgres ? "ANALYZE" : "ANALYZE TABLE") + " supervised_message");
+    }
+
+    private long readSoFar() {
+        if (!postgres) {
+            return sql.query("SHOW GLOBAL STATUS LIKE 'Handler_read%'", (row, number) -> row.getLong(2)).stream()
+                    .mapToLong(Long::longValue)
+                    .sum();
+        }
+        // a session reports its counts when it ends
+        String sessions = "SELECT COUNT(*) FROM pg_stat_activity WHERE datname = current_database()";
+        Clusters.await().until(() -> sql.queryForObject(sessions, Long.class) == 1);
+        return sql.queryForObject(
+                "SELECT heap_blks_read + heap_blks_hit + idx_blks_read + idx_blks_hit"
+                        + " FROM pg_statio_user_tables WHERE relname = 'supervised_message'",
+                Long.class);
+    }
+
+    private long costOf(String what, Consumer<MessageTable> query) {
+        long before = readSoFar();
+        try (MessageStore store = new MessageStore(database)) {
+            Collections.nCopies(RUNS, store.table).forEach(query);
+        }
+        long cost = (readSoFar() - before) / RUNS;
+        System.out.println(what + ": " + cost + (postgres ? " pages" : " rows") + " for each read");
+        return cost;
+    }
+
+    /** Checks the cost with statistics from before the backlog, with new ones, and without the optional index. */
+    private void staysCheap(String what, int size, IntConsumer backlog, Consumer<MessageTable> query) {
+        backlog.accept(size);
+        long small = costOf(what + ", " + size, query);
+        backlog.accept(9 * size);
+        long large = costOf(what + ", ten times as many", query);
+        analyze();
+        long analyzed = costOf(what + ", with new statistics", query);
+        sql.execute(
+                postgres
+                        ? "DROP INDEX supervised_message_untried"
+                        : "ALTER TABLE supervised_message DROP INDEX supervised_message_ready");
+        long withoutIndex = costOf(what + ", without the index", query);
+
+        assertThat(Math.max(large, analyzed)).isLessThan(small + 20).isLessThan(withoutIndex / 4);
+    }
+
+    /** Leaves statistics in which no message has failed. */
+    private void analyzeGoodDay(int rows) {
+        if (rows > 0) {
+            insert("mail:events", rows, 0);
+            analyze();
+            sql.execute("DELETE FROM supervised_message");
+            if (postgres) {
+                sql.execute("VACUUM supervised_message");
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 500})
+    void aNewEventCostsTheSameBesideDueRetries(int analyzedRows) {
+        analyzeGoodDay(analyzedRows);
+        insert("mail:events", 1, 0);
+
+        staysCheap(
+                "due retries",
+                5_000,
+                count -> insert("mail:events", count, 1),
+                table -> assertThat(table.events().due("mail:events", Set.of(-1L), false, 4))
+                        .hasSize(1));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 500})
+    void aSweepCostsTheSameBesideWaitingMessages(int analyzedRows) {
+        analyzeGoodDay(analyzedRows);
+        insert("a:new", 1, 0);
+        insert("a:retried", 1, NOW);
+        IntConsumer waiting = count -> {
+            insert("b:#", count / 2, LATER);
+            insert("c:#", count / 2, MessageFailure.NEVER);
+        };
+
+        staysCheap(
+                "waiting messages",
+                2_000,
+                waiting,
+                table -> assertThat(table.readyHeads(NOW, "", 1_000))
+                        .startsWith(new Head("a:new", 0), new Head("a:retried", NOW)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {200, 2_000})
+    void messagesBehindWaitingOnesHideNoReceiver(int count) {
+        insert("a:#", count, LATER);
+        insert("a:#", count, 0);
+        insert("b:1", 1, 0);
+
+        costOf(
+                "messages behind " + count + " waiting ones",
+                table -> assertThat(table.readyHeads(NOW, "", 3_000))
+                        .endsWith(new Head("b:1", 0))
+                        .hasSize(postgres || count < 1_000 ? 1 : count + 1));
+    }
+}
