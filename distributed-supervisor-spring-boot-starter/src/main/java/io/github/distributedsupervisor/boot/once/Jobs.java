@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
@@ -33,12 +32,21 @@ final class Jobs implements ScheduledJob.Runner {
 
     @Override
     public void run(ScheduledRun due, Schedule schedule) {
-        run(due, schedule, Objects.requireNonNull(schedulers.get(schedule)));
+        run(due, schedule, schedulerOf(schedule));
     }
 
     /** The method runs on this thread, which has the transaction. */
     void runInTransaction(ScheduledRun due, Schedule schedule) {
-        run(due, schedule, Objects.requireNonNull(schedulers.get(schedule)).inTransaction());
+        run(due, schedule, schedulerOf(schedule).inTransaction());
+    }
+
+    /** Puts the run off until Spring has chosen the scheduler, at the end of the application's start. */
+    private JobScheduler schedulerOf(Schedule schedule) {
+        JobScheduler scheduler = schedulers.get(schedule);
+        if (scheduler == null) {
+            throw new RunPutOffException();
+        }
+        return scheduler;
     }
 
     private void run(ScheduledRun due, Schedule schedule, JobScheduler scheduler) {
