@@ -5,6 +5,7 @@ import static io.github.distributedsupervisor.internal.host.ChildLife.NO_REPLY;
 import io.github.distributedsupervisor.internal.child.Confirmation;
 import io.github.distributedsupervisor.internal.child.RunningChild;
 import io.github.distributedsupervisor.internal.decisions.ClusterView;
+import io.github.distributedsupervisor.internal.decisions.RunPlanner;
 import io.github.distributedsupervisor.internal.host.HostedChild.Stage;
 import io.github.distributedsupervisor.internal.protocol.NodeReply;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
@@ -49,6 +50,16 @@ public final class ChildStops {
     public void passivateIdle() {
         dueRuns.runDue();
         idle.find(parts.time().millis()).forEach(child -> life.leave(child, departures.sleep(child), NO_REPLY));
+    }
+
+    /** Puts a child to sleep before its time, unless it has work, a timer or a stream. For the test kit. */
+    public void passivateEarly(String name) {
+        HostedChild child = children.find(name);
+        if (child != null
+                && IdleChildren.isIdle(child)
+                && !RunPlanner.isDue(child.record().spec(), parts.time().epochMillis())) {
+            life.leave(child, departures.sleep(child), NO_REPLY);
+        }
     }
 
     /**

@@ -83,12 +83,15 @@ public final class IdleChildren {
     }
 
     private boolean hasNothingToDo(HostedChild child) {
+        return isIdle(child) && !hasRunSoon.test(child);
+    }
+
+    static boolean isIdle(HostedChild child) {
         return child.is(HostedChild.Stage.RUNNING)
                 && child.mailbox.size() == 0
                 && !child.process().hasTimers()
                 && !child.process().delaysStop()
                 && !child.process().hasCrashed() // its end is on the way, and a sleep would hide it
-                && !child.process().isSaving()
-                && !hasRunSoon.test(child);
+                && !child.process().isSaving();
     }
 }

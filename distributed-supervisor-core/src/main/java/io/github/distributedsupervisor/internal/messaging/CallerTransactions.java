@@ -35,6 +35,11 @@ public final class CallerTransactions {
         return transaction == null ? "" : ". It was called in " + advice(transaction);
     }
 
+    /** Warns of a call from this thread, if it has such a transaction. */
+    public void called(String child) {
+        called(child, current());
+    }
+
     /** Warns once for each name of a transaction. */
     void called(String child, @Nullable String transaction) {
         if (transaction != null
