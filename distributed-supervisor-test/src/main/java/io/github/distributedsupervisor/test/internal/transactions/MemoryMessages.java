@@ -31,18 +31,28 @@ import org.jspecify.annotations.Nullable;
  * @param rows fails while the node cannot reach the database
  * @param application the transactions of the node
  * @param children finds the row of a child; null in a test without a cluster, where nothing competes for a receiver
+ * @param batchSize how many messages a child reads at once
  */
 public record MemoryMessages(
         Supplier<MessageRows> rows,
         Supplier<Transactions> application,
         MessagePolicies policies,
-        @Nullable Function<String, Optional<StoredChild>> children)
+        @Nullable Function<String, Optional<StoredChild>> children,
+        int batchSize)
         implements MessageTable, EventRows {
 
     private static final int BATCH = 50;
 
     public MemoryMessages(Supplier<MessageRows> rows, Supplier<Transactions> application, MessagePolicies policies) {
         this(rows, application, policies, null);
+    }
+
+    public MemoryMessages(
+            Supplier<MessageRows> rows,
+            Supplier<Transactions> application,
+            MessagePolicies policies,
+            @Nullable Function<String, Optional<StoredChild>> children) {
+        this(rows, application, policies, children, BATCH);
     }
 
     @Override
@@ -68,8 +78,8 @@ public record MemoryMessages(
 
     @Override
     public Batch next(String receiver) {
-        List<StoredMessage> next = rows.get().next(receiver, BATCH);
-        return Batch.limited(next, next.size() == BATCH);
+        List<StoredMessage> next = rows.get().next(receiver, batchSize);
+        return Batch.limited(next, next.size() == batchSize);
     }
 
     @Override

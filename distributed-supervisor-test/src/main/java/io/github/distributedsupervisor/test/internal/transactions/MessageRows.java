@@ -41,6 +41,15 @@ public final class MessageRows {
         this.inserted = inserted;
     }
 
+    public synchronized MessageRows copy() {
+        MessageRows copy = new MessageRows(inserted);
+        copy.rows.putAll(rows);
+        copy.delayed.addAll(delayed);
+        copy.paused.addAll(paused);
+        copy.lastId = lastId;
+        return copy;
+    }
+
     public synchronized List<StoredMessage> all() {
         return List.copyOf(rows.values());
     }
