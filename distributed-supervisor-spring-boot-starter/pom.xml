@@ -307,6 +307,21 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>org.flywaydb</groupId>
+      <artifactId>flyway-core</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.flywaydb</groupId>
+      <artifactId>flyway-database-postgresql</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-testkit</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.springframework.modulith</groupId>
       <artifactId>spring-modulith-test</artifactId>
       <version>${spring-modulith.version}</version>
@@ -393,6 +408,7 @@
                 <dep>org.assertj:*</dep>
                 <dep>org.awaitility:*</dep>
                 <dep>org.mockito:*</dep>
+                <dep>org.junit.platform:*</dep>
                 <dep>org.hamcrest:*</dep>
                 <dep>org.testcontainers:testcontainers</dep>
                 <dep>org.yaml:*</dep>
@@ -421,6 +437,8 @@
                 <dep>jakarta.jms:jakarta.jms-api</dep>
                 <dep>org.hibernate.validator:hibernate-validator</dep>
                 <dep>org.apache.tomcat.embed:tomcat-embed-el</dep>
+                <!-- Found by Flyway at run time. -->
+                <dep>org.flywaydb:flyway-database-postgresql</dep>
                 <!-- Drivers, named by their URLs. -->
                 <dep>com.h2database:h2</dep>
                 <dep>org.postgresql:postgresql</dep>

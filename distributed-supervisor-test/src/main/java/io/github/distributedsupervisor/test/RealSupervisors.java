@@ -1,8 +1,12 @@
 package io.github.distributedsupervisor.test;
 
 import io.github.distributedsupervisor.DistributedSupervisor;
+import io.github.distributedsupervisor.exception.ChildStartException;
+import io.github.distributedsupervisor.exception.SupervisorClosedException;
+import io.github.distributedsupervisor.exception.SupervisorException;
 import io.github.distributedsupervisor.internal.client.DefaultSupervisor;
 import io.github.distributedsupervisor.internal.client.NodeReset;
+import io.github.distributedsupervisor.internal.transactions.StoreTables;
 import io.github.distributedsupervisor.operations.FailedMessage;
 import io.github.distributedsupervisor.test.internal.caller.CallerState;
 import java.time.Duration;
@@ -66,7 +70,21 @@ final class RealSupervisors implements TestSupervisor {
 
     @Override
     public void reset() {
-        all().forEach(NodeReset::run);
+        List<DefaultSupervisor> supervisors = all();
+        beans.getBeanProvider(StoreTables.class).forEach(StoreTables::prepare);
+        supervisors.forEach(each -> Waiting.until(PATIENCE, () -> tryReset(each)));
+    }
+
+    /** Returns what is in the way. A node that has missed its tables takes that for an outage until its next check. */
+    private static String tryReset(DefaultSupervisor supervisor) {
+        try {
+            NodeReset.run(supervisor);
+            return "";
+        } catch (ChildStartException | SupervisorClosedException lasting) {
+            throw lasting;
+        } catch (SupervisorException e) {
+            return "the node cannot be reset: " + e.getMessage();
+        }
     }
 
     @Override

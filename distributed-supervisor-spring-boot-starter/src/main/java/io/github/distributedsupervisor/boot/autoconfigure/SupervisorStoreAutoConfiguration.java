@@ -7,6 +7,7 @@ import io.github.distributedsupervisor.boot.internal.settings.ClusterType;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
 import io.github.distributedsupervisor.boot.internal.settings.TrainingRun;
 import io.github.distributedsupervisor.boot.internal.store.ChildStoreSchema;
+import io.github.distributedsupervisor.boot.internal.store.ClusterSchema;
 import io.github.distributedsupervisor.boot.internal.store.Indexes;
 import io.github.distributedsupervisor.boot.internal.store.ModeSwitch;
 import io.github.distributedsupervisor.boot.internal.store.Owner;
@@ -17,6 +18,7 @@ import io.github.distributedsupervisor.boot.internal.store.Tables;
 import io.github.distributedsupervisor.boot.internal.store.VolatileDatabase;
 import io.github.distributedsupervisor.boot.internal.transactions.TransactionManagers;
 import io.github.distributedsupervisor.boot.internal.transactions.TransactionalMethods;
+import io.github.distributedsupervisor.internal.transactions.StoreTables;
 import io.github.distributedsupervisor.internal.transactions.SupervisorOfTest;
 import java.util.List;
 import javax.sql.DataSource;
@@ -139,6 +141,23 @@ class SupervisorStoreAutoConfiguration {
             Owner owner = new Owner(cluster, supervisor);
             new ModeSwitch(dataSource, statements, tables, owner).refuseListedNodes();
             return database.childrenOf(owner);
+        };
+    }
+
+    @Bean
+    StoreTables supervisorStoreTables(
+            ChildStoreSchema schema,
+            DatabaseMode databaseMode,
+            SupervisorProperties properties,
+            ObjectProvider<DurableListeners> listeners) {
+        return () -> {
+            schema.prepareAgain();
+            if (properties.cluster().type() == ClusterType.DATABASE) {
+                Tables tables = new Tables(properties.store().table());
+                ClusterSchema.prepare(
+                        dataSource, tables, databaseMode.store().initializeSchema(), databaseMode.records());
+                listeners.ifAvailable(databaseMode::requireTableOf);
+            }
         };
     }
 

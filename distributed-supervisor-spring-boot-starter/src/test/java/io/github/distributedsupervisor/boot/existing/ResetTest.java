@@ -2,17 +2,23 @@ package io.github.distributedsupervisor.boot.existing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.test.TestSupervisor;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.mockito.Mockito;
@@ -42,6 +48,9 @@ import org.springframework.transaction.annotation.Transactional;
         })
 class ResetTest {
 
+    private static final List<String> TABLES =
+            List.of("supervised_child", "supervised_message", "supervisor_group", "supervisor_member");
+
     @Autowired
     DistributedSupervisor supervisor;
 
@@ -51,12 +60,27 @@ class ResetTest {
     @Autowired
     JdbcTemplate jdbc;
 
+    @TempDir
+    Path migrations;
+
     @MockitoBean
     Shop.Sender sender;
 
     @ParameterizedTest
-    @ValueSource(strings = {"nothing", "nothing", "truncate", "truncate", "drop", "nothing"})
-    void nothingIsLeftOfTheLastTest(String cleaning, ApplicationContext context) {
+    @ValueSource(
+            strings = {
+                "nothing",
+                "nothing",
+                "migrate",
+                "migrate slowly",
+                "truncate",
+                "truncate",
+                "drop",
+                "clean",
+                "clean slowly",
+                "nothing"
+            })
+    void nothingIsLeftOfTheLastTest(String cleaning, ApplicationContext context) throws IOException {
         clean(cleaning);
         test.reset();
 
@@ -78,22 +102,52 @@ class ResetTest {
         Mockito.verify(sender, Mockito.times(2)).send("2");
     }
 
-    private void clean(String cleaning) {
-        if (cleaning.equals("nothing")) {
-            return;
+    private void clean(String cleaning) throws IOException {
+        switch (cleaning) {
+            case "nothing" -> {}
+            case "truncate" -> TABLES.forEach(table -> jdbc.execute("truncate table " + table + " restart identity"));
+            case "drop" -> {
+                TABLES.forEach(table -> jdbc.execute("drop table " + table));
+                scripts().forEach(script -> new ResourceDatabasePopulator(script).execute(jdbc.getDataSource()));
+            }
+            case "clean" -> cleanWithFlyway(List.of(), () -> {});
+            case "clean slowly" -> cleanWithFlyway(List.of(), this::awaitOutage);
+            case "migrate" -> cleanWithFlyway(scripts(), () -> {});
+            case "migrate slowly" -> cleanWithFlyway(scripts(), this::awaitOutage);
+            default -> throw new IllegalArgumentException(cleaning);
         }
-        Stream.of("supervised_child", "supervised_message", "supervisor_group", "supervisor_member")
-                .forEach(table -> jdbc.execute(
-                        cleaning + " table " + table + (cleaning.equals("drop") ? "" : " restart identity")));
-        if (cleaning.equals("drop")) {
-            String platform = jdbc.execute(
-                            (Connection connection) -> connection.getMetaData().getDatabaseProductName())
-                    .toLowerCase(Locale.ROOT);
-            Stream.of("schema", "cluster", "records", "messages")
-                    .map(script -> new ClassPathResource(
-                            "io/github/distributedsupervisor/boot/store/" + script + "-" + platform + ".sql"))
-                    .forEach(script -> new ResourceDatabasePopulator(script).execute(jdbc.getDataSource()));
+    }
+
+    private void awaitOutage() {
+        await().untilAsserted(() -> assertThatThrownBy(supervisor::children).hasMessageContaining("cannot be read"));
+        await().until(() -> supervisor.operations().role().orElseThrow().databaseProblem() != null);
+    }
+
+    private void cleanWithFlyway(List<ClassPathResource> scripts, Runnable withoutTables) throws IOException {
+        Files.writeString(migrations.resolve("V1__shop.sql"), "create table stock (amount int);");
+        for (int i = 0; i < scripts.size(); i++) {
+            Files.write(
+                    migrations.resolve("V" + (i + 2) + "__supervisor.sql"),
+                    scripts.get(i).getContentAsByteArray());
         }
+        Flyway flyway = Flyway.configure()
+                .dataSource(jdbc.getDataSource())
+                .locations("filesystem:" + migrations)
+                .cleanDisabled(false)
+                .load();
+        flyway.clean();
+        withoutTables.run();
+        flyway.migrate();
+    }
+
+    private List<ClassPathResource> scripts() {
+        String platform = jdbc.execute(
+                        (Connection connection) -> connection.getMetaData().getDatabaseProductName())
+                .toLowerCase(Locale.ROOT);
+        return Stream.of("schema", "cluster", "records", "messages", "messages-2")
+                .map(script -> new ClassPathResource(
+                        "io/github/distributedsupervisor/boot/store/" + script + "-" + platform + ".sql"))
+                .toList();
     }
 
     @Test

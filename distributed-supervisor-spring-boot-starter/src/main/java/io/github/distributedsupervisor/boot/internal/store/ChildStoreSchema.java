@@ -80,6 +80,14 @@ public final class ChildStoreSchema extends DataSourceScriptDatabaseInitializer 
         return super.initializeDatabase();
     }
 
+    /** Does again what the start has done, if the table is gone. */
+    public void prepareAgain() {
+        if (whyNoTable() != null) {
+            initializeDatabase();
+            requireTable();
+        }
+    }
+
     private String platform(String product) {
         if (StringUtils.hasText(store.platform())) {
             return store.platform();
