@@ -1,6 +1,8 @@
 package io.github.distributedsupervisor.boot;
 
 import io.github.distributedsupervisor.internal.transactions.CurrentEvent;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tells a {@link DurableEventListener} about the event that it is handling.
@@ -9,7 +11,46 @@ import io.github.distributedsupervisor.internal.transactions.CurrentEvent;
  */
 public final class DurableEvent {
 
+    private static final ThreadLocal<@Nullable String> GIVEN = new ThreadLocal<>();
+
     private DurableEvent() {}
+
+    /**
+     * A direct call of a listener's method.
+     *
+     * @param <E> what the method throws
+     * @since 0.6.0
+     */
+    @FunctionalInterface
+    public interface Call<E extends Throwable> {
+
+        /**
+         * Calls the method.
+         *
+         * @throws E when the method does
+         */
+        void run() throws E;
+    }
+
+    /**
+     * Supplies the {@link #id} while a unit test calls a listener on this thread. An event that a supervisor delivers
+     * keeps its own id.
+     *
+     * @param id what {@link #id} returns
+     * @param call calls the listener
+     * @param <E> what the listener throws
+     * @throws E when the listener does
+     * @since 0.6.0
+     */
+    public static <E extends Throwable> void withId(String id, Call<E> call) throws E {
+        String outer = GIVEN.get();
+        GIVEN.set(Objects.requireNonNull(id, "id"));
+        try {
+            call.run();
+        } finally {
+            GIVEN.set(outer);
+        }
+    }
 
     /**
      * An id that is the same for each attempt, and differs for each event and listener. Give it to another system as an idempotency key.
@@ -18,12 +59,13 @@ public final class DurableEvent {
      * @throws IllegalStateException on a thread that is not handling a durable event
      */
     public static String id() {
-        String id = CurrentEvent.id();
+        String delivered = CurrentEvent.id();
+        String id = delivered != null ? delivered : GIVEN.get();
         if (id == null) {
             throw new IllegalStateException(
                     "DurableEvent.id() works only on the thread on which the supervisor delivers an event to a @DurableEventListener."
                             + " Read the id there, and pass it on to other threads. In a test, add @AutoConfigureTestSupervisor and publish the event,"
-                            + " or use Mockito's mockStatic(DurableEvent.class)");
+                            + " or call the method inside DurableEvent.withId");
         }
         return id;
     }
