@@ -7,6 +7,7 @@ import io.github.distributedsupervisor.exception.UnknownChildTypeException;
 import io.github.distributedsupervisor.internal.decisions.RunPlanner;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
 import io.github.distributedsupervisor.internal.host.HostedChild;
+import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.support.LogText;
 import java.time.Duration;
@@ -19,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
@@ -34,7 +36,14 @@ final class LocalChildren {
     private final ChildTypes types;
     private final Map<String, ProbedLife> lives = new LinkedHashMap<>();
 
-    LocalChildren(ProbedWorld world, ChildTypes types) {
+    /** The children of the fixture that this test has not used yet. */
+    private final Map<String, ChildRecord> stored = new LinkedHashMap<>();
+
+    final EntityRestores restores;
+
+    LocalChildren(ProbedWorld world, ChildTypes types, List<ChildRecord> fixture, boolean strict) {
+        fixture.forEach(record -> stored.put(record.name(), record));
+        this.restores = new EntityRestores(types, strict);
         this.world = world;
         this.types = types;
     }
@@ -49,6 +58,10 @@ final class LocalChildren {
 
     /** A declared child starts when it is first asked for, because a slice may lack its beans. */
     Optional<ProbedLife> find(String name) {
+        ChildRecord ofFixture = stored.remove(name);
+        if (ofFixture != null) {
+            add(ofFixture).takeOver();
+        }
         StoredSpec spec = declared().get(name);
         if (spec != null && !lives.containsKey(name) && !types.isUrgent(spec.type())) {
             start(spec);
@@ -56,7 +69,15 @@ final class LocalChildren {
         return Optional.ofNullable(lives.get(name)).filter(life -> life.record().live());
     }
 
+    /** Returns a child that {@link #find} has missed because it has ended. */
+    Optional<ProbedLife> ended(String name) {
+        return Optional.ofNullable(lives.get(name))
+                .filter(life -> !life.record().live());
+    }
+
+    /** Starts the children of the fixture and the declared ones. */
     void startDeclared() {
+        List.copyOf(stored.keySet()).forEach(this::find);
         for (String name : declared().keySet()) {
             try {
                 find(name);
@@ -85,20 +106,27 @@ final class LocalChildren {
             earlier.beginAgain(spec);
             return earlier;
         }
+        ProbedLife life = add(ProbedLife.created(spec, null, world.time()));
+        life.begin();
+        return life;
+    }
+
+    private ProbedLife add(ChildRecord record) {
+        StoredSpec spec = record.spec();
         ProbedLife life = new ProbedLife(
                 world,
-                spec,
+                record,
                 types::makerOf,
                 types.classOf(spec.type()).orElse(Child.class),
                 types.onDemand(spec.name()));
         lives.put(spec.name(), life);
-        life.begin();
         return life;
     }
 
     /** Runs what is due within some time. */
     void pass(Duration duration) {
         runAll();
+        all().forEach(life -> restores.beforeRunUntil(life, world.time().epochMillis() + duration.toMillis()));
         world.time().pass(duration, this::runAll);
     }
 
@@ -163,6 +191,13 @@ final class LocalChildren {
             }
         }
         throw new AssertionError("the job '" + job.name() + "' is still being retried after a minute", job.failure());
+    }
+
+    /** Stops the children as for a move, and returns all records. */
+    List<ChildRecord> handOver() {
+        all().forEach(ProbedLife::release);
+        return Stream.concat(stored.values().stream(), all().stream().map(ProbedLife::record))
+                .toList();
     }
 
     void stopAll() {

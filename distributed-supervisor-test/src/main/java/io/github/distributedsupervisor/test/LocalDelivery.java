@@ -105,6 +105,7 @@ record LocalDelivery(LocalChildren children, ChildTypes types, MessageRows rows)
         } else if (life == null) {
             table().drop(first);
         } else if (life.takesMessages()) {
+            children.restores.beforeTurn(life);
             life.hint();
         } else {
             throw new ChildUnavailableException("child '" + life.name() + "' is in quarantine");

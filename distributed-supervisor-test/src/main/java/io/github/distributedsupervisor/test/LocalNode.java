@@ -10,6 +10,7 @@ import io.github.distributedsupervisor.internal.codec.DefaultCodec;
 import io.github.distributedsupervisor.internal.codec.ValueRules;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
 import io.github.distributedsupervisor.internal.host.HostedChild;
+import io.github.distributedsupervisor.internal.messaging.CallerTransactions;
 import io.github.distributedsupervisor.internal.messaging.SendingNode;
 import io.github.distributedsupervisor.internal.node.NodePlan;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
@@ -19,6 +20,7 @@ import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.transactions.MessagePolicies;
 import io.github.distributedsupervisor.internal.transactions.MessageTable;
 import io.github.distributedsupervisor.internal.transactions.Transactions;
+import io.github.distributedsupervisor.test.internal.caller.CallerState;
 import io.github.distributedsupervisor.test.internal.probe.CallingThreads;
 import io.github.distributedsupervisor.test.internal.probe.HandTime;
 import io.github.distributedsupervisor.test.internal.transactions.MemoryMessages;
@@ -39,6 +41,7 @@ final class LocalNode implements SendingNode {
 
     final CallingThreads threads;
     final NodePlan plan;
+    final CallerTransactions callers;
     final List<SentMessage> sent = new CopyOnWriteArrayList<>();
     private final Application application;
     private final ChildTypes types;
@@ -46,12 +49,22 @@ final class LocalNode implements SendingNode {
     private final MemoryMessages table;
     private final Supplier<DistributedSupervisor> supervisor;
     private @Nullable LocalDelivery current;
+    private @Nullable Fixture fixture;
+
+    /** What the set-up of a test has left. It is only copied, so several tests can begin with it. */
+    private record Fixture(HandTime time, List<ChildRecord> children, MessageRows messages) {}
 
     /**
      * @param ofTurns may change until the application has started
      * @param ofSenders the transactions with which this thread would commit a message
+     * @param strict whether the application has the defaults v0.6 or later
      */
-    record Application(Supplier<Transactions> ofTurns, Supplier<Transactions> ofSenders, MessagePolicies policies) {}
+    record Application(
+            Supplier<Transactions> ofTurns,
+            Supplier<Transactions> ofSenders,
+            MessagePolicies policies,
+            CallerState caller,
+            boolean strict) {}
 
     LocalNode(
             NodePlan plan,
@@ -73,14 +86,26 @@ final class LocalNode implements SendingNode {
             thread.setDaemon(true);
             return thread;
         });
-        this.table = new MemoryMessages(() -> delivery().rows(), application.ofSenders(), application.policies());
+        Supplier<MessageRows> rows = () -> delivery().rows();
+        this.table = application.strict() // an entity is restored only between batches
+                ? new MemoryMessages(rows, application.ofSenders(), application.policies(), null, 1)
+                : new MemoryMessages(rows, application.ofSenders(), application.policies());
+        this.callers = new CallerTransactions(
+                application.strict() ? application.caller()::writingTransaction : () -> null,
+                types::isTransactionalEntity);
     }
 
     synchronized LocalDelivery delivery() {
         if (current == null) {
+            Fixture first = fixture != null
+                    ? fixture
+                    : new Fixture(
+                            new HandTime(System.currentTimeMillis(), threads::beforeTurns),
+                            List.of(),
+                            new MessageRows(this::note));
             ProbedWorld world = new ProbedWorld(
                     plan.name(),
-                    new HandTime(System.currentTimeMillis()),
+                    first.time().copy(),
                     threads::newThread,
                     plan.codec(),
                     plan.calls(),
@@ -91,7 +116,10 @@ final class LocalNode implements SendingNode {
                     supervisor,
                     supervisor.get()::ref,
                     this::ended);
-            current = new LocalDelivery(new LocalChildren(world, types), types, new MessageRows(this::note));
+            current = new LocalDelivery(
+                    new LocalChildren(world, types, first.children(), application.strict()),
+                    types,
+                    first.messages().copy());
         }
         return current;
     }
@@ -105,13 +133,34 @@ final class LocalNode implements SendingNode {
         return Optional.ofNullable(current).map(LocalDelivery::children);
     }
 
+    /** Returns how much time has passed for the children. */
+    synchronized Duration passed() {
+        return current == null && fixture == null ? Duration.ZERO : Duration.ofMillis(time().millis());
+    }
+
+    /** Stops the children, and returns an action that brings back their states, the messages and the time. */
+    Runnable mark() {
+        Fixture marked = used().map(children -> new Fixture(
+                        children.world.time(),
+                        children.handOver(),
+                        delivery().rows().copy()))
+                .orElse(fixture);
+        resetTo(marked);
+        return () -> resetTo(marked);
+    }
+
     void reset() {
+        resetTo(null);
+    }
+
+    private void resetTo(@Nullable Fixture next) {
         try {
             used().ifPresent(LocalChildren::stopAll);
         } finally {
             sent.clear();
             synchronized (this) {
                 current = null;
+                fixture = next;
             }
         }
     }

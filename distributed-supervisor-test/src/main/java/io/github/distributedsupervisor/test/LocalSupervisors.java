@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.test;
 
 import com.hazelcast.core.HazelcastInstance;
+import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.DistributedSupervisorBuilder;
 import io.github.distributedsupervisor.internal.node.NodePlan;
@@ -13,21 +14,31 @@ import io.github.distributedsupervisor.operations.FailedMessage;
 import io.github.distributedsupervisor.test.internal.caller.CallerState;
 import io.github.distributedsupervisor.test.internal.caller.CallerUser;
 import io.github.distributedsupervisor.test.internal.probe.CallingThreads;
+import io.github.distributedsupervisor.test.internal.probe.TurnThread;
 import io.github.distributedsupervisor.test.internal.transactions.MemoryTransactions;
 import io.github.distributedsupervisor.test.internal.transactions.TransactionsWithoutSql;
 import java.lang.reflect.Proxy;
+import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.boot.availability.ReadinessState;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.PayloadApplicationEvent;
 import org.springframework.context.annotation.Role;
+import org.springframework.core.env.Environment;
 
 /** The bean behind {@link AutoConfigureTestSupervisor}, which has all supervisors of its application. */
 @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
@@ -40,27 +51,76 @@ final class LocalSupervisors
     private static final Transactions WITHOUT_SQL = new TransactionsWithoutSql();
 
     final CallerState caller;
+
+    /** Whether the application has the defaults v0.6 or later. */
+    final boolean strict;
+
+    final RunningTests tests;
     private final CallingThreads threads;
     private final List<LocalNode> nodes = new CopyOnWriteArrayList<>();
     private final List<Object> events = new CopyOnWriteArrayList<>();
     private volatile Supplier<Transactions> application = () -> WITHOUT_SQL;
 
-    LocalSupervisors() {
+    private final AtomicBoolean started = new AtomicBoolean();
+
+    LocalSupervisors(Environment environment) {
+        this.strict = isStrict(environment);
+        this.tests = new RunningTests(strict);
         this.caller = CallerState.create();
         this.threads = new CallingThreads(
-                turns -> CallerUser.runWithout(() -> caller.runWithout(turns)),
+                turns -> CallerUser.runWithout(() -> caller.runWithout(strict ? () -> TurnThread.run(turns) : turns)),
+                strict ? TurnThread::run : LocalSupervisors::runWithInheritedValues,
                 () -> nodes.forEach(node -> node.used().ifPresent(children -> children.pass(Duration.ZERO))));
+    }
+
+    private static boolean isStrict(Environment environment) {
+        try {
+            return Defaults.parse(environment.getProperty("distributed-supervisor.defaults", "v0.2"))
+                    .includes(Defaults.V0_6);
+        } catch (IllegalArgumentException e) {
+            return false; // the starter explains a wrong value
+        }
+    }
+
+    private static void runWithInheritedValues(Runnable turns) {
+        CompletableFuture.runAsync(turns, task -> new Thread(task, "called-child").start())
+                .join();
+    }
+
+    @Override
+    public Clock clock() {
+        InstantSource ofChildren = () -> nodes.isEmpty()
+                ? Instant.now()
+                : Instant.ofEpochMilli(nodes.get(0).time().epochMillis());
+        return ofChildren.withZone(ZoneOffset.UTC);
+    }
+
+    /** Adds the time of {@link #advance} to a system clock. A fixed clock, a mock or a spy stays as it is. */
+    private Clock advancing(Clock clock) {
+        if (!Clock.systemUTC().getClass().isInstance(clock) || !clock.equals(Clock.system(clock.getZone()))) {
+            return clock;
+        }
+        InstantSource advanced = () -> clock.instant()
+                .plus(nodes.isEmpty() ? Duration.ZERO : nodes.get(0).passed());
+        return advanced.withZone(clock.getZone());
     }
 
     @Override
     public Object postProcessAfterInitialization(Object bean, String name) {
+        if (strict && bean instanceof Clock clock) {
+            return advancing(clock);
+        }
         return bean instanceof DataSource source ? caller.share(source, threads::isInTurn) : bean;
     }
 
     @Override
     public DistributedSupervisorBuilder builder(MessagePolicies policies) {
         LocalNode.Application parts = new LocalNode.Application(
-                () -> application.get(), () -> caller.sendsInTest() ? WITHOUT_SQL : application.get(), policies);
+                () -> application.get(),
+                () -> caller.sendsInTest() ? WITHOUT_SQL : application.get(),
+                policies,
+                caller,
+                strict);
         return DistributedSupervisor.builder((HazelcastInstance) Proxy.newProxyInstance(
                 getClass().getClassLoader(),
                 new Class<?>[] {HazelcastInstance.class, SupervisorAssembly.Replacement.class},
@@ -86,6 +146,9 @@ final class LocalSupervisors
 
     @Override
     public void onApplicationEvent(PayloadApplicationEvent<?> event) {
+        if (strict && event.getPayload() == ReadinessState.ACCEPTING_TRAFFIC && !started.getAndSet(true)) {
+            reset(); // what the start has done would otherwise be in the fixture of whichever class comes first
+        }
         Runnable note = () -> events.add(event.getPayload());
         List<Runnable> ofTurn = CurrentChild.outgoing();
         if (ofTurn != null && CurrentChild.transaction() == CurrentChild.InTransaction.NO) {
@@ -166,6 +229,26 @@ final class LocalSupervisors
     @Override
     public void reset() {
         threads.run(() -> nodes.forEach(LocalNode::reset));
+        forgetSends();
+    }
+
+    /** Returns an action that goes back to the present children and messages. Earlier defaults keep none of them. */
+    Runnable mark() {
+        if (!strict) {
+            reset();
+            return this::reset;
+        }
+        Map<LocalNode, Runnable> marks = new HashMap<>();
+        threads.run(() -> nodes.forEach(node -> marks.put(node, node.mark())));
+        forgetSends();
+        return () -> {
+            threads.run(() ->
+                    nodes.forEach(node -> marks.getOrDefault(node, node::reset).run()));
+            forgetSends();
+        };
+    }
+
+    private void forgetSends() {
         events.clear();
         caller.forgetSends();
     }

@@ -27,9 +27,10 @@ record LocalTarget(LocalNode node, String name, Duration timeout, boolean create
     @Override
     public ProbedLife life() {
         return node.threads
-                .get(this::receiver)
+                .get(() -> receiver().or(() -> node.children().ended(name))) // which has its receipts
                 .orElseThrow(() -> new ChildNotFoundException("there is no child '" + name
-                        + "'. Each test begins without children, and its context has the types "
+                        + "'. Each test begins without children from other tests or from the start of the application,"
+                        + " and its context has the types "
                         + node.types().known()));
     }
 
@@ -43,9 +44,11 @@ record LocalTarget(LocalNode node, String name, Duration timeout, boolean create
         CurrentChild.requireNoTransaction(name, false);
         Map<String, String> all = new HashMap<>(headers);
         all.putAll(node.contexts().capture(name));
+        node.callers.called(name);
         try {
             return node.threads.get(() -> {
                 ProbedLife life = life();
+                node.children().restores.beforeTurn(life);
                 CompletableFuture<@Nullable Object> answer = life.ask(kind, message, declared, all);
                 for (long left = timeout.dividedBy(STEP);
                         left > 0 && !answer.isDone() && life.status() == ChildStatus.RESTARTING;
@@ -99,6 +102,7 @@ record LocalTarget(LocalNode node, String name, Duration timeout, boolean create
         Map<String, String> context = node.contexts().capture(name);
         return node.threads.get(() -> {
             Optional<ProbedLife> found = receiver().filter(ProbedLife::takesMessages);
+            found.ifPresent(node.children().restores::beforeTurn);
             found.ifPresent(life -> node.threads.tell(() -> life.deliver(kind, message, context, reply -> {})));
             return found.isPresent();
         });

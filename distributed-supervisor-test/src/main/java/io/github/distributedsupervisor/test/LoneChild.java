@@ -68,7 +68,7 @@ final class LoneChild implements InstanceMaker {
                 spec.name().orElse("probe"),
                 new byte[0],
                 RestartIntensity.DEFAULT);
-        this.life = new ProbedLife(world, stored, any -> this, type, null);
+        this.life = new ProbedLife(world, ProbedLife.created(stored, null, time), any -> this, type, null);
     }
 
     void requireTransactional() {

@@ -106,18 +106,18 @@ final class ProbedLife implements RecordSaves, ProbedTarget, MemoryTransactions.
 
     ProbedLife(
             ProbedWorld world,
-            StoredSpec spec,
+            ChildRecord first,
             Function<StoredSpec, InstanceMaker> makers,
             Class<?> type,
             @Nullable StoredSpec template) {
         this.world = world;
-        this.name = spec.name();
+        this.name = first.name();
         this.template = template;
         this.time = world.time();
         this.thread = world.threads().get();
         this.codec = world.codec();
         this.calls = world.calls();
-        this.record = created(spec, null, time);
+        this.record = first;
         this.fastFailover = world.isShared() || ChildClass.of(type).fastFailover();
         this.repeats = world.isShared() || ChildClass.of(type).transactional() ? new ProbedRepeats(this, type) : null;
         this.streams = ProbedStreams.of(codec, thread, time);
@@ -154,7 +154,7 @@ final class ProbedLife implements RecordSaves, ProbedTarget, MemoryTransactions.
                 world.settings()));
     }
 
-    private static ChildRecord created(StoredSpec spec, @Nullable ChildRecord previous, HandTime time) {
+    static ChildRecord created(StoredSpec spec, @Nullable ChildRecord previous, HandTime time) {
         long now = time.epochMillis();
         return ChildRecord.create(RunPlanner.begin(spec, now), previous, NODE.id(), UUID.randomUUID(), now);
     }
@@ -164,6 +164,15 @@ final class ProbedLife implements RecordSaves, ProbedTarget, MemoryTransactions.
         record = created(spec, record, time);
         sequence = 0;
         begin();
+    }
+
+    /** Continues a child that has run before, in the place of {@link #begin}. */
+    void takeOver() {
+        if (record.phase() == Phase.PASSIVE) {
+            planWake(record);
+        } else if (takesMessages()) {
+            claim(StartReason.HANDOFF);
+        }
     }
 
     /** Returns whether a child has started on demand in the place of one that has ended. */
@@ -240,10 +249,7 @@ final class ProbedLife implements RecordSaves, ProbedTarget, MemoryTransactions.
         restarts = Math.max(restarts, update.history().restarts()); // a tombstone has no history
         if (update.phase() == Phase.PASSIVE) {
             stopReason = StopReason.PASSIVATED;
-            PlannedRun next = RunPlanner.first(update.spec());
-            if (next != null) {
-                time.schedule(() -> wakeIfStill(update), next.next() - time.epochMillis(), TimeUnit.MILLISECONDS);
-            }
+            planWake(update);
         }
         return CompletableFuture.completedFuture(Outcome.of(true, record).stored(fastFailover));
     }
@@ -298,6 +304,13 @@ final class ProbedLife implements RecordSaves, ProbedTarget, MemoryTransactions.
             store(record.removed(null, time.epochMillis()));
         } else {
             thread.execute(() -> claim(StartReason.RESTART));
+        }
+    }
+
+    private void planWake(ChildRecord asleep) {
+        PlannedRun next = RunPlanner.first(asleep.spec());
+        if (next != null) {
+            time.schedule(() -> wakeIfStill(asleep), next.next() - time.epochMillis(), TimeUnit.MILLISECONDS);
         }
     }
 
@@ -363,6 +376,11 @@ final class ProbedLife implements RecordSaves, ProbedTarget, MemoryTransactions.
     void deliver(Envelope.Kind kind, Object message, Map<String, String> headers, Consumer<Reply> replyTo) {
         CurrentChild.requireNoTransaction(name(), false);
         if (!record.live()) {
+            Reply kept = repeats == null ? null : repeats.receiptOf(kind, message, headers);
+            if (kept != null) {
+                replyTo.accept(kept);
+                return;
+            }
             throw new ChildNotFoundException("there is no child '" + name() + "' any more");
         }
         if (record.phase() == Phase.QUARANTINED) {
@@ -481,8 +499,14 @@ final class ProbedLife implements RecordSaves, ProbedTarget, MemoryTransactions.
         }
     }
 
+    /** Stops the instance, if there is one, and writes its state into the record. */
+    void release() {
+        host.stops().release(name(), 0, "another", true, reply -> {});
+        thread.runAll();
+    }
+
     void move() {
-        stop(StopReason.HANDOFF, () -> host.stops().release(name(), 0, "another", true, reply -> {}));
+        stop(StopReason.HANDOFF, this::release);
         if (record.live()) {
             claim(StartReason.HANDOFF);
         }

@@ -42,7 +42,7 @@ final class ProbedRepeats {
             @Nullable OnceMethod once) {}
 
     void send(Envelope.Kind kind, Object message, Map<String, String> headers, Consumer<Reply> replyTo) {
-        OnceMethod once = kind == Envelope.Kind.INVOKE ? onceMethods.get(((Object[]) message)[0]) : null;
+        OnceMethod once = onceMethodOf(kind, message);
         long number = count++;
         open.add(number);
         // a key needs no number, with which its receipt would last as long as this sender waits
@@ -53,6 +53,16 @@ final class ProbedRepeats {
             open.remove(number);
             replyTo.accept(reply);
         });
+    }
+
+    private @Nullable OnceMethod onceMethodOf(Envelope.Kind kind, Object message) {
+        return kind == Envelope.Kind.INVOKE ? onceMethods.get(((Object[]) message)[0]) : null;
+    }
+
+    /** Returns what a child that has ended keeps for the key of a new call; null for nothing. */
+    @Nullable
+    Reply receiptOf(Envelope.Kind kind, Object message, Map<String, String> headers) {
+        return life.receiptOf(new Sent(kind, message, headers, onceMethodOf(kind, message)));
     }
 
     private void attempt(Sent sent, int attempt, Consumer<Reply> replyTo) {

@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.test;
 
 import io.github.distributedsupervisor.operations.FailedMessage;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 
@@ -38,11 +39,22 @@ public interface TestSupervisor {
 
     /**
      * Lets time pass for the children. Messages, events, retries, reminders, sleep and expiry each happen at their own time.
-     * Jobs do not run, and no other clock changes.
+     * Jobs do not run. With the defaults v0.6, a bean that is a system {@link Clock} moves forward too.
      *
      * @param duration how much time passes
      */
     void advance(Duration duration);
+
+    /**
+     * Returns the exact time of the children, which follows {@link #advance} instead of the real time. With a real
+     * node, this is the system clock.
+     *
+     * @return a clock in UTC, which stays valid for all tests of the context
+     * @since 0.6.0
+     */
+    default Clock clock() {
+        return Clock.systemUTC();
+    }
 
     /**
      * The messages and events whose last attempt has failed.

@@ -6,9 +6,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.test.AutoConfigureTestSupervisor;
 import io.github.distributedsupervisor.test.TestSupervisor;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.data.jpa.test.autoconfigure.DataJpaTest;
+import org.springframework.boot.jpa.test.autoconfigure.TestEntityManager;
 
 /** Tests the entity with its table. Each test rolls back. */
 // testing:slice
@@ -49,5 +54,28 @@ class AccountChildTest {
 
         assertThat(bookings.highestBalances()).containsExactly(new Bookings.Balance("other", 5));
         assertThat(test.sentMessages()).isEmpty();
+    }
+
+    @Nested
+    class WithSavings {
+
+        @Autowired
+        TestEntityManager entities;
+
+        @BeforeEach
+        void deposit() {
+            entities.persist(new Booking("other", 5));
+            supervisor.entity(Account.class, "savings").deposit("first", 100);
+        }
+
+        @ParameterizedTest
+        @ValueSource(longs = {30, 100})
+        void aTransferIsBooked(long amount) {
+            assertThat(supervisor.entity(Account.class, "savings").transfer("second", "rent", amount))
+                    .isEqualTo(100 - amount);
+            entities.clear();
+
+            assertThat(bookings.count()).isEqualTo(3);
+        }
     }
 }

@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.test.internal.caller;
 
 import java.util.function.BooleanSupplier;
 import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
 import org.springframework.util.ClassUtils;
 
 /** The transaction that a caller has bound to its thread. The default methods are for an application without JDBC. */
@@ -32,6 +33,11 @@ public interface CallerState {
     /** Whether a message is sent in the transaction of the test. That never commits, so the message counts at once. */
     default boolean sendsInTest() {
         return false;
+    }
+
+    /** Names the transaction that the application has on this thread; null if it has none, or only reads. */
+    default @Nullable String writingTransaction() {
+        return null;
     }
 
     /** Fails if such a message may have been rolled back. */

@@ -33,6 +33,7 @@ final class CallerTransaction implements CallerState {
     private static final Logger LOG = LogText.logger(CallerTransaction.class);
 
     private final List<Object> sources = new CopyOnWriteArrayList<>();
+    private final JoinedService joined = new JoinedService();
     private final AtomicBoolean written = new AtomicBoolean();
     private volatile @Nullable String nameOfTest;
     private volatile boolean testRuns;
@@ -55,6 +56,17 @@ final class CallerTransaction implements CallerState {
     private boolean isOfTest() {
         String name = TransactionSynchronizationManager.getCurrentTransactionName();
         return TransactionSynchronizationManager.isActualTransactionActive() && name != null && name.equals(nameOfTest);
+    }
+
+    @Override
+    public @Nullable String writingTransaction() {
+        if (isOfTest()) {
+            return joined.writingTransaction();
+        }
+        return TransactionSynchronizationManager.isActualTransactionActive()
+                        && !TransactionSynchronizationManager.isCurrentTransactionReadOnly()
+                ? Objects.requireNonNullElse(TransactionSynchronizationManager.getCurrentTransactionName(), "")
+                : null;
     }
 
     @Override

@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.test.internal.probe;
 
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -14,6 +13,8 @@ public final class CallingThreads {
 
     private enum Stage {
         OUTSIDE,
+        /** Like {@link #OUTSIDE}, but the thread leaves waiting work for later. */
+        DEFERRING,
         /** The thread has the lock, or works for one that has it. */
         INSIDE,
         IN_TURN,
@@ -27,13 +28,16 @@ public final class CallingThreads {
     private final ReentrantLock lock = new ReentrantLock();
     private final AtomicBoolean workWaits = new AtomicBoolean();
     private final Executor apart;
+    private final Executor nested;
     private final Runnable settle;
 
     /**
      * @param apart runs turns without what their caller has bound to the thread
+     * @param nested runs the turns that a turn causes on another thread, and waits for them
      * @param settle runs all work that waits
      */
-    public CallingThreads(Executor apart, Runnable settle) {
+    public CallingThreads(Executor apart, Executor nested, Runnable settle) {
+        this.nested = nested;
         this.apart = apart;
         this.settle = settle;
     }
@@ -55,7 +59,7 @@ public final class CallingThreads {
 
     /** Returns when the children have nothing more to do, unless one of them is the caller. */
     public <T> T get(Supplier<T> action) {
-        if (stage.get() != Stage.OUTSIDE) {
+        if (stage.get() != Stage.OUTSIDE && stage.get() != Stage.DEFERRING) {
             return action.get();
         }
         acquire();
@@ -70,6 +74,12 @@ public final class CallingThreads {
     /** The receiver runs after the turn that sends, so that it can call back. */
     public void tell(Runnable send) {
         in(isInTurn() ? Stage.TELLING : stage.get(), returning(send));
+    }
+
+    /** Runs an action that holds a lock which turns need. The turns that it causes run afterwards. */
+    public void beforeTurns(Runnable action) {
+        in(stage.get() == Stage.OUTSIDE ? Stage.DEFERRING : stage.get(), returning(action));
+        settleIfFree();
     }
 
     private void acquire() {
@@ -106,11 +116,9 @@ public final class CallingThreads {
     private void runTurns(Runnable turns) {
         Runnable marked = () -> in(Stage.IN_TURN, returning(turns));
         switch (stage.get()) {
-            case OUTSIDE, INSIDE -> apart.execute(marked);
+            case OUTSIDE, DEFERRING, INSIDE -> apart.execute(marked);
             // the turn that calls has bound much to its thread
-            case IN_TURN ->
-                CompletableFuture.runAsync(marked, task -> new Thread(task, "called-child").start())
-                        .join();
+            case IN_TURN -> nested.execute(marked);
             case TELLING -> {}
         }
     }

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.Queue;
 import java.util.concurrent.Delayed;
+import java.util.concurrent.Executor;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.PriorityBlockingQueue;
 import java.util.concurrent.ScheduledFuture;
@@ -25,17 +26,27 @@ public final class HandTime extends ScheduledThreadPoolExecutor implements Time,
             16, Comparator.<Task>comparingLong(task -> task.due).thenComparingLong(task -> task.number));
     private final TestThread control = new TestThread();
     private final long beginMillis;
+    private final Executor aroundControl;
     private volatile long nanos;
     private long count;
 
     /** Creates a clock. No time has passed yet. */
     public HandTime() {
-        this(BEGIN_MILLIS);
+        this(BEGIN_MILLIS, Runnable::run);
     }
 
-    public HandTime(long beginMillis) {
+    /** Creates a clock whose control tasks run inside {@code aroundControl}. */
+    public HandTime(long beginMillis, Executor aroundControl) {
         super(0);
+        this.aroundControl = aroundControl;
         this.beginMillis = beginMillis;
+    }
+
+    /** Returns a clock with the same time, and without tasks. */
+    public HandTime copy() {
+        HandTime copy = new HandTime(beginMillis, aroundControl);
+        copy.nanos = nanos;
+        return copy;
     }
 
     private final class Task extends FutureTask<Void> implements ScheduledFuture<Void> {
@@ -96,12 +107,12 @@ public final class HandTime extends ScheduledThreadPoolExecutor implements Time,
     /** Runs each task at once, because a child waits for them when it saves a checkpoint. */
     @Override
     public Timer control() {
-        return timer().on(task -> {
+        return timer().on(task -> aroundControl.execute(() -> {
             synchronized (control) {
                 control.execute(task);
                 control.runAll();
             }
-        });
+        }));
     }
 
     @Override
