@@ -168,10 +168,10 @@ class WithoutClusterTest {
     }
 
     @Test
-    void aTurnHasTheThreadOfItsCallerButNotTheUser() {
+    void aTurnHasNeitherTheThreadNorTheUserOfItsCaller() {
         SecurityContextHolder.getContext().setAuthentication(new TestingAuthenticationToken("user", ""));
         try {
-            assertThat(order.whoAsks()).isEqualTo(Thread.currentThread().getName() + " null");
+            assertThat(order.whoAsks()).isEqualTo("supervisor-test-child null");
             assertThat(SecurityContextHolder.getContext().getAuthentication().getName())
                     .isEqualTo("user");
         } finally {
