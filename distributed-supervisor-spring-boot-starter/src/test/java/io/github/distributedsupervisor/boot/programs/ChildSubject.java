@@ -39,6 +39,9 @@ final class ChildSubject implements StarterRunner.Subject {
     private final String name;
     private final Actor actor;
 
+    /** The last successful call with a key, unless its receipt may have expired. */
+    private @Nullable Step lastKeyedCall;
+
     ChildSubject(StarterRunner runner, Kind kind, Script script) {
         this.runner = runner;
         this.supervisor = runner.context().getBean(DistributedSupervisor.class);
@@ -78,6 +81,7 @@ final class ChildSubject implements StarterRunner.Subject {
             case STAY -> {}
             case SLEEP -> sleepAfter(step);
             case WAIT_AN_HOUR -> {
+                lastKeyedCall = null;
                 actor.view();
                 runner.endDelays(name);
                 runner.awaitMessages(name);
@@ -151,6 +155,12 @@ final class ChildSubject implements StarterRunner.Subject {
                 if (!kind.isPlain()) {
                     runner.ofOtherNode(script).ifPresent(rows -> seen.put(Aspect.SAVED_AT_ANSWER, savedState(rows)));
                 }
+                if (failure == null && step.work() == Work.KEYED_CALL && !kind.isPlain()) {
+                    lastKeyedCall = step;
+                    if (step.has(Effect.TERMINATION)) {
+                        retryLastCall(step);
+                    }
+                }
             }
             case MESSAGE, KEYED_MESSAGE -> {
                 send(step);
@@ -180,6 +190,20 @@ final class ChildSubject implements StarterRunner.Subject {
                 script.cue = new Script.Cue(Step.of(0, Work.CALL)); // the runs of later instances do nothing
             }
             case JOB -> throw new IllegalArgumentException("a child is no job");
+        }
+    }
+
+    /** Fails unless the child, which has ended, answers from its receipt. */
+    private void retryLastCall(Step step) {
+        Actor ended = supervisor.existingEntity(kind.name(), script.id, Actor.class);
+        try {
+            if (step.returnsFuture()) {
+                ended.keyedLater(step.requestKey()).join();
+            } else {
+                ended.keyed(step.requestKey());
+            }
+        } catch (CheckedException | IOException e) {
+            throw new IllegalStateException("the retry has got another answer", e);
         }
     }
 
@@ -267,5 +291,8 @@ final class ChildSubject implements StarterRunner.Subject {
     public void close() {
         supervisor.terminateChild(name);
         Script.RUNNING.remove(script.id);
+        if (lastKeyedCall != null) {
+            retryLastCall(lastKeyedCall);
+        }
     }
 }
