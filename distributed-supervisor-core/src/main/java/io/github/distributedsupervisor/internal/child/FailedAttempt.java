@@ -7,6 +7,7 @@ import io.github.distributedsupervisor.internal.child.TurnRules.End;
 import io.github.distributedsupervisor.internal.child.TurnRules.WorkKind;
 import io.github.distributedsupervisor.internal.transactions.MessageFailure;
 import io.github.distributedsupervisor.internal.transactions.RetryRules;
+import io.github.distributedsupervisor.internal.transactions.Transactions;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +19,15 @@ import org.jspecify.annotations.Nullable;
 public record FailedAttempt(End end, @Nullable Throwable failure, String cause, boolean cheap) {
 
     public static final String ASKED_FOR_ROLLBACK = "its method has asked for a rollback";
+
+    /** Treats an attempt whose connection could not write like one that has got no connection. */
+    public FailedAttempt excusedBy(Transactions transactions) {
+        return (end == End.TRANSIENT_FAILURE || end == End.UNKNOWN_COMMIT)
+                        && failure != null
+                        && transactions.causeOf(failure) == Transactions.Cause.READ_ONLY
+                ? new FailedAttempt(End.NO_TRANSACTION, failure, cause, cheap)
+                : this;
+    }
 
     /** Decides what its row says next. A pure function. */
     public MessageFailure next(RetryRules rules, int losses) {

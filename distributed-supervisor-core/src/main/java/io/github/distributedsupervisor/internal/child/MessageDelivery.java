@@ -247,7 +247,9 @@ final class MessageDelivery implements Work {
 
     private MessageFailure next(EndOfTurn ended, String cause) {
         boolean cheap = stage != Stage.WITHOUT_TRANSACTION && ended.end() != End.UNKNOWN_COMMIT && !ended.timedOut();
-        return new FailedAttempt(ended.end(), ended.failure(), cause, cheap).next(rules(), losses);
+        return new FailedAttempt(ended.end(), ended.failure(), cause, cheap)
+                .excusedBy(parts.owner().owner().transactions())
+                .next(rules(), losses);
     }
 
     /** The note delays the next attempt. It also shows operators a message that never gets through, and lets them discard it. */

@@ -135,7 +135,7 @@ final class TransactionalCommits implements TurnTransactions {
         boolean byCause = switch (transactions.causeOf(failure)) {
             case CHILD -> false;
             case CONTENTION -> !expected || (ofDatabase && !chosen);
-            case DATABASE -> ofDatabase || !chosen;
+            case DATABASE, READ_ONLY -> ofDatabase || !chosen;
         };
         return !(failure instanceof Error)
                 && (byCause

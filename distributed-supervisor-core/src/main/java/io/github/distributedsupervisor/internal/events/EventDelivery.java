@@ -202,7 +202,7 @@ final class EventDelivery {
             if (failure != null && attempt.end() == TurnRules.End.CRASH) {
                 parts.host().workFailed(parts.name(), parts.subject() + " has failed", failure);
             }
-            return note(event, attempt.next(rulesFor(event), losses), true);
+            return note(event, attempt.excusedBy(parts.transactions()).next(rulesFor(event), losses), true);
         } finally {
             Optional.ofNullable(FatalError.of(failure)).ifPresent(services.fatal());
         }

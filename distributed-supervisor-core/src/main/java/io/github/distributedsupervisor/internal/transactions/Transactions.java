@@ -15,7 +15,9 @@ public interface Transactions {
         /** Another transaction has come first, or time has run out. That is no crash, but the child may list it as an answer. */
         CONTENTION,
         /** A deadlock, a serialization failure or an outage, which is neither a crash nor an answer. */
-        DATABASE
+        DATABASE,
+        /** An outage in which the pool has lent a connection to a former primary. It uses no attempt of a message. */
+        READ_ONLY
     }
 
     /** Code of the application. */
