@@ -51,6 +51,7 @@ class ArchitectureTest {
             "LifecycleChild", // the stop of a bean, until the node ends
             "PausedNode", // one entry
             "ScheduledMethod", // the work of a job, until the node ends
+            "SilentConnections", // one repeated check for each pool
             "SupervisorLifecycle", // drains, which have a time limit
             "SuspendingFunctions"); // the work of a job, until the node ends
 
@@ -124,7 +125,7 @@ class ArchitectureTest {
         assertThat(places)
                 .as("waits and queues; state the bound of a new one in WAITS_AND_QUEUES, then count it here")
                 .allMatch(WAITS_AND_QUEUES::contains)
-                .hasSize(13);
+                .hasSize(14);
     }
 
     private static boolean makesQueue(JavaCall<?> call) {

@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.boot.actuate;
 
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.boot.internal.member.OwnMember;
+import io.github.distributedsupervisor.boot.internal.pool.PoolProblem;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -21,7 +22,9 @@ class SupervisorHealthAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean(name = {"distributedSupervisorHealthIndicator", "distributedSupervisorHealthContributor"})
     HealthIndicator distributedSupervisorHealthIndicator(ListableBeanFactory beanFactory) {
-        HealthIndicator supervisors = new SupervisorHealthIndicator(Supervisors.of(beanFactory));
+        HealthIndicator supervisors = new SupervisorHealthIndicator(
+                Supervisors.of(beanFactory),
+                beanFactory.getBeanProvider(PoolProblem.class).getIfAvailable(PoolProblem::new));
         OwnMember member = beanFactory.getBeanProvider(OwnMember.class).getIfAvailable();
         return member == null || member.certificateExpiry().isEmpty()
                 ? supervisors

@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.boot.actuate;
 
 import io.github.distributedsupervisor.ChildStatus;
 import io.github.distributedsupervisor.DistributedSupervisor;
+import io.github.distributedsupervisor.boot.internal.pool.PoolProblem;
 import io.github.distributedsupervisor.operations.AuditReport;
 import io.github.distributedsupervisor.operations.MessageBacklog;
 import io.github.distributedsupervisor.operations.NodeReport;
@@ -36,16 +37,20 @@ final class SupervisorHealthIndicator extends AbstractHealthIndicator {
     static final String ROLE = "role";
 
     private final Supervisors supervisors;
+    private final PoolProblem pool;
 
-    SupervisorHealthIndicator(Supervisors supervisors) {
+    SupervisorHealthIndicator(Supervisors supervisors, PoolProblem pool) {
         super("The supervisor does not answer");
         this.supervisors = supervisors;
+        this.pool = pool;
     }
 
     @Override
     protected void doHealthCheck(Health.Builder builder) {
         boolean serves = true;
-        boolean stored = true;
+        Optional<String> ofPool = pool.current();
+        ofPool.ifPresent(problem -> builder.withDetail("connection-pool", problem));
+        boolean stored = ofPool.isEmpty();
         boolean anyStandby = false;
         for (DistributedSupervisor supervisor : supervisors.all()) {
             NodeReport report = supervisor.operations().local();

@@ -3,13 +3,17 @@ package io.github.distributedsupervisor.boot.autoconfigure;
 import com.hazelcast.core.HazelcastInstance;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.boot.internal.events.DurableListeners;
+import io.github.distributedsupervisor.boot.internal.pool.PoolProblem;
+import io.github.distributedsupervisor.boot.internal.pool.SilentConnections;
 import io.github.distributedsupervisor.boot.internal.settings.ClusterType;
+import io.github.distributedsupervisor.boot.internal.settings.RecordPlace;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
 import io.github.distributedsupervisor.boot.internal.settings.TrainingRun;
 import io.github.distributedsupervisor.boot.internal.store.ChildStoreSchema;
 import io.github.distributedsupervisor.boot.internal.store.Indexes;
 import io.github.distributedsupervisor.boot.internal.store.ModeSwitch;
 import io.github.distributedsupervisor.boot.internal.store.Owner;
+import io.github.distributedsupervisor.boot.internal.store.Sessions;
 import io.github.distributedsupervisor.boot.internal.store.Statements;
 import io.github.distributedsupervisor.boot.internal.store.StoreDatabase;
 import io.github.distributedsupervisor.boot.internal.store.SupportedDatabases;
@@ -107,12 +111,23 @@ class SupervisorStoreAutoConfiguration {
     }
 
     @Bean
+    PoolProblem supervisorPoolProblem() {
+        return new PoolProblem();
+    }
+
+    @Bean
+    SilentConnections supervisorSilentConnections(PoolProblem problem) {
+        return new SilentConnections(problem);
+    }
+
+    @Bean
     @DependsOnDatabaseInitialization
     ChildStores childStores(
             ChildStoreSchema schema,
             StoreDatabase database,
             DatabaseMode databaseMode,
             TransactionalMethods methods,
+            SilentConnections silent,
             SupervisorProperties properties,
             ConfigurableListableBeanFactory beanFactory,
             Environment environment) {
@@ -133,6 +148,11 @@ class SupervisorStoreAutoConfiguration {
             beanFactory.getBeanProvider(DurableListeners.class).ifAvailable(databaseMode::requireTableOf);
             new Indexes(dataSource, statements, tables)
                     .check(databaseMode.store().initializeSchema(), databaseMode.records());
+            if (databaseMode.records() == RecordPlace.DATABASE) {
+                DataSource ofRequests =
+                        beanFactory.getBeanProvider(DataSource.class).getIfUnique(() -> dataSource);
+                silent.watch(new Sessions(statements), dataSource, ofRequests);
+            }
             return stores;
         }
         return (cluster, supervisor) -> {

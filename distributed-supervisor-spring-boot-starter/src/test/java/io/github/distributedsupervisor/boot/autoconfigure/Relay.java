@@ -23,6 +23,7 @@ public final class Relay implements AutoCloseable {
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
     private final Set<Socket> silent = ConcurrentHashMap.newKeySet();
+    private final Set<Socket> unaware = ConcurrentHashMap.newKeySet();
     private volatile Duration loginTime = Duration.ZERO;
     private final AtomicInteger roundTrips = new AtomicInteger();
 
@@ -54,6 +55,18 @@ public final class Relay implements AutoCloseable {
     /** The open connections stay open, but nothing arrives any more. */
     void silence() {
         silent.addAll(sockets);
+    }
+
+    /** Silences the open connections so that their clients do not even learn when the server ends them. */
+    public void failOver(boolean endsSessions) {
+        Set<Socket> open = Set.copyOf(sockets);
+        silent.addAll(open);
+        open.stream()
+                .filter(each -> each.getLocalPort() == server.getLocalPort())
+                .forEach(unaware::add);
+        if (endsSessions) {
+            open.stream().filter(each -> !unaware.contains(each)).forEach(this::end);
+        }
     }
 
     private void accept() {
@@ -104,7 +117,9 @@ public final class Relay implements AutoCloseable {
             // the other side is ended below
         } finally {
             end(from);
-            end(to);
+            if (!unaware.contains(to)) {
+                end(to);
+            }
         }
     }
 

@@ -104,6 +104,11 @@ public final class TurnFailures {
                 : "";
     }
 
+    /** Whether a server or a driver calls something read-only, which may also be the transaction alone. */
+    public static boolean mayBeReadOnly(SQLException failure) {
+        return SqlFailure.of(failure) == SqlFailure.READ_ONLY;
+    }
+
     /** In a transaction that may write, this means that the server has become a replica. */
     public static boolean isReadOnly(SQLException failure) {
         return "25006".equals(failure.getSQLState())

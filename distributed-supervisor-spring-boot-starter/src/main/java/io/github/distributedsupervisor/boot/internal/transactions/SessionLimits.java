@@ -13,6 +13,9 @@ final class SessionLimits {
 
     private static final Logger LOGGER = LogText.logger(SessionLimits.class);
 
+    /** Lets a server that answers cancel the statement first, which keeps the connection. */
+    private static final long CANCEL_SECONDS = 3;
+
     private final TurnStatements rows;
 
     /** Null before the first limit, and when all are taken back. */
@@ -30,11 +33,23 @@ final class SessionLimits {
         rows.begin(connection, idleSeconds);
     }
 
-    void limitAnswers(Connection connection, int seconds) throws SQLException {
+    /** Makes the timeout of a transaction hold on a silent connection, where a cancellation has no effect. */
+    void enforce(Connection connection, int timeoutSeconds) throws SQLException {
+        long seconds = timeoutSeconds + CANCEL_SECONDS;
+        int usual = connection.getNetworkTimeout();
+        if (usual == 0 || usual > TimeUnit.SECONDS.toMillis(seconds)) {
+            limitAnswers(connection, seconds);
+        }
+    }
+
+    void limitAnswers(Connection connection, long seconds) throws SQLException {
         limited = connection;
         try {
-            usualMillis = connection.getNetworkTimeout();
-            connection.setNetworkTimeout(Runnable::run, (int) TimeUnit.SECONDS.toMillis(seconds));
+            if (usualMillis == null) {
+                usualMillis = connection.getNetworkTimeout();
+            }
+            int millis = (int) Math.min(Integer.MAX_VALUE, TimeUnit.SECONDS.toMillis(seconds));
+            connection.setNetworkTimeout(Runnable::run, millis);
         } catch (SQLException e) {
             // MariaDB's driver reports a closed connection as an error of syntax here
             throw connection.isValid(1) ? e : new SQLException("the connection is closed", "08003", e);

@@ -149,6 +149,10 @@ public record SpringTransactions(
     @Override
     public Cause causeOf(Throwable failure) {
         List<Throwable> causes = causesOf(failure);
+        if (causes.stream().anyMatch(each -> each instanceof SQLException sql && TurnFailures.mayBeReadOnly(sql))
+                && methods.managers.evictReadOnly()) {
+            return Cause.READ_ONLY;
+        }
         if (causes.stream().anyMatch(SpringTransactions::isOfDatabase)) {
             return Cause.DATABASE;
         }

@@ -1,5 +1,7 @@
 package io.github.distributedsupervisor.boot.internal.transactions;
 
+import io.github.distributedsupervisor.boot.internal.pool.PoolProblem;
+import io.github.distributedsupervisor.boot.internal.pool.ReadOnlyConnections;
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
 import io.github.distributedsupervisor.boot.internal.store.Borrower;
 import io.github.distributedsupervisor.boot.internal.store.SupportedDatabases;
@@ -10,6 +12,7 @@ import io.github.distributedsupervisor.internal.transactions.ConnectionPool;
 import io.github.distributedsupervisor.internal.transactions.CurrentEvent;
 import io.github.distributedsupervisor.internal.transactions.Permits;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -33,6 +36,7 @@ import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.TransactionManager;
 import org.springframework.transaction.annotation.TransactionManagementConfigurer;
 import org.springframework.transaction.support.AbstractPlatformTransactionManager;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.StringUtils;
 
 /** Finds transaction managers as Spring does, and accepts only those whose transactions can write the rows of the children. */
@@ -214,9 +218,25 @@ public final class TransactionManagers {
         }
     }
 
+    /** Replaces the connections to a former primary after a refused write, and returns whether there were any. */
+    boolean evictReadOnly() {
+        PoolProblem problem = beanFactory.getBeanProvider(PoolProblem.class).getIfAvailable();
+        if (problem == null || TransactionSynchronizationManager.isActualTransactionActive()) {
+            return false; // a turn asks again after its rollback, when it holds no connection
+        }
+        Set<DataSource> sources = new HashSet<>(withTables);
+        sources.add(ofStore);
+        sources.add(ofRequests());
+        return new ReadOnlyConnections(problem).evictFrom(sources);
+    }
+
+    private DataSource ofRequests() {
+        return beanFactory.getBeanProvider(DataSource.class).getIfUnique(() -> ofStore);
+    }
+
     /** The pool that requests use. The store may have another one. */
     ConnectionPool pool() {
-        return poolOf(beanFactory.getBeanProvider(DataSource.class).getIfUnique(() -> ofStore));
+        return poolOf(ofRequests());
     }
 
     private ConnectionPool poolOf(DataSource dataSource) {

@@ -55,7 +55,7 @@ public final class TransactionalMethods {
 
     final LatestReads latestReads = new LatestReads();
 
-    private final TransactionManagers managers;
+    final TransactionManagers managers;
     private final SingletonSupplier<TransactionAttributeSource> attributes;
     private final SingletonSupplier<OutsideSql> outside;
     private final SingletonSupplier<Definition> afterMethod;

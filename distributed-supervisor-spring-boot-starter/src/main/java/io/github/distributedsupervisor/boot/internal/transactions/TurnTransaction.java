@@ -49,7 +49,7 @@ final class TurnTransaction implements Transaction {
     private final SessionLimits limits;
     private final AbstractTransactionStatus status;
     private final int limitSeconds;
-    private final int answerSeconds;
+    private final int timeoutSeconds;
     private final @Nullable String isolating;
     private final long beganNanos = System.nanoTime();
     private final AfterTransaction afterwards = new AfterTransaction();
@@ -93,7 +93,7 @@ final class TurnTransaction implements Transaction {
                 ? (int) listener.idleLimit().toSeconds()
                 : USUAL_SECONDS;
         this.limitSeconds = timeout > 0 ? timeout : idleSeconds;
-        this.answerSeconds = Math.max(USUAL_SECONDS, timeout);
+        this.timeoutSeconds = timeout;
         this.isolating = isolating;
         if (isolating != null) {
             definition.setIsolationLevel(TransactionDefinition.ISOLATION_DEFAULT);
@@ -147,6 +147,9 @@ final class TurnTransaction implements Transaction {
             session.afterCommit(this::committed);
         }
         onConnection("begin", connection -> {
+            if (timeoutSeconds > 0) {
+                limits.enforce(connection, timeoutSeconds);
+            }
             isolate(connection);
             limits.begin(connection, limitSeconds);
             return true;
@@ -214,7 +217,7 @@ final class TurnTransaction implements Transaction {
             throw new BrokenTransactionException(child);
         }
         return onConnection("write the row of the child", connection -> {
-            limits.limitAnswers(connection, answerSeconds);
+            limits.limitAnswers(connection, Math.max(USUAL_SECONDS, timeoutSeconds));
             return rows.write(connection, child, row, handled);
         });
     }

@@ -1,0 +1,45 @@
+package io.github.distributedsupervisor.boot.internal.pool;
+
+import io.github.distributedsupervisor.boot.internal.store.Sessions;
+import io.github.distributedsupervisor.internal.support.LogText;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Collection;
+import java.util.Optional;
+import javax.sql.DataSource;
+import org.slf4j.Logger;
+
+/**
+ * Replaces pooled connections to a former primary. A refused write does not prove one, because the application may have
+ * written in a read-only transaction, or to another database. So the pool is asked. Any thread.
+ */
+public record ReadOnlyConnections(PoolProblem problem) {
+
+    private static final Logger LOGGER = LogText.logger(ReadOnlyConnections.class);
+    private static final String READ_ONLY = "Connections of the application's pool are read-only";
+
+    /**
+     * Returns whether a pool has such connections, or has just had them. Called on the thread whose write was refused,
+     * after its transaction, because a pool prefers the connection that has come back last.
+     */
+    public boolean evictFrom(Collection<DataSource> sources) {
+        sources.forEach(this::check);
+        return problem.current().equals(Optional.of(READ_ONLY));
+    }
+
+    private void check(DataSource source) {
+        try (Connection connection = source.getConnection()) {
+            if (Sessions.isReadOnly(connection)) {
+                problem.note(READ_ONLY);
+                Optional<Hikari> pool = Hikari.behind(source);
+                if (pool.isPresent()) {
+                    pool.get().renew();
+                } else {
+                    connection.unwrap(Connection.class).close(); // its pool drops it at the next use
+                }
+            }
+        } catch (SQLException | RuntimeException e) {
+            LOGGER.debug("Cannot ask whether a connection is read-only", e);
+        }
+    }
+}

@@ -1,0 +1,303 @@
+package io.github.distributedsupervisor.boot.containment;
+
+import static io.github.distributedsupervisor.boot.Clusters.await;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.zaxxer.hikari.HikariDataSource;
+import com.zaxxer.hikari.HikariPoolMXBean;
+import io.github.distributedsupervisor.boot.Clusters;
+import io.github.distributedsupervisor.boot.autoconfigure.Relay;
+import io.github.distributedsupervisor.exception.RetryLaterException;
+import io.github.distributedsupervisor.operations.FailedMessage;
+import io.github.distributedsupervisor.operations.SupervisorOperations;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.SocketTimeoutException;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.health.contributor.Health;
+import org.springframework.boot.health.contributor.HealthIndicator;
+import org.springframework.boot.health.contributor.Status;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.core.StatementCallback;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/** The application's pool after a failover of the database, with the default URL. */
+@EnabledIf(Clusters.HAS_SERVER)
+class ServerPoolFailoverIT extends RunningPlant {
+
+    private static final boolean POSTGRES = System.getProperty("postgresql.url") != null;
+    private static final String URL = System.getProperty(POSTGRES ? "postgresql.url" : "mariadb.url");
+    private static final String USER = POSTGRES ? "postgres" : "root";
+    private static final int POOL_SIZE = 20;
+    private static final List<String> WORK =
+            List.of("message", "reminder", "listener", "service", "auto-commit", "transactional-job");
+
+    private final JdbcTemplate direct = new JdbcTemplate(new DriverManagerDataSource(URL, USER, ""));
+    private Relay relay;
+
+    @Override
+    List<String> database() {
+        try {
+            relay = new Relay(URL);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return List.of(
+                "spring.datasource.url=" + relay.url(),
+                "spring.datasource.username=" + USER,
+                "spring.datasource.hikari.maximum-pool-size=" + POOL_SIZE);
+    }
+
+    @AfterAll
+    @Override
+    void stop() {
+        super.stop();
+        assertThatCode(relay::close).doesNotThrowAnyException();
+    }
+
+    /** Waits for a pool of sound connections, which the watch has had time to find on the server. */
+    @BeforeEach
+    void settle() {
+        HikariPoolMXBean pool = bean(HikariDataSource.class).getHikariPoolMXBean();
+        pool.softEvictConnections();
+        await().during(Duration.ofSeconds(3))
+                .until(() -> pool.getTotalConnections() == POOL_SIZE
+                        && health().getStatus().equals(Status.UP));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void workUnderWayEndsAfterItsConnectionsFallSilent(boolean endsSessions) {
+        Set<String> begun = ConcurrentHashMap.newKeySet();
+        CompletableFuture<Boolean> silent = new CompletableFuture<>();
+        WORK.forEach(work -> submit(
+                work,
+                () -> jdbc.execute((StatementCallback<Integer>) statement -> {
+                    begun.add(work);
+                    silent.join();
+                    return statement.executeUpdate("insert into plant_row values ('" + id + "')");
+                })));
+        await().until(() -> begun.containsAll(WORK));
+        jdbc.execute("select 1"); // the pool lends this connection unchecked, so a transaction hangs as it begins
+
+        relay.failOver(endsSessions);
+        silent.complete(true);
+        CompletableFuture<Void> request = CompletableFuture.runAsync(
+                () -> inTransaction(false, () -> jdbc.execute("select 1")), task -> new Thread(task).start());
+
+        Health meanwhile = await().until(this::health, each -> each.getDetails().containsKey("connection-pool"));
+        assertThat(meanwhile.getStatus().getCode()).isEqualTo("STORE_BEHIND");
+        await().until(() -> rows() == WORK.size() && request.isDone());
+        cluster.awaitMessages();
+        assertThat(machine(id + "message").count()).isOne();
+        assertThat(machine(id + "reminder").count()).isOne();
+        assertThat(rows()).isEqualTo(WORK.size());
+    }
+
+    /** A deferred trigger holds the commit on the server until its answer can no longer arrive. */
+    @Test
+    void aCommitWithoutAnAnswerTakesEffectOnce() {
+        assumeTrue(POSTGRES);
+        direct.execute("""
+                create table plant_slow (n int);
+                create function plant_wait() returns trigger language plpgsql
+                    as 'begin perform pg_sleep(3); return null; end';
+                create constraint trigger waits after insert on plant_slow initially deferred
+                    for each row execute function plant_wait()""");
+        submit("message", () -> {
+            insert();
+            jdbc.update("insert into plant_slow values (1)");
+        });
+        await().until(() -> !direct.queryForList("select 1 from pg_stat_activity where wait_event = 'PgSleep'")
+                .isEmpty());
+
+        relay.failOver(true);
+
+        assertThat(await().ignoreExceptions().until(machine(id + "message")::count, any -> true))
+                .isOne();
+        cluster.awaitMessages();
+        assertThat(rows()).isOne();
+    }
+
+    @Test
+    void theTimeoutOfATransactionEndsAHangingTurn() {
+        AtomicReference<Throwable> seen = new AtomicReference<>();
+        String hanging = step(() -> {
+            relay.failOver(false);
+            seen.set(catchThrowable(this::insert));
+        });
+
+        assertThatThrownBy(() -> machine.withinASecond(hanging)).isInstanceOf(RetryLaterException.class);
+
+        assertThat(seen.get()).hasRootCauseInstanceOf(SocketTimeoutException.class);
+    }
+
+    @Test
+    void aLongQueryALockWaitAndASlowProviderAreLeftAlone() {
+        String sleep = POSTGRES ? "select pg_sleep(25)" : "select sleep(25)";
+        String lock = "update plant_row set subject = subject where subject = '" + id + "'";
+        AtomicInteger runs = new AtomicInteger();
+        AtomicInteger ends = new AtomicInteger();
+        insert();
+        submit("message", () -> {
+            jdbc.execute(lock);
+            runs.incrementAndGet();
+            jdbc.execute(sleep);
+            ends.incrementAndGet();
+        });
+        await().until(() -> runs.get() == 1);
+        submit("listener", () -> {
+            runs.incrementAndGet();
+            jdbc.execute(lock);
+            ends.incrementAndGet();
+        });
+        submit("service", () -> {
+            runs.incrementAndGet();
+            jdbc.execute("select 1");
+            await().until(() -> ends.get() == 2);
+            jdbc.execute("select 1");
+            ends.incrementAndGet();
+        });
+
+        await().failFast(() -> health().getDetails().containsKey("connection-pool"))
+                .until(() -> ends.get() == 3);
+        assertThat(runs).hasValue(3);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"message", "reminder", "listener", "service", "auto-commit", "transactional-job"})
+    void readOnlyConnectionsAreReplacedAndUseNoAttempt(String work) throws SQLException {
+        onEachConnection(
+                POSTGRES ? "set default_transaction_read_only = on" : "set session transaction read only", POOL_SIZE);
+
+        List<Integer> attempts = new CopyOnWriteArrayList<>();
+        submit(work, () -> {
+            operations().failed(99).forEach(each -> attempts.add(each.attempts()));
+            insert();
+        });
+
+        await().until(() -> rows() == 1);
+        assertThat(attempts).allMatch(each -> each == 0);
+    }
+
+    /** Only the old connections cannot write, because the new ones are those of an administrator. */
+    @Test
+    void connectionsToAReadOnlyMysqlAreReplaced() {
+        assumeTrue(!POSTGRES);
+        HikariDataSource pool = bean(HikariDataSource.class);
+        direct.execute("create user if not exists plant@'127.0.0.1'");
+        direct.execute("grant all on children.* to plant@'127.0.0.1'");
+        pool.setUsername("plant");
+        settle();
+        pool.setUsername(USER);
+        AtomicBoolean demoted = new AtomicBoolean();
+        try {
+            submit("service", () -> {
+                if (!demoted.getAndSet(true)) {
+                    direct.execute("set global read_only = on");
+                }
+                insert();
+            });
+            await().until(() -> rows() == 1);
+        } finally {
+            direct.execute("set global read_only = off");
+        }
+    }
+
+    @Test
+    void aWriteInAReadOnlyTransactionCounts() {
+        AtomicInteger runs = new AtomicInteger();
+        publish(
+                "plain",
+                step(() -> inTransaction(true, () -> {
+                    runs.incrementAndGet();
+                    insert();
+                })));
+
+        awaitFailed(FailedMessage.Status.DEAD_LETTER, 1);
+        assertThat(runs).hasValue(2);
+        assertThat(health().getStatus()).isEqualTo(Status.UP);
+    }
+
+    @Test
+    void theSocketTimeoutOfTheManualIsAMinute() throws SQLException {
+        String url = relay.url() + (POSTGRES ? "?socketTimeout=60" : "?socketTimeout=60000");
+        try (Connection connection = DriverManager.getConnection(url, USER, "")) {
+            assertThat(connection.getNetworkTimeout()).isEqualTo(60_000);
+        }
+    }
+
+    private void submit(String work, Runnable sql) {
+        Plant.STEPS.put(work, sql::run);
+        SupervisorOperations jobs = cluster.supervisor(0).operations();
+        switch (work) {
+            case "message" ->
+                assertThatCode(() -> messagesTo(id + work).transactional(work)).doesNotThrowAnyException();
+            case "reminder" -> machine(id + work).remind(work);
+            case "listener" -> publish("required", work);
+            case "service" -> publish("plain", step(() -> inTransaction(false, sql)));
+            case "auto-commit" -> publish("plain", work);
+            default ->
+                await().ignoreExceptions()
+                        .until(() -> jobs.runNow(
+                                work,
+                                jobs.child(work)
+                                        .orElseThrow()
+                                        .schedules()
+                                        .get(0)
+                                        .name()));
+        }
+    }
+
+    private void inTransaction(boolean readOnly, Runnable sql) {
+        TransactionTemplate service = new TransactionTemplate(bean(PlatformTransactionManager.class));
+        service.setReadOnly(readOnly);
+        service.executeWithoutResult(status -> sql.run());
+    }
+
+    private void onEachConnection(String sql, int count) throws SQLException {
+        try (Connection connection = bean(HikariDataSource.class).getConnection();
+                Statement statement = connection.createStatement()) {
+            statement.execute(sql);
+            if (count > 1) {
+                onEachConnection(sql, count - 1);
+            }
+        }
+    }
+
+    @Override
+    int rows() {
+        return direct.queryForObject("select count(*) from plant_row where subject = ?", Integer.class, id);
+    }
+
+    private Health health() {
+        return cluster.node(0)
+                .applicationContext()
+                .getBean("distributedSupervisorHealthIndicator", HealthIndicator.class)
+                .health();
+    }
+}
