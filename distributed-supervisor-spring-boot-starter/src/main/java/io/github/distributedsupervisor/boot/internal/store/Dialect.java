@@ -4,6 +4,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 
 /** The databases that can decide which nodes run children. */
@@ -68,7 +69,7 @@ public enum Dialect {
     TransactionDialect transactions() {
         return switch (this) {
             case POSTGRESQL -> new PostgresDialect();
-            case MYSQL -> new MysqlDialect();
+            case MYSQL -> new MysqlDialect(Map.of());
             case H2 -> new H2Dialect();
         };
     }

@@ -7,34 +7,31 @@ import io.github.distributedsupervisor.internal.transactions.StoredMessage;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Savepoint;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns and messages on MySQL and MariaDB. Only MariaDB runs a comment that begins with {@code M!}, and only MySQL one that begins
- * with {@code !80000}. Rows are changed by their primary keys alone, because InnoDB locks all that a change reads, and the gaps too.
+ * Turns and messages on MySQL and MariaDB. Rows are changed by their primary keys alone, because InnoDB locks all that
+ * a change reads, and the gaps too. Druid's SQL firewall refuses versioned comments, a savepoint in SQL, and the
+ * variable {@code datadir}, so no statement has these.
  */
 final class MysqlDialect extends TransactionDialect {
 
-    /** Ends a query by primary key. Servers that are too old for transactional children wait instead. */
-    static final String LOCK_OR_SKIP = " FOR UPDATE /*!80001 SKIP LOCKED */ /*M!100600 SKIP LOCKED */";
-
     /** It ends with its transaction. After a deadlock, the next statement would silently begin another one. */
-    private static final String SAVEPOINT = "SAVEPOINT distributed_supervisor_turn";
+    private static final String SAVEPOINT = "distributed_supervisor_turn";
 
+    private static final ThreadLocal<@Nullable Savepoint> OF_TURN = new ThreadLocal<>();
     private static final int NO_SUCH_SAVEPOINT = 1305;
 
-    /** No setting ends with a transaction. The session keeps its own values in variables, which saves a round trip. */
-    private static final String KEEP = eachLimit("@supervisor_# = @@SESSION.#");
-
-    private static final String RESTORE = "SET " + eachLimit("SESSION # = @supervisor_#, @supervisor_# = NULL");
-    private static final String LIMIT_IDLING = eachIdleLimit("SESSION # = ?");
-    private static final String LIMIT_ALL = eachLimit("SESSION # = ?");
+    private static final String VARIABLES =
+            "SHOW VARIABLES WHERE Variable_name IN ('version', 'server_uuid', 'idle_transaction_timeout')";
 
     /** The highest limit that a server on Windows accepts. */
     private static final int MOST_SECONDS = Integer.MAX_VALUE / 1_000;
@@ -47,19 +44,43 @@ final class MysqlDialect extends TransactionDialect {
 
     private static final int ROWS_FOR_EACH_HEAD = 8;
 
-    /** A host that stops reading a large result is not idle. MariaDB's own limits override {@code wait_timeout}. */
-    private static String eachIdleLimit(String text) {
-        return RowSaves.each(List.of("wait_timeout", "net_write_timeout"), text) + " /*M! , "
-                + RowSaves.each(
-                        List.of(
-                                "idle_transaction_timeout",
-                                "idle_write_transaction_timeout",
-                                "idle_readonly_transaction_timeout"),
-                        text)
-                + " */";
+    /** Those of {@link #VARIABLES} that the server has. A driver may report the version of a proxy instead. */
+    private final Map<String, String> variables;
+
+    private final String keep;
+    private final String restore;
+    private final String limitIdling;
+    private final String limitAll;
+
+    MysqlDialect(Map<String, String> variables) {
+        this.variables = variables;
+        // No setting ends with a transaction. The session keeps its own values in variables, which saves a round trip.
+        this.keep = eachLimit("@supervisor_# = @@SESSION.#");
+        this.restore = "SET " + eachLimit("SESSION # = @supervisor_#, @supervisor_# = NULL");
+        this.limitIdling = eachIdleLimit("SESSION # = ?");
+        this.limitAll = eachLimit("SESSION # = ?");
     }
 
-    private static String eachLimit(String text) {
+    @Override
+    TransactionDialect fittedTo(Lookup server) {
+        return new MysqlDialect(server.pairs(Sql.of(VARIABLES)));
+    }
+
+    /** Servers that are too old for transactional children wait instead. */
+    @Override
+    String lockOrSkip() {
+        return MysqlRequirements.supports(variables.getOrDefault("version", "")) ? super.lockOrSkip() : " FOR UPDATE";
+    }
+
+    /** A host that stops reading a large result is not idle. MariaDB's own limits override {@code wait_timeout}. */
+    private String eachIdleLimit(String text) {
+        List<String> ofMariaDb = List.of(
+                "idle_transaction_timeout", "idle_write_transaction_timeout", "idle_readonly_transaction_timeout");
+        return RowSaves.each(List.of("wait_timeout", "net_write_timeout"), text)
+                + (variables.containsKey("idle_transaction_timeout") ? ", " + RowSaves.each(ofMariaDb, text) : "");
+    }
+
+    private String eachLimit(String text) {
         return RowSaves.each(List.of("innodb_lock_wait_timeout", "lock_wait_timeout"), text) + ", "
                 + eachIdleLimit(text);
     }
@@ -72,7 +93,8 @@ final class MysqlDialect extends TransactionDialect {
     /** Names the server, because one transaction can write to all its databases. */
     @Override
     String identity() {
-        return "HEX(CONCAT_WS(' ', @@hostname, @@port, @@datadir, @@GLOBAL.server_id /*!80000 , @@server_uuid */))";
+        return "HEX(CONCAT_WS(' ', @@hostname, @@port, @@pid_file, @@GLOBAL.server_id"
+                + (variables.containsKey("server_uuid") ? ", @@server_uuid))" : "))");
     }
 
     @Override
@@ -114,14 +136,14 @@ final class MysqlDialect extends TransactionDialect {
 
     @Override
     void requireLimits(String need, Connection connection) throws SQLException {
-        Sql.execute(connection, "SET " + KEEP + ", " + withTime(LIMIT_ALL, Duration.ofSeconds(PROBE_SECONDS)));
+        Sql.execute(connection, "SET " + keep + ", " + withTime(limitAll, Duration.ofSeconds(PROBE_SECONDS)));
         String ignored;
         try {
             ignored = Connector.ask(
                     connection,
                     "CONCAT_WS(', ', " + eachLimit("IF(@@SESSION.# = " + PROBE_SECONDS + ", NULL, '#')") + ")");
         } finally {
-            restore(connection);
+            Sql.execute(connection, restore);
         }
         if (!"".equals(ignored)) {
             throw new InvalidSupervisorSetupException(
@@ -129,15 +151,31 @@ final class MysqlDialect extends TransactionDialect {
                             + ", as some proxies do. A paused node would keep its locks for hours.",
                     "Connect to the server directly, or through a proxy that passes the settings of a session on.");
         }
+        if (!releasesSavepoints(connection)) {
+            throw new InvalidSupervisorSetupException(
+                    need + ", but its connections ignore releaseSavepoint, so a caught deadlock would go unnoticed.",
+                    "Use the version of the JDBC driver that Spring Boot manages.");
+        }
+    }
+
+    private static boolean releasesSavepoints(Connection connection) {
+        try {
+            Savepoint probe = connection.setSavepoint("distributed_supervisor_probe");
+            connection.releaseSavepoint(probe);
+            connection.releaseSavepoint(probe);
+            return false;
+        } catch (SQLException expected) {
+            return true;
+        }
     }
 
     @Override
     void begin(Connection connection, RowInTransaction turn, int idleSeconds) throws SQLException {
         if (turn.hasMethod()) {
-            Sql.execute(connection, "SET " + KEEP + ", " + withTime(LIMIT_IDLING, Duration.ofSeconds(idleSeconds)));
-            Sql.execute(connection, SAVEPOINT);
+            Sql.execute(connection, "SET " + keep + ", " + withTime(limitIdling, Duration.ofSeconds(idleSeconds)));
+            OF_TURN.set(connection.setSavepoint(SAVEPOINT));
         } else {
-            Sql.execute(connection, "SET " + KEEP + ", " + withTime(LIMIT_ALL, turn.lease()));
+            Sql.execute(connection, "SET " + keep + ", " + withTime(limitAll, turn.lease()));
         }
     }
 
@@ -146,14 +184,14 @@ final class MysqlDialect extends TransactionDialect {
             throws SQLException {
         if (turn.hasMethod()) {
             requireSameTransaction(connection, child);
-            Sql.execute(connection, "SET " + withTime(LIMIT_ALL, turn.lease()));
+            Sql.execute(connection, "SET " + withTime(limitAll, turn.lease()));
         }
         return super.write(connection, turn, changes, child);
     }
 
     private static void requireSameTransaction(Connection connection, String child) throws SQLException {
         try {
-            Sql.execute(connection, "RELEASE " + SAVEPOINT);
+            connection.releaseSavepoint(Objects.requireNonNull(OF_TURN.get()));
         } catch (SQLException e) {
             if (e.getErrorCode() != NO_SUCH_SAVEPOINT) {
                 throw e;
@@ -169,7 +207,8 @@ final class MysqlDialect extends TransactionDialect {
 
     @Override
     void restore(Connection connection) throws SQLException {
-        Sql.execute(connection, RESTORE);
+        OF_TURN.remove();
+        Sql.execute(connection, restore);
     }
 
     /** Counts the statements of the session, because only an administrator may ask about a transaction. */

@@ -19,6 +19,10 @@ record MysqlRequirements(String need, TransactionDialect.Lookup server) {
 
     private static final Pattern UNSUPPORTED = Pattern.compile("(?i)^(5\\.|10\\.[0-5]\\..*MariaDB)|TiDB|Vitess");
 
+    static boolean supports(String version) {
+        return !UNSUPPORTED.matcher(version).find();
+    }
+
     void check(Tables tables) {
         checkSettings(server.pairs(Sql.of(SETTINGS)));
         List.of(tables.child(), tables.group(), tables.message()).forEach(this::checkEngine);
@@ -34,7 +38,7 @@ record MysqlRequirements(String need, TransactionDialect.Lookup server) {
 
     private void checkSettings(Map<String, String> settings) {
         String version = settings.getOrDefault("version", "");
-        if (UNSUPPORTED.matcher(version).find()) {
+        if (!supports(version)) {
             throw refusal(
                     "the server is " + version + ", whose locks and ids follow other rules",
                     "Use MySQL 8 or MariaDB 10.6, or a later version");

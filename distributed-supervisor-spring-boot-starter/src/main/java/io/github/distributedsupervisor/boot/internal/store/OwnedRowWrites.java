@@ -123,7 +123,7 @@ record OwnedRowWrites(Statements statements, Tables tables, Owner owner, String 
             Statements.Runner reads = statements.of(Purpose.READ);
             String row = "SELECT 1 FROM " + tables.child() + Owner.WHERE + " AND child_name = ?";
             List<?> key = List.of(owner.key(), take.row().child().name());
-            if (!reads.exists(row + MysqlDialect.LOCK_OR_SKIP, key)) {
+            if (!reads.exists(row + statements.transactions().lockOrSkip(), key)) {
                 return reads.exists(
                                 row + " AND incarnation = ? AND revision = ?", key, read.incarnation(), read.revision())
                         ? Taken.LOCKED

@@ -50,6 +50,7 @@ public final class Statements {
     private final @Nullable Dialect dialect;
     private final @Nullable String flush;
     private final String emptyText;
+    private volatile @Nullable TransactionDialect fitted;
 
     /** Begins the comment by which this node, and an administrator, find its statements on the server. */
     private final String mark =
@@ -77,9 +78,14 @@ public final class Statements {
         return dialect;
     }
 
-    /** Only in the database mode. */
+    /** Only in the database mode. The first call may ask the server. */
     TransactionDialect transactions() {
-        return Objects.requireNonNull(dialect).transactions();
+        TransactionDialect known = fitted;
+        if (known == null) {
+            known = Objects.requireNonNull(dialect).transactions().fittedTo(of(Purpose.READ)::query);
+            fitted = known;
+        }
+        return known;
     }
 
     /** What stands for an empty text in the database. Parameters are converted to it. */

@@ -35,8 +35,8 @@ public final class SupportedDatabases {
      * @param need who needs them, as the beginning of a sentence
      */
     public static void requireForTurns(String need, DataSource dataSource, Tables tables) {
-        TransactionDialect dialect = requireForMode(dataSource).transactions();
         JdbcTemplate jdbc = new JdbcTemplate(dataSource);
+        TransactionDialect dialect = requireForMode(dataSource).transactions().fittedTo(jdbc::query);
         dialect.requireSafeServer(need, jdbc::query, tables);
         jdbc.execute((ConnectionCallback<Boolean>) connection -> {
             dialect.requireLimits(need, connection);

@@ -2,15 +2,19 @@ package io.github.distributedsupervisor.boot.internal.store;
 
 import io.github.distributedsupervisor.internal.store.StoreBusyException;
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.UncategorizedSQLException;
 import org.springframework.jdbc.core.ConnectionCallback;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.core.RowMapperResultSetExtractor;
 
 /**
  * Where the supervisor's tables are, for the statements that run on connections of the application. Such a connection may have
@@ -56,8 +60,21 @@ public final class TablePlace {
         Dialect dialect = Dialect.ofProduct(product).orElse(null);
         return dialect == null
                 ? product
-                : String.valueOf(
-                        Connector.ask(connection, dialect.transactions().identity()));
+                : String.valueOf(Connector.ask(
+                        connection,
+                        dialect.transactions().fittedTo(lookupOn(connection)).identity()));
+    }
+
+    /** Runs queries without parameters. */
+    private static TransactionDialect.Lookup lookupOn(Connection connection) {
+        return (sql, mapper, values) -> {
+            try (Statement statement = connection.createStatement();
+                    ResultSet rows = statement.executeQuery(sql)) {
+                return new RowMapperResultSetExtractor<>(mapper).extractData(rows);
+            } catch (SQLException e) {
+                throw new UncategorizedSQLException("identify the server", sql, e);
+            }
+        };
     }
 
     /** False when the database does not tell. */

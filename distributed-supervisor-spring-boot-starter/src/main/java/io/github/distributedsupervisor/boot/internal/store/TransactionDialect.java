@@ -30,6 +30,16 @@ abstract sealed class TransactionDialect permits PostgresDialect, MysqlDialect, 
         }
     }
 
+    /** Returns the dialect with what only this server has. The identity, the limits and the locks need that. */
+    TransactionDialect fittedTo(Lookup server) {
+        return this;
+    }
+
+    /** Ends a query by primary key, so that it finds nothing while the row is locked. */
+    String lockOrSkip() {
+        return " FOR UPDATE SKIP LOCKED";
+    }
+
     // ---- the place of the tables
 
     /** An expression that is equal on all connections whose transactions can reach the same tables. */
