@@ -31,7 +31,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -80,8 +79,7 @@ class ServerPoolFailoverIT extends RunningPlant {
     }
 
     /** Waits for a pool of sound connections, which the watch has had time to find on the server. */
-    @BeforeEach
-    void settle() {
+    private void settle() {
         HikariPoolMXBean pool = bean(HikariDataSource.class).getHikariPoolMXBean();
         pool.softEvictConnections();
         await().during(Duration.ofSeconds(3))
@@ -92,6 +90,7 @@ class ServerPoolFailoverIT extends RunningPlant {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void workUnderWayEndsAfterItsConnectionsFallSilent(boolean endsSessions) {
+        settle();
         Set<String> begun = ConcurrentHashMap.newKeySet();
         CompletableFuture<Boolean> silent = new CompletableFuture<>();
         WORK.forEach(work -> submit(
@@ -122,6 +121,7 @@ class ServerPoolFailoverIT extends RunningPlant {
     @Test
     void aCommitWithoutAnAnswerTakesEffectOnce() {
         assumeTrue(POSTGRES);
+        settle();
         direct.execute("""
                 create table plant_slow (n int);
                 create function plant_wait() returns trigger language plpgsql
@@ -145,6 +145,7 @@ class ServerPoolFailoverIT extends RunningPlant {
 
     @Test
     void theTimeoutOfATransactionEndsAHangingTurn() {
+        settle();
         AtomicReference<Throwable> seen = new AtomicReference<>();
         String hanging = step(() -> {
             relay.failOver(false);
@@ -158,6 +159,7 @@ class ServerPoolFailoverIT extends RunningPlant {
 
     @Test
     void aLongQueryALockWaitAndASlowProviderAreLeftAlone() {
+        settle();
         String sleep = POSTGRES ? "select pg_sleep(25)" : "select sleep(25)";
         String lock = "update plant_row set subject = subject where subject = '" + id + "'";
         AtomicInteger runs = new AtomicInteger();
@@ -191,6 +193,7 @@ class ServerPoolFailoverIT extends RunningPlant {
     @ParameterizedTest
     @ValueSource(strings = {"message", "reminder", "listener", "service", "auto-commit", "transactional-job"})
     void readOnlyConnectionsAreReplacedAndUseNoAttempt(String work) throws SQLException {
+        bean(HikariDataSource.class).getHikariPoolMXBean().softEvictConnections();
         onEachConnection(
                 POSTGRES ? "set default_transaction_read_only = on" : "set session transaction read only", POOL_SIZE);
 
@@ -230,6 +233,7 @@ class ServerPoolFailoverIT extends RunningPlant {
 
     @Test
     void aWriteInAReadOnlyTransactionCounts() {
+        settle();
         AtomicInteger runs = new AtomicInteger();
         publish(
                 "plain",

@@ -4,6 +4,7 @@ import io.github.distributedsupervisor.boot.internal.store.Sessions;
 import io.github.distributedsupervisor.internal.support.LogText;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.Optional;
 import javax.sql.DataSource;
@@ -23,8 +24,11 @@ public record ReadOnlyConnections(PoolProblem problem) {
      * after its transaction, because a pool prefers the connection that has come back last.
      */
     public boolean evictFrom(Collection<DataSource> sources) {
-        sources.forEach(this::check);
-        return problem.current().equals(Optional.of(READ_ONLY));
+        boolean justRenewed = problem.wasNoted(READ_ONLY, Duration.ofSeconds(1)); // avoids a storm of logins
+        sources.stream()
+                .filter(each -> !justRenewed || Hikari.behind(each).isEmpty())
+                .forEach(this::check);
+        return problem.wasNoted(READ_ONLY, PoolProblem.RECENT);
     }
 
     private void check(DataSource source) {
