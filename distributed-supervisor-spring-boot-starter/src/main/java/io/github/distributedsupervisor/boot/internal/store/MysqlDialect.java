@@ -140,8 +140,7 @@ final class MysqlDialect extends TransactionDialect {
         String ignored;
         try {
             ignored = Connector.ask(
-                    connection,
-                    "CONCAT_WS(', ', " + eachLimit("IF(@@SESSION.# = " + PROBE_SECONDS + ", NULL, '#')") + ")");
+                    connection, "CONCAT_WS(', ', " + eachLimit("IF(@@# = " + PROBE_SECONDS + ", NULL, '#')") + ")");
         } finally {
             Sql.execute(connection, restore);
         }
@@ -274,7 +273,7 @@ final class MysqlDialect extends TransactionDialect {
     }
 
     private static <T> Sql in(String columns, String marks, List<T> values) {
-        StringJoiner lists = new StringJoiner(" OR ", "(", ")").setEmptyValue("FALSE");
+        StringJoiner lists = new StringJoiner(" OR ", "(", ")").setEmptyValue("id IS NULL");
         for (int left = values.size(); left > 0; left -= LONGEST_LIST) {
             lists.add(columns + " IN (" + Sql.repeated(marks, Math.min(left, LONGEST_LIST)) + ")");
         }
