@@ -60,7 +60,7 @@ record DriverConnection(long session, Socket socket, Object activity) {
     }
 
     /**
-     * Closes the socket, so that the waiting thread gets the error of a broken connection. MariaDB's {@code abort} would
+     * Closes the socket, so that the waiting thread sees a broken connection. MariaDB's {@code abort} would
      * kill the session with the same id on the new server, and then wait behind that thread.
      */
     void cut() throws IOException {

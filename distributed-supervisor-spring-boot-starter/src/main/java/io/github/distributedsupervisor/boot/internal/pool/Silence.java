@@ -3,7 +3,7 @@ package io.github.distributedsupervisor.boot.internal.pool;
 import io.github.distributedsupervisor.boot.internal.store.Sessions.Session;
 import org.jspecify.annotations.Nullable;
 
-/** Decides whether one connection waits for an answer that will never come. Counts checks, so a pause proves nothing. */
+/** Decides whether one connection waits for an answer that never comes. Counts checks, so a pause proves nothing. */
 final class Silence {
 
     enum Verdict {
