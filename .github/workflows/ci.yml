@@ -58,7 +58,7 @@ jobs:
           path: ~/.m2
           key: maven-${{ hashFiles('**/pom.xml') }}
           restore-keys: maven-
-      - if: startsWith(matrix.script, 'full mysql')
+      - if: startsWith(matrix.script, 'full mysql') || matrix.script == 'full availability'
         uses: mamba-org/setup-micromamba@v2
       # as root, because the fault tests create network namespaces
       - name: Run .ci/${{ matrix.script }}

@@ -19,11 +19,18 @@ final class FaultMysql extends FaultDatabase {
             + " set session transaction isolation level read committed;\n";
 
     private final String product = System.getProperty("mariadb.product");
-    private final Path folder = Path.of(System.getProperty("mariadb.folder"));
-    private final String login = " --no-defaults -uroot -S " + folder.resolve("data/socket") + " ";
+    private final Path folder;
+    private final String login;
 
     FaultMysql() throws IOException, InterruptedException {
+        this(Path.of(System.getProperty("mariadb.folder")));
         send("create database " + NAME);
+    }
+
+    /** Uses the server in this folder, and creates no database. */
+    FaultMysql(Path folder) {
+        this.folder = folder;
+        this.login = " --no-defaults -uroot -S " + folder.resolve("data/socket") + " ";
     }
 
     /** Without TLS, like the other servers. */
@@ -32,7 +39,7 @@ final class FaultMysql extends FaultDatabase {
         return "jdbc:" + product + "://" + FaultNetwork.DATABASE_ADDRESS + "/" + NAME + "?user=shop&sslMode=DISABLED";
     }
 
-    private List<String> send(String sql) throws IOException, InterruptedException {
+    List<String> send(String sql) throws IOException, InterruptedException {
         return FaultNetwork.run(product + login + "-BN", sql)
                 .replace('\t', '|')
                 .lines()
@@ -82,6 +89,12 @@ final class FaultMysql extends FaultDatabase {
                 (product.equals("mysql") ? "mysqldump" + login + "--set-gtid-purged=OFF " : "mariadb-dump" + login)
                         + "--single-transaction --no-create-info --compact --hex-blob " + NAME,
                 "");
+    }
+
+    /** Dumps MariaDB's database with its position in the binary log. */
+    String dumpForReplica() throws IOException, InterruptedException {
+        return FaultNetwork.run(
+                "mariadb-dump" + login + "--single-transaction --master-data --hex-blob --databases " + NAME, "");
     }
 
     @Override

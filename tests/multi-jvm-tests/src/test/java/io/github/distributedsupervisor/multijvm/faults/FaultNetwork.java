@@ -144,6 +144,37 @@ final class FaultNetwork implements AutoCloseable {
         apply();
     }
 
+    /** Lets a node neither accept nor refuse new connections. */
+    void ignoreNewConnections(int node) throws IOException, InterruptedException {
+        run("ip netns exec " + namespace(node) + " iptables -w -A INPUT -p tcp --syn -j DROP");
+    }
+
+    /** Takes the address of a node off the network for good. */
+    void unplug(int node) throws IOException, InterruptedException {
+        run("ip -n " + switchName + " link set port" + node + " down");
+    }
+
+    /** Drops all packets of the open connections to the database, in both directions. New connections work. */
+    void silenceDatabaseConnections() throws IOException, InterruptedException {
+        String inside = "ip netns exec " + databaseNamespace;
+        String rules = run(inside + " ss -Htn state established src " + DATABASE_ADDRESS, "")
+                .lines()
+                .map(line -> line.replaceFirst(
+                        ".* (\\S+):(\\d+) *$",
+                        "-A INPUT -p tcp -s $1 --sport $2 -j DROP\n-A OUTPUT -p tcp -d $1 --dport $2 -j DROP\n"))
+                .collect(Collectors.joining());
+        if (rules.isEmpty()) {
+            throw new IllegalStateException("the database has no connections");
+        }
+        run(inside + " iptables-restore -w", "*filter\n" + rules + "COMMIT\n");
+    }
+
+    /** Leads new connections to another port of the database's namespace. Open connections stay where they are. */
+    void redirectNewDatabaseConnections(int from, int to) throws IOException, InterruptedException {
+        run("ip netns exec " + databaseNamespace + " iptables -w -t nat -A PREROUTING -p tcp --syn --dport " + from
+                + " -j REDIRECT --to-ports " + to);
+    }
+
     /** Drops this fraction of all packets, chosen at random. */
     void lose(double part) throws IOException, InterruptedException {
         loss = part;
@@ -245,7 +276,8 @@ final class FaultNetwork implements AutoCloseable {
         if (databaseNamespace != null) {
             // the kernel removes the cables of a deleted namespace later, and the next network needs this name at once
             commands.add("ip -n " + switchName + " link delete " + DATABASE_PORT);
-            commands.add("ip netns exec " + databaseNamespace + " iptables -w -F INPUT");
+            commands.add("ip netns exec " + databaseNamespace + " iptables -w -F");
+            commands.add("ip netns exec " + databaseNamespace + " iptables -w -t nat -F");
         }
         commands.add("ip netns delete " + switchName);
         for (int i = 0; i < size; i++) {
