@@ -10,6 +10,7 @@ import io.github.distributedsupervisor.internal.host.HostedChild;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.support.LogText;
+import io.github.distributedsupervisor.internal.transactions.TypeKind;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -63,7 +64,7 @@ final class LocalChildren {
             add(ofFixture).takeOver();
         }
         StoredSpec spec = declared().get(name);
-        if (spec != null && !lives.containsKey(name) && !types.isUrgent(spec.type())) {
+        if (spec != null && !lives.containsKey(name) && types.kindOf(spec.type()) != TypeKind.JOB) {
             start(spec);
         }
         return Optional.ofNullable(lives.get(name)).filter(life -> life.record().live());
@@ -148,7 +149,7 @@ final class LocalChildren {
 
     Set<String> jobs() {
         return declared().values().stream()
-                .filter(spec -> types.isUrgent(spec.type()))
+                .filter(spec -> types.kindOf(spec.type()) == TypeKind.JOB)
                 .map(StoredSpec::name)
                 .collect(Collectors.toSet());
     }

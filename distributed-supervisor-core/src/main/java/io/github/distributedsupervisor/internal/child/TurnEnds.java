@@ -10,6 +10,7 @@ import io.github.distributedsupervisor.internal.child.TurnRules.End;
 import io.github.distributedsupervisor.internal.child.TurnRules.Instance;
 import io.github.distributedsupervisor.internal.child.TurnRules.WorkKind;
 import io.github.distributedsupervisor.internal.support.FatalError;
+import io.github.distributedsupervisor.internal.transactions.TypeKind;
 import io.github.distributedsupervisor.internal.transactions.WorkInterruptedException;
 import io.github.distributedsupervisor.spi.ChildFactory;
 import java.lang.reflect.Method;
@@ -88,7 +89,7 @@ final class TurnEnds {
     /** Can be called on any thread. */
     ExceptionRules rules() {
         ChildFactory factory = child.maker.factory();
-        Subject subject = factory != null && factory.isUrgent() ? Subject.JOB : Subject.CHILD;
+        Subject subject = factory == null || TypeKind.of(factory) == TypeKind.ORDINARY ? Subject.CHILD : Subject.JOB;
         return new ExceptionRules(
                 subject, child.traits(), ofSpec, parts.services().calls());
     }

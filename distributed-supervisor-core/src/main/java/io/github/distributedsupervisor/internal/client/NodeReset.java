@@ -5,6 +5,7 @@ import io.github.distributedsupervisor.internal.messaging.MessageSender;
 import io.github.distributedsupervisor.internal.protocol.NodeReply;
 import io.github.distributedsupervisor.internal.protocol.NodeRequest;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
+import io.github.distributedsupervisor.internal.transactions.TypeKind;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -24,7 +25,8 @@ public final class NodeReset {
         DefaultSupervisor.Parts parts = supervisor.parts;
         Map<Boolean, Map<String, StoredSpec>> byIsJob = parts.types().declarations(false).children().values().stream()
                 .collect(Collectors.partitioningBy(
-                        spec -> parts.types().isUrgent(spec.type()), Collectors.toMap(StoredSpec::name, spec -> spec)));
+                        spec -> parts.types().kindOf(spec.type()) == TypeKind.JOB,
+                        Collectors.toMap(StoredSpec::name, spec -> spec)));
         purgeAllBut(byIsJob.getOrDefault(true, Map.of()).keySet(), supervisor);
         for (StoredSpec spec : byIsJob.getOrDefault(false, Map.of()).values()) {
             NodeReply reply = DefaultSupervisor.join(parts.coordinators()

@@ -6,6 +6,7 @@ import io.github.distributedsupervisor.DistributedSupervisorBuilder;
 import io.github.distributedsupervisor.RestartIntensity;
 import io.github.distributedsupervisor.Shutdown;
 import io.github.distributedsupervisor.internal.transactions.DurableListener;
+import io.github.distributedsupervisor.internal.transactions.TypeKind;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +23,7 @@ public record ListenerType(
         int concurrency,
         boolean sharesSlots,
         Duration interval,
-        @Nullable Duration timeout) implements DurableListener.Factory {
+        @Nullable Duration timeout) implements DurableListener.Factory, TypeKind.Factory {
 
     private static final Duration IDLE = Duration.ofMinutes(10);
 
@@ -54,7 +55,12 @@ public record ListenerType(
         return new ListenerChild(this);
     }
 
-    /** So its events take none of the threads of calls. */
+    @Override
+    public TypeKind kind() {
+        return TypeKind.LISTENER;
+    }
+
+    /** Returns true, so that its events take none of the threads of calls. */
     @Override
     public boolean isUrgent() {
         return true;

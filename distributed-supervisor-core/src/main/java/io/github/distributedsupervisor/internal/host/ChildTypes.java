@@ -16,6 +16,7 @@ import io.github.distributedsupervisor.internal.state.StateCodec;
 import io.github.distributedsupervisor.internal.support.SizeLimits;
 import io.github.distributedsupervisor.internal.transactions.ChildClass;
 import io.github.distributedsupervisor.internal.transactions.DurableListener;
+import io.github.distributedsupervisor.internal.transactions.TypeKind;
 import io.github.distributedsupervisor.spi.ChildFactory;
 import io.github.distributedsupervisor.spi.MessageCodec;
 import java.time.Duration;
@@ -47,6 +48,7 @@ public final class ChildTypes {
     private final RestartIntensity usual;
     private volatile Map<String, StoredSpec> declared = Map.of();
     private final Map<Class<?>, List<String>> byInterface = new ConcurrentHashMap<>();
+    private final Map<String, TypeKind> kinds = new HashMap<>();
     private final Set<String> urgent = new HashSet<>();
 
     /** By type, a spec with the times after which its children sleep and expire. */
@@ -69,6 +71,7 @@ public final class ChildTypes {
         this.usual = usual;
         factories.forEach((type, factory) -> {
             idleTimes.put(type, completed(ChildSpec.of(type), factory::passivateAfter, factory::expireAfter));
+            kinds.put(type, TypeKind.of(factory));
             if (factory.isUrgent()) {
                 urgent.add(type);
             }
@@ -120,7 +123,7 @@ public final class ChildTypes {
     public Set<String> receivers() {
         Set<String> all = known();
         all.removeIf(type -> listenerOf(type) == null
-                && (isUrgent(type)
+                && (kindOf(type) == TypeKind.JOB
                         || !classOf(type)
                                 .map(found -> ChildClass.of(found).transactional())
                                 .orElse(true)));
@@ -139,6 +142,11 @@ public final class ChildTypes {
     /** Null for an ordinary type. */
     public @Nullable DurableListener listenerOf(String type) {
         return factories.get(type) instanceof DurableListener.Factory factory ? factory.listener() : null;
+    }
+
+    /** Returns the kind of a type. One that this node lacks counts as ordinary. */
+    public TypeKind kindOf(String type) {
+        return kinds.getOrDefault(type, TypeKind.ORDINARY);
     }
 
     /** See {@link ChildFactory#isUrgent}. */

@@ -250,7 +250,8 @@ public record MessageSender(SendingNode parts, Duration delay) implements Durabl
         HostedChild sender = running.isEmpty() || CurrentChild.outgoing() != null
                 ? null
                 : parts.find(running.get(running.size() - 1));
-        if (sender != null && !parts.types().isUrgent(sender.record().spec().type())) {
+        if (sender != null
+                && parts.types().kindOf(sender.record().spec().type()).canHaveState()) {
             throw new IllegalStateException(
                     "child '" + sender.name + "' cannot send a durable message to child '" + receiver
                             + "', because that would not commit with its state. Annotate its class with @Durable(transactional = true),"
