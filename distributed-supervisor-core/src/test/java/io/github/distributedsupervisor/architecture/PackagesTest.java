@@ -54,7 +54,8 @@ class PackagesTest {
         COORDINATOR(SUPPORT, RECORDS, DECISIONS, PROTOCOL, CHILD, TRANSPORT, CLUSTER, HOST),
         DECLARATIONS(SUPPORT, RECORDS, DECISIONS, PROTOCOL, TRANSPORT, CLUSTER, CODEC, HOST),
         MESSAGING(SUPPORT, TRANSACTIONS, STREAMS, RECORDS, DECISIONS, CALLS, PROTOCOL, CHILD, TRANSPORT, CLUSTER, HOST),
-        CLIENT(
+        OUTBOX(SUPPORT, TRANSACTIONS, RECORDS, DECISIONS, CALLS, PROTOCOL, CHILD, CLUSTER, HOST, MESSAGING),
+        FACADE(
                 SUPPORT,
                 TRANSACTIONS,
                 RECORDS,
@@ -70,7 +71,8 @@ class PackagesTest {
                 HOST,
                 COORDINATOR,
                 DECLARATIONS,
-                MESSAGING),
+                MESSAGING,
+                OUTBOX),
         NODE(
                 SUPPORT,
                 TRANSACTIONS,
@@ -97,7 +99,8 @@ class PackagesTest {
                 COORDINATOR,
                 DECLARATIONS,
                 MESSAGING,
-                CLIENT);
+                OUTBOX,
+                FACADE);
 
         private final Set<String> mayUse;
 
@@ -152,7 +155,7 @@ class PackagesTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"HOST", "COORDINATOR", "MESSAGING", "DECLARATIONS", "CLIENT"})
+    @EnumSource(names = {"HOST", "COORDINATOR", "MESSAGING", "DECLARATIONS", "OUTBOX", "FACADE"})
     void doesNotKnowWhereRecordsAreKept(InternalPackage user) {
         assertThat(user.used(CORE).map(JavaClass::getName))
                 .noneMatch(type -> type.matches(".*internal\\.(store\\..*|records\\.([a-z]+\\..*|Records))"));

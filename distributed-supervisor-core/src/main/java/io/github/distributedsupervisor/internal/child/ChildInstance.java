@@ -44,7 +44,7 @@ final class ChildInstance {
     private final Reminders reminders;
     private final Waits waits;
     private final OnceCalls once;
-    private final MessageHandling messages;
+    private final CallHandling messages;
     private final RunHandling runs;
     private final ProcessContext context;
     private volatile boolean needsCapture;
@@ -66,7 +66,7 @@ final class ChildInstance {
         this.turns = new Turns(parts, state, reminders, ends);
         this.background = new BackgroundWork(parts, turns, ends, reminders);
         this.once = new OnceCalls(parts, state, reminders);
-        this.messages = new MessageHandling(parts, background, ends, once, invoker);
+        this.messages = new CallHandling(parts, background, ends, once, invoker);
         this.runs = new RunHandling(parts, timers, reminders, ends);
         this.waits = new Waits(parts.name(), ending);
         this.context = new ProcessContext(parts, timers, reminders, turns, background, waits);

@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.internal.messaging;
 import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.exception.MailboxFullException;
 import io.github.distributedsupervisor.internal.protocol.Envelope;
+import io.github.distributedsupervisor.internal.protocol.Payload;
 import io.github.distributedsupervisor.internal.protocol.Reply;
 import io.github.distributedsupervisor.internal.support.FatalError;
 import io.github.distributedsupervisor.internal.support.LogText;
@@ -11,6 +12,7 @@ import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.support.Timer;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
@@ -20,6 +22,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -111,8 +114,30 @@ public final class Channels {
         }
     }
 
+    /**
+     * Sends a method call of the library itself, for which no thread waits.
+     *
+     * @param creates whether it may start a child of an on-demand type
+     */
+    public void invoke(
+            String name,
+            Payload call,
+            boolean creates,
+            long deadlineNanos,
+            Map<String, String> headers,
+            BiConsumer<@Nullable Reply, @Nullable RuntimeException> result) {
+        Pending pending = new Pending(Envelope.Kind.INVOKE, call, List.of(), deadlineNanos, headers, result);
+        pending.creates = creates;
+        send(name, pending);
+    }
+
+    /** Whether this node has a mailbox for the child now. */
+    public boolean isHere(String name) {
+        return whereabouts.isHere(name);
+    }
+
     /** Whether the child is on this node, or was found on another one a moment ago. */
-    boolean hasRoute(String name) {
+    public boolean hasRoute(String name) {
         Channel channel = channels.get(name);
         return whereabouts.isHere(name) || (channel != null && channel.hasRoute());
     }

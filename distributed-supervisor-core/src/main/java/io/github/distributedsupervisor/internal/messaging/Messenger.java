@@ -279,7 +279,7 @@ public final class Messenger {
         return method == null ? null : new RepeatableCall(method, sender, context);
     }
 
-    static Map<String, String> merged(Map<String, String> first, Map<String, String> overriding) {
+    public static Map<String, String> merged(Map<String, String> first, Map<String, String> overriding) {
         if (first.isEmpty() || overriding.isEmpty()) {
             return first.isEmpty() ? overriding : first;
         }

@@ -7,7 +7,7 @@ import io.github.distributedsupervisor.internal.child.Observing;
 import io.github.distributedsupervisor.internal.group.ClientMember;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
 import io.github.distributedsupervisor.internal.host.HostedChild;
-import io.github.distributedsupervisor.internal.messaging.SendingNode;
+import io.github.distributedsupervisor.internal.outbox.SendingNode;
 import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.transactions.MessageTable;

@@ -2,10 +2,10 @@ package io.github.distributedsupervisor.internal.node;
 
 import com.hazelcast.core.HazelcastInstance;
 import io.github.distributedsupervisor.internal.child.ChildWatch;
-import io.github.distributedsupervisor.internal.client.DefaultSupervisor;
-import io.github.distributedsupervisor.internal.client.LocalNode;
 import io.github.distributedsupervisor.internal.cluster.ClusterTime;
 import io.github.distributedsupervisor.internal.cluster.NodeIdentity;
+import io.github.distributedsupervisor.internal.facade.DefaultSupervisor;
+import io.github.distributedsupervisor.internal.facade.LocalNode;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
 import io.github.distributedsupervisor.internal.messaging.Channels;
 import io.github.distributedsupervisor.internal.support.Settings;

@@ -2,12 +2,12 @@ package io.github.distributedsupervisor.internal.node;
 
 import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.DistributedSupervisor;
-import io.github.distributedsupervisor.internal.client.CoordinatorClient;
-import io.github.distributedsupervisor.internal.client.DefaultSupervisor;
-import io.github.distributedsupervisor.internal.client.LocalNode;
 import io.github.distributedsupervisor.internal.cluster.ClockWatch;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
+import io.github.distributedsupervisor.internal.facade.CoordinatorClient;
+import io.github.distributedsupervisor.internal.facade.DefaultSupervisor;
+import io.github.distributedsupervisor.internal.facade.LocalNode;
 import io.github.distributedsupervisor.internal.group.ClientMember;
 import io.github.distributedsupervisor.internal.store.ClusterDatabase;
 import io.github.distributedsupervisor.internal.store.Refusing;

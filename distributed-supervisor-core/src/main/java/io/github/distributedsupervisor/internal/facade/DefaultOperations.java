@@ -1,0 +1,537 @@
+package io.github.distributedsupervisor.internal.facade;
+
+import io.github.distributedsupervisor.ChildInfo;
+import io.github.distributedsupervisor.ChildSpec;
+import io.github.distributedsupervisor.RestartIntensity;
+import io.github.distributedsupervisor.SupervisorNode;
+import io.github.distributedsupervisor.exception.NodeUnavailableException;
+import io.github.distributedsupervisor.exception.SupervisorException;
+import io.github.distributedsupervisor.internal.cluster.NodeNames;
+import io.github.distributedsupervisor.internal.coordinator.ChildQueries;
+import io.github.distributedsupervisor.internal.coordinator.ProcessLoad;
+import io.github.distributedsupervisor.internal.declarations.DeclarationReplies;
+import io.github.distributedsupervisor.internal.declarations.DeclarationWatch;
+import io.github.distributedsupervisor.internal.history.FlightRecorder;
+import io.github.distributedsupervisor.internal.host.ChildDescriptions;
+import io.github.distributedsupervisor.internal.outbox.DefaultMessages;
+import io.github.distributedsupervisor.internal.outbox.MessageSender;
+import io.github.distributedsupervisor.internal.protocol.NodeReply;
+import io.github.distributedsupervisor.internal.protocol.NodeRequest;
+import io.github.distributedsupervisor.internal.protocol.NodeRequest.ChildRequest;
+import io.github.distributedsupervisor.internal.protocol.NodeRequest.Query;
+import io.github.distributedsupervisor.internal.protocol.NodeRequest.Query.Listing;
+import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.records.StoredSpec;
+import io.github.distributedsupervisor.internal.support.LogText;
+import io.github.distributedsupervisor.internal.support.Settings;
+import io.github.distributedsupervisor.internal.support.Time;
+import io.github.distributedsupervisor.internal.transport.PartitionInternals;
+import io.github.distributedsupervisor.operations.ChildCounts;
+import io.github.distributedsupervisor.operations.ChildPage;
+import io.github.distributedsupervisor.operations.ChildQuery;
+import io.github.distributedsupervisor.operations.ChildReport;
+import io.github.distributedsupervisor.operations.ChildReport.MailboxReport;
+import io.github.distributedsupervisor.operations.HistoryEvent;
+import io.github.distributedsupervisor.operations.LossForecast;
+import io.github.distributedsupervisor.operations.MessageOperations;
+import io.github.distributedsupervisor.operations.NodeReport;
+import io.github.distributedsupervisor.operations.NodeRole;
+import io.github.distributedsupervisor.operations.OpenStreams;
+import io.github.distributedsupervisor.operations.PlacementExplanation;
+import io.github.distributedsupervisor.operations.SavedState;
+import io.github.distributedsupervisor.operations.SpecDifference;
+import io.github.distributedsupervisor.operations.StuckChild;
+import io.github.distributedsupervisor.operations.SupervisorOperations;
+import io.github.distributedsupervisor.operations.SupervisorOverview;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+
+/** Answers operators: sends requests to the nodes and combines their replies. Runs on the thread of the caller. */
+final class DefaultOperations implements SupervisorOperations {
+
+    private static final Logger LOG = LogText.logger(DefaultOperations.class);
+
+    private static final long ANSWER_MILLIS = 2_000;
+    private static final long LATE_MILLIS = 500;
+    /** Records contain states, which can be large. */
+    private static final int READ_AT_ONCE = 20;
+
+    private final DefaultSupervisor.Parts parts;
+    private final ChildDescriptions descriptions;
+    private final Forecasts forecasts;
+    private final CoordinatorClient coordinators;
+    private final Settings settings;
+    private final Predicate<String> terminate;
+    final ChildUpdater updater;
+
+    /** @param terminate ends the child with this name, and tells whether there was one */
+    DefaultOperations(DefaultSupervisor.Parts parts, ChildDescriptions descriptions, Predicate<String> terminate) {
+        this.terminate = terminate;
+        this.parts = parts;
+        this.descriptions = descriptions;
+        this.forecasts = new Forecasts(
+                parts.directory(), new PartitionInternals(parts.context().hazelcast()));
+        this.coordinators = parts.coordinators();
+        this.settings = parts.context().settings();
+        this.updater = new ChildUpdater(parts, this, coordinators, settings);
+    }
+
+    @Override
+    public NodeReport local() {
+        return parts.queries()
+                .report(parts.node().isDrained(), parts.context().upkeep().storeReport());
+    }
+
+    @Override
+    public MessageOperations messages() {
+        MessageSender.Parts messages = parts.messages();
+        return messages == null ? MessageOperations.NONE : new DefaultMessages(messages);
+    }
+
+    // ---- questions
+
+    @Override
+    public SupervisorOverview overview() {
+        parts.directory().requireAccess();
+        Map<SupervisorNode, Long> hosted = new LinkedHashMap<>();
+        Map<SupervisorNode, Double> load = new HashMap<>();
+        ChildCounts sum = new ChildCounts(Map.of());
+        List<String> unreachable = new ArrayList<>();
+        List<SupervisorNode> nodes = parts.directory().nodes();
+        Map<SupervisorNode, NodeReply> replies = gather(new Query.Count(), nodes, unreachable);
+        for (SupervisorNode node : nodes) {
+            NodeReply reply = replies.get(node);
+            ChildCounts counts = reply == null ? null : ChildQueries.counts(reply);
+            hosted.put(node, counts == null ? -1 : counts.hosted());
+            sum = counts == null ? sum : sum.plus(counts);
+            if (reply != null && ProcessLoad.isIn(reply)) {
+                load.put(node, ProcessLoad.in(reply));
+            }
+        }
+        return new SupervisorOverview(hosted, load, sum, unreachable);
+    }
+
+    @Override
+    public ChildPage children(ChildQuery query) {
+        parts.directory().requireAccess();
+        List<SupervisorNode> asked = parts.directory().nodes();
+        String wanted = query.node();
+        if (wanted != null) {
+            asked = asked.stream().filter(node -> node.isCalled(wanted)).toList();
+            if (asked.isEmpty()) {
+                throw new NodeUnavailableException("there is no node '" + wanted + "'");
+            }
+        }
+        Listing listing = new Listing(
+                query.prefix(),
+                query.contains(),
+                query.status(),
+                query.type(),
+                wanted != null,
+                query.limit(),
+                query.after() == null ? "" : Cursor.nameOf(query.after()));
+        List<String> unreachable = new ArrayList<>();
+        SortedSet<String> names = new TreeSet<>();
+        long total = 0;
+        boolean more = false;
+        List<NodeReply.Page> pages = new ArrayList<>();
+        gather(listing, asked, unreachable).values().forEach(reply -> pages.add(NodeReply.Page.of(reply)));
+        pages.add(new TablePages(parts.records()).of(listing, unreachable));
+        for (NodeReply.Page page : pages) {
+            names.addAll(page.incarnations().keySet());
+            total += page.total();
+            more |= page.incarnations().size() == query.limit();
+        }
+        List<String> first = names.stream().limit(query.limit()).toList();
+        more |= names.size() > query.limit();
+        String after = more && !first.isEmpty() ? Cursor.at(first.get(first.size() - 1)) : null;
+        return new ChildPage(describe(first, unreachable), after, total, unreachable);
+    }
+
+    /** Reads the records of one page. A child that has ended meanwhile is left out. */
+    private List<ChildInfo> describe(List<String> names, List<String> unreachable) {
+        List<ChildInfo> children = new ArrayList<>();
+        long deadline = Time.SYSTEM.millis() + ANSWER_MILLIS;
+        int from = 0;
+        while (from < names.size() && Time.SYSTEM.millis() < deadline) {
+            int to = Math.min(from + READ_AT_ONCE, names.size());
+            describe(names.subList(from, to), deadline, children, unreachable);
+            from = to;
+        }
+        // a node hangs: the other nodes still have a chance to answer
+        describe(names.subList(from, names.size()), deadline + LATE_MILLIS, children, unreachable);
+        return children;
+    }
+
+    private void describe(List<String> names, long deadline, List<ChildInfo> children, List<String> unreachable) {
+        Map<String, CompletableFuture<@Nullable ChildRecord>> reads = new LinkedHashMap<>();
+        names.forEach(name -> reads.put(name, parts.records().readUntilAnswered(name)));
+        reads.forEach((name, read) -> {
+            ChildRecord record = await(read, deadline);
+            if (record != null && record.live()) {
+                children.add(descriptions.describe(record));
+            } else if (!read.isDone() || read.isCompletedExceptionally()) {
+                SupervisorNode keeper = forecasts.nodeOf(parts.directory().coordinatorOf(name));
+                if (keeper != null && !unreachable.contains(keeper.name())) {
+                    unreachable.add(keeper.name());
+                }
+            }
+            read.cancel(false); // otherwise a read without an answer would be repeated
+        });
+    }
+
+    @Override
+    public Optional<ChildReport> child(String name) {
+        return record(name).map(this::report);
+    }
+
+    private ChildReport report(ChildRecord record) {
+        RestartIntensity intensity = record.spec().intensity();
+        long begin = parts.directory().epochMillis() - intensity.within().toMillis();
+        long counted =
+                record.history().recent().stream().filter(time -> time > begin).count();
+        return new ChildReport(
+                descriptions.describe(record),
+                (int) counted,
+                intensity,
+                mailbox(record),
+                ChildDescriptions.schedulesOf(record.spec()),
+                record.spec().paused());
+    }
+
+    private @Nullable MailboxReport mailbox(ChildRecord record) {
+        SupervisorNode host = forecasts.nodeOf(record.host());
+        NodeReply reply = host == null ? null : ask(host, new Query.Inspect(record.name()));
+        return reply == null ? null : ChildQueries.mailbox(reply);
+    }
+
+    @Override
+    public Optional<PlacementExplanation> explain(String name) {
+        return record(name).map(forecasts::explain);
+    }
+
+    @Override
+    public LossForecast ifLost(SupervisorNode node) {
+        coordinators.requireOpen();
+        SupervisorNode there = NodeNames.present(parts.directory().nodes(), node);
+        NodeReply reply = ask(there, new Query.IfLost());
+        if (reply == null || !reply.isOk()) {
+            throw new NodeUnavailableException("node '" + there.name() + "' does not answer; try again");
+        }
+        return forecasts.ifLost(there, reply);
+    }
+
+    @Override
+    public List<HistoryEvent> history(String name) {
+        String child = ChildSpec.checkName(name);
+        return history(recorder -> recorder.of(child));
+    }
+
+    @Override
+    public List<HistoryEvent> history() {
+        return history(FlightRecorder::latest);
+    }
+
+    @Override
+    public void onHistoryEvent(Consumer<HistoryEvent> listener) {
+        coordinators.requireOpen();
+        FlightRecorder recorder = parts.recorder();
+        if (recorder == null) {
+            throw new IllegalStateException(
+                    "the cluster keeps no history, so nobody can be told of events of other nodes;"
+                            + " set historySize (distributed-supervisor.history-size) to more than 0");
+        }
+        recorder.tell(Objects.requireNonNull(listener));
+    }
+
+    private List<HistoryEvent> history(Function<FlightRecorder, CompletableFuture<List<HistoryEvent>>> question) {
+        coordinators.requireOpen();
+        FlightRecorder recorder = parts.recorder();
+        if (recorder == null) {
+            return List.of();
+        }
+        List<HistoryEvent> events = await(question.apply(recorder), Time.SYSTEM.millis() + ANSWER_MILLIS);
+        if (events == null) {
+            throw new SupervisorException("the node that keeps this part of the history does not answer; try again");
+        }
+        return events;
+    }
+
+    @Override
+    public List<SpecDifference> differences() {
+        Map<String, SpecDifference> byName = new TreeMap<>();
+        for (NodeReply reply : gather(new Query.Differences(), parts.directory().nodes(), new ArrayList<>())
+                .values()) {
+            DeclarationReplies.differences(reply).forEach(each -> byName.put(each.name(), each));
+        }
+        return byName.values().stream().limit(DeclarationWatch.MOST_LISTED).toList();
+    }
+
+    @Override
+    public List<StuckChild> stuckChildren() {
+        return gather(new Query.Count(), parts.directory().nodes(), new ArrayList<>()).entrySet().stream()
+                .flatMap(reply -> ChildQueries.stuck(reply.getValue(), reply.getKey()).stream())
+                .sorted(Comparator.comparing(StuckChild::busyFor).reversed().thenComparing(StuckChild::name))
+                .toList();
+    }
+
+    // ---- actions
+
+    @Override
+    public void declare(Collection<ChildSpec> specs) {
+        requireNode("declare children");
+        if (parts.node().hasJoined()) {
+            throw new IllegalStateException(
+                    "declare children before the node joins: build it with joinLater(), and then call join()");
+        }
+        parts.types().declare(specs);
+    }
+
+    @Override
+    public boolean applyDeclaration(String name) {
+        requireNode("apply the declaration of child '" + name + "'");
+        StoredSpec spec = parts.types().declarations(true).of(ChildSpec.checkName(name));
+        if (spec == null && record(name).isPresent()) {
+            throw new NodeUnavailableException("child '" + name + "' stays as it is: node '"
+                    + parts.directory().localNode().name() + "' has no declaration or template for it");
+        }
+        return spec != null && updater.update(spec);
+    }
+
+    @Override
+    public boolean restart(String name) {
+        return record(name)
+                .map(record -> done(new ChildRequest.Restart(name, record.incarnation())))
+                .orElse(false);
+    }
+
+    @Override
+    public boolean move(String name, SupervisorNode node) {
+        coordinators.requireOpen(); // a closed supervisor knows no nodes
+        SupervisorNode there = NodeNames.taking(parts.directory().nodes(), node);
+        return done(new ChildRequest.Move(ChildSpec.checkName(name), there.id()));
+    }
+
+    @Override
+    public boolean unpin(String name) {
+        return done(new ChildRequest.Unpin(ChildSpec.checkName(name)));
+    }
+
+    @Override
+    public boolean runNow(String name, String schedule) {
+        boolean done = done(new ChildRequest.RunNow(
+                ChildSpec.checkName(name), schedule, parts.directory().epochMillis()));
+        if (done) { // without this, a sleeping child would wait for the next sweep
+            coordinators.ask(new ChildRequest.Wake(name, null), settings.startTimeout());
+        }
+        return done;
+    }
+
+    @Override
+    public boolean pauseSchedules(String name) {
+        return done(new ChildRequest.Pause(ChildSpec.checkName(name)));
+    }
+
+    @Override
+    public boolean resumeSchedules(String name) {
+        return done(new ChildRequest.Resume(ChildSpec.checkName(name)));
+    }
+
+    private boolean done(ChildRequest.Forwarded request) {
+        NodeReply reply = DefaultSupervisor.join(coordinators.ask(request, settings.startTimeout()));
+        if (reply.status() == NodeReply.Status.DECLINED) {
+            throw new NodeUnavailableException("child '" + request.name() + "' stays as it is: " + reply.text());
+        }
+        return DefaultSupervisor.isDone(request.name(), reply);
+    }
+
+    @Override
+    public void drain(SupervisorNode node) {
+        tell(node, new ChildRequest.Drain(), "drained");
+    }
+
+    @Override
+    public void undrain(SupervisorNode node) {
+        tell(node, new ChildRequest.Undrain(), "undrained");
+    }
+
+    private void tell(SupervisorNode node, ChildRequest change, String done) {
+        coordinators.requireOpen();
+        SupervisorNode there = NodeNames.present(parts.directory().nodes(), node);
+        NodeReply reply = ask(there, change);
+        if (reply == null || !reply.isOk()) {
+            String why = reply == null ? "it did not answer; look whether it happens all the same" : reply.text();
+            throw new NodeUnavailableException("node '" + there.name() + "' is not " + done + ": " + why);
+        }
+    }
+
+    // ---- states
+
+    @Override
+    public Optional<SavedState> state(String name) {
+        return new SavedStates(parts, descriptions).read(ChildSpec.checkName(name));
+    }
+
+    @Override
+    public void replaceState(String name, String version, Object state) {
+        requireNode("replace the state of child '" + name + "'");
+        new SavedStates(parts, descriptions)
+                .replace(
+                        ChildSpec.checkName(name),
+                        Objects.requireNonNull(version, "version"),
+                        Objects.requireNonNull(state, "state"));
+    }
+
+    @Override
+    public boolean purge(String name) {
+        requireNode("purge child '" + name + "'");
+        return new Purge(parts, terminate, ChildSpec.checkName(name)).run();
+    }
+
+    // ---- helpers
+
+    private void requireNode(String action) {
+        if (parts.directory().isClient()) {
+            throw new IllegalStateException(
+                    "a process with distributed-supervisor.role=client cannot " + action + ". Do that on a node");
+        }
+    }
+
+    /** Asks one node. Returns null when it does not answer in time. */
+    private @Nullable NodeReply ask(SupervisorNode node, NodeRequest request) {
+        return gather(request, List.of(node), new ArrayList<>()).get(node);
+    }
+
+    /** Returns the replies that arrive in time. Adds the names of the other nodes to {@code unreachable}. */
+    private Map<SupervisorNode, NodeReply> gather(
+            NodeRequest request, List<SupervisorNode> nodes, List<String> unreachable) {
+        coordinators.requireOpen();
+        Map<SupervisorNode, CompletableFuture<NodeReply>> asked = new LinkedHashMap<>();
+        nodes.forEach(node -> asked.put(node, coordinators.send(node.id(), request)));
+        long deadline = Time.SYSTEM.millis() + ANSWER_MILLIS;
+        Map<SupervisorNode, NodeReply> replies = new LinkedHashMap<>();
+        asked.forEach((node, answer) -> {
+            NodeReply reply = await(answer, deadline);
+            boolean answered = reply != null
+                    && reply.status() != NodeReply.Status.RETRY
+                    && reply.status() != NodeReply.Status.NONE;
+            if (answered) {
+                replies.put(node, reply);
+            } else {
+                unreachable.add(node.name());
+            }
+        });
+        return replies;
+    }
+
+    /** Waits for a result. Null when it fails or does not arrive in time. */
+    private static <T> @Nullable T await(CompletableFuture<T> future, long deadlineMillis) {
+        try {
+            return future.get(Math.max(0, deadlineMillis - Time.SYSTEM.millis()), TimeUnit.MILLISECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new SupervisorException("interrupted while waiting for other nodes", e);
+        } catch (ExecutionException | TimeoutException e) {
+            return null;
+        }
+    }
+
+    @Override
+    public OpenStreams localStreams() {
+        return parts.messenger().streams.count();
+    }
+
+    @Override
+    public Map<String, OpenStreams> streams() {
+        Map<String, CompletableFuture<@Nullable OpenStreams>> asked = new HashMap<>();
+        parts.directory()
+                .nodes()
+                .forEach(node -> asked.put(node.id(), parts.messenger().streams.countOn(node.id())));
+        long deadline = Time.SYSTEM.millis() + LATE_MILLIS;
+        Map<String, OpenStreams> counts = new HashMap<>();
+        asked.forEach((node, answer) -> counts.compute(node, (key, none) -> await(answer, deadline)));
+        return counts;
+    }
+
+    @Override
+    public int unconvertedRecords() {
+        return parts.unconvertedRecords().getAsInt();
+    }
+
+    @Override
+    public Optional<NodeRole> role() {
+        return parts.context().status().role();
+    }
+
+    @Override
+    public int acceptLostNodes() {
+        requireNode("accept lost nodes");
+        coordinators.requireOpen();
+        int lost = parts.context().status().acceptLosses();
+        LOG.warn("an operator has declared that the missing nodes will not come back; {} of them are known", lost);
+        parts.directory().exchange();
+        return lost;
+    }
+
+    /** Whether the map knows the child, if that is cheaper to find out than its {@link #record}. */
+    boolean isAwake(String name) {
+        return Boolean.TRUE.equals(await(parts.records().isKnownAwake(name), Time.SYSTEM.millis() + LATE_MILLIS));
+    }
+
+    /** Reads the current record of a child. Empty when there is no such child or it has ended. */
+    Optional<ChildRecord> record(String name) {
+        return record(name, settings.callTimeout());
+    }
+
+    Optional<ChildRecord> record(String name, Duration patience) {
+        return result(read(name), patience);
+    }
+
+    /**
+     * Like {@link #record}, but with a quorum the record is not outdated. On a node that is cut off without knowing
+     * it, this fails, because no quorum confirms the lease of that node.
+     */
+    Optional<ChildRecord> confirmedRecord(String name, Duration patience) {
+        if (parts.node().onlySends()) {
+            return record(name, patience); // it has no lease; the coordinator checks what it has read
+        }
+        CompletableFuture<@Nullable ChildRecord> confirmed = parts.keeper().confirmedRead(() -> read(name));
+        try {
+            return result(confirmed, patience);
+        } catch (SupervisorException e) {
+            throw coordinators.tooLate("the termination of child '" + name + "'", e.toString());
+        }
+    }
+
+    /** If the node with the record has just died, the read is repeated until a backup answers. */
+    private CompletableFuture<@Nullable ChildRecord> read(String name) {
+        parts.directory().requireAccess();
+        return parts.records().readUntilAnswered(ChildSpec.checkName(name));
+    }
+
+    private Optional<ChildRecord> result(CompletableFuture<@Nullable ChildRecord> read, Duration patience) {
+        return Optional.ofNullable(DefaultSupervisor.join(
+                        parts.threads().timer().limit(coordinators.untilClosed(read), patience.toMillis())))
+                .filter(ChildRecord::live);
+    }
+}

@@ -1,0 +1,59 @@
+package io.github.distributedsupervisor.internal.facade;
+
+import io.github.distributedsupervisor.ChildStatus;
+import io.github.distributedsupervisor.exception.SupervisorException;
+import io.github.distributedsupervisor.internal.protocol.NodeReply;
+import io.github.distributedsupervisor.internal.protocol.NodeRequest.Query.Listing;
+import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.records.RecordLookup;
+import io.github.distributedsupervisor.internal.records.RecordStoreException;
+import io.github.distributedsupervisor.internal.records.SleepingChildren;
+import io.github.distributedsupervisor.internal.support.LogText;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+
+/** Adds the sleeping children that only the database has to what the nodes list. Blocks. */
+record TablePages(RecordLookup records) {
+
+    private static final Logger LOG = LogText.logger(TablePages.class);
+
+    /** Stands among the names of the nodes that did not answer. */
+    private static final String DATABASE = "the database";
+
+    /** What the database would answer if it were a node. */
+    NodeReply.Page of(Listing listing, List<String> unreachable) {
+        Map<String, Long> names = new HashMap<>();
+        SleepingChildren table = records.sleeping();
+        boolean unreadable = listing.status() == ChildStatus.UNREADABLE;
+        if (listing.hostedOnly()
+                || (listing.status() != null && !SleepingChildren.STATUSES.contains(listing.status()))
+                || (unreadable && !listing.fits(ChildRecord.UNKNOWN_TYPE, ChildStatus.UNREADABLE))) {
+            return new NodeReply.Page(names, 0);
+        }
+        SleepingChildren.Filter filter = new SleepingChildren.Filter(
+                listing.prefix(), listing.contains(), unreadable ? null : listing.type(), listing.status());
+        try {
+            table.names(filter, listing.after(), listing.limit()).forEach(name -> names.put(name, 0L));
+            if (listing.anyName()) {
+                return new NodeReply.Page(names, 0); // one of the nodes has counted them
+            }
+            boolean all = listing.after().isEmpty() && names.size() < listing.limit();
+            return new NodeReply.Page(names, all ? names.size() : table.total(filter));
+        } catch (RecordStoreException e) {
+            LOG.debug("cannot list the sleeping children", e);
+            unreachable.add(DATABASE);
+            return new NodeReply.Page(names, 0);
+        }
+    }
+
+    void forEach(Consumer<List<ChildRecord>> action) {
+        try {
+            records.sleeping().forEach(action);
+        } catch (RecordStoreException e) {
+            throw new SupervisorException("the sleeping children cannot be listed: " + e.getMessage(), e);
+        }
+    }
+}

@@ -1,0 +1,126 @@
+package io.github.distributedsupervisor.internal.outbox;
+
+import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
+import io.github.distributedsupervisor.internal.decisions.ClusterView;
+import io.github.distributedsupervisor.internal.support.LogText;
+import io.github.distributedsupervisor.internal.support.Time;
+import io.github.distributedsupervisor.internal.transactions.DurableListener;
+import io.github.distributedsupervisor.operations.MessageBacklog;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+
+/** Counts the durable messages for the meters, and renames or reports those whose type no node has. Used by the sweep, except where noted. */
+public final class MessageCounts {
+
+    private static final Logger LOG = LogText.logger(MessageCounts.class);
+
+    /** Counting reads all messages, so it gets at most a twentieth of the time. */
+    private static final int PAUSES = 19;
+
+    private static final int MOST_BATCHES = 20;
+
+    private final MessageParts parts;
+    private final Set<String> reported = new HashSet<>();
+    private volatile Map<String, MessageBacklog> recent = Map.of();
+    private long dueAtMillis = Long.MIN_VALUE;
+
+    MessageCounts(MessageParts parts) {
+        this.parts = parts;
+    }
+
+    /** Returns the last count of each type that has messages. Any thread. */
+    public Map<String, MessageBacklog> recent() {
+        return recent;
+    }
+
+    public static MessageBacklog sum(Collection<MessageBacklog> all) {
+        return all.stream()
+                .reduce(
+                        MessageBacklog.NONE,
+                        (one, other) -> new MessageBacklog(
+                                one.due() + other.due(),
+                                one.delayed() + other.delayed(),
+                                one.deadLetters() + other.deadLetters(),
+                                one.refused() + other.refused(),
+                                Collections.max(List.of(one.oldestDue(), other.oldestDue()))));
+    }
+
+    void noneLeft() {
+        recent = Map.of();
+    }
+
+    void countIfDue() {
+        Time time = parts.context().time();
+        long began = time.millis();
+        if (began < dueAtMillis) {
+            return;
+        }
+        try {
+            Map<String, MessageBacklog> byType = parts.table().backlog(time.epochMillis());
+            recent = Map.copyOf(byType);
+            reported.retainAll(byType.keySet());
+            byType.forEach((type, backlog) -> successorOf(type)
+                    .ifPresentOrElse(name -> rename(type, name), () -> reportIfUnknown(type, backlog)));
+        } finally {
+            long now = time.millis();
+            dueAtMillis =
+                    now + Math.max(parts.context().settings().sweepInterval().toMillis() / 2, PAUSES * (now - began));
+        }
+    }
+
+    private Optional<String> successorOf(String former) {
+        return parts.types().known().stream()
+                .filter(type -> {
+                    DurableListener listener = parts.types().listenerOf(type);
+                    return listener != null && listener.names().indexOf(former) > 0;
+                })
+                .findFirst();
+    }
+
+    /** Not while the child of the former name runs, which would then share its events with the new one. */
+    private void rename(String former, String name) {
+        NodeDirectory directory = parts.context().directory();
+        ClusterView view = directory.view();
+        if (directory.members().stream().noneMatch(node -> view.hasType(node, former))
+                && !parts.table().pausedTypes().contains(former)) {
+            inBatches(() ->
+                    parts.table().events().rename(former + ":" + DurableListener.ID, name + ":" + DurableListener.ID));
+        }
+    }
+
+    private void reportIfUnknown(String type, MessageBacklog backlog) {
+        ClusterView view = parts.context().directory().view();
+        boolean isHere = parts.types().knows(type);
+        if (backlog.due() == 0
+                || parts.types().receivers().contains(type)
+                || view.readyNodes().isEmpty()
+                || (!isHere && !view.nodesFor(type).isEmpty())) {
+            return;
+        }
+        String cause = isHere
+                ? "the child type '" + type + "' is not transactional on node '"
+                        + parts.context().directory().localNode().name() + "'"
+                : "no node has the child type '" + type + "'";
+        if (reported.add(type)) {
+            LOG.warn(
+                    "{} durable messages wait, because {}. Deploy a version that can receive them, or discard them",
+                    backlog.due(),
+                    cause);
+        }
+        inBatches(() -> parts.table().explain(type, cause));
+    }
+
+    private static void inBatches(BooleanSupplier statement) {
+        int batches = 0;
+        while (batches < MOST_BATCHES && statement.getAsBoolean()) {
+            batches++;
+        }
+    }
+}
