@@ -1,0 +1,10 @@
+package io.github.distributedsupervisor.boot.guide;
+
+interface Seat {
+
+    void reserve();
+
+    void pay();
+
+    boolean isTaken();
+}
