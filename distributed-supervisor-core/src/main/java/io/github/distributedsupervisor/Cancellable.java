@@ -12,6 +12,9 @@ import java.lang.annotation.Target;
  * call times out, and when the caller's node is lost. The child then takes its next message.
  *
  * <p>Without this annotation, a method runs to its end. Streams can always be cancelled.
+ *
+ * <p>A cancelled call that is still in the mailbox is skipped. Changes of the state are not undone, and
+ * {@code CompletableFuture.cancel} interrupts no thread.
  */
 @Documented
 @Target(ElementType.METHOD)

@@ -20,6 +20,67 @@ import org.jspecify.annotations.Nullable;
 /**
  * Describes a child to start: its type, name, arguments and restart rules. Immutable: each setter returns a changed
  * copy.
+ *
+ * <h2>Passivation</h2>
+ *
+ * <p>A child stays in memory unless it has {@code passivateAfter} or {@code expireAfter}. With {@code expireAfter}
+ * alone, it is passivated after two minutes. The spec overrides the annotation, and cannot have both a schedule and an
+ * expiry. A quarantined child always stays in memory.
+ *
+ * <h2>On-demand templates</h2>
+ *
+ * <p>All children of an on-demand type start from the same spec, their <em>template</em>. The annotation makes a
+ * template without arguments or schedules. To give them those, or another restart limit, register a template of your
+ * own:
+ *
+ * <pre>{@code
+ * @Bean
+ * DistributedSupervisorCustomizer meterTemplate() {
+ *     return builder -> builder.onDemand(ChildSpec.of(MeterChild.class)
+ *             .args("kWh")
+ *             .schedule("read", Schedule.every(Duration.ofHours(1)))
+ *             .passivateAfter(Duration.ofMinutes(5)));
+ * }
+ * }</pre>
+ *
+ * <p>If the type of {@code MeterChild} is {@code meter}, the first message to {@code meter:7} now starts a child with
+ * this spec. The class then needs no {@code onDemand = true}. Do not return the template as a {@code ChildSpec} bean,
+ * because that declares one child, named after the bean.
+ *
+ * <h2>Placeholders in declarations</h2>
+ *
+ * <p>Properties can declare a child with arguments, and these can have placeholders:
+ *
+ * <pre>{@code
+ * distributed-supervisor.children:
+ *   - name: sign
+ *     type: sign
+ *     args: ['${site.description}', 'Dear \${name}']
+ * }</pre>
+ *
+ * <p>If {@code site.description} is not set, the start fails and names the placeholder. This applies to all properties
+ * under {@code distributed-supervisor}, and to a property of your own whose value a {@code ChildSpec} bean passes on,
+ * at any depth of its arguments. Values are never logged.
+ *
+ * <p>A backslash keeps the text, so the second argument above is {@code Dear ${name}}. Write two backslashes in a
+ * properties file, and in YAML's double quotes. Placeholders in Java code are not resolved, neither in a
+ * {@code ChildSpec} nor in the type of {@code @SupervisedChild}. Such a type is refused.
+ *
+ * <h2>Changed declarations</h2>
+ *
+ * <ul>
+ *   <li>A passivated child follows a changed template when it wakes, or when a background scan reaches its row.
+ *   <li>Terminate a stopped child to delete it, or {@code update} it to run it without a declaration. If its name
+ *       belongs to an on-demand type, the next message starts it from the template.
+ *   <li>Arguments that differ between nodes, such as a host name or the current time, never agree. Inject such values
+ *       instead.
+ *   <li>{@code update} refuses a spec that the declaration would undo. A child that you have started or updated with a
+ *       spec of its own does not follow the template.
+ *   <li>A child that an operator has moved keeps that node until the declaration names another.
+ * </ul>
+ *
+ * <p>Without Spring, build the supervisor with {@code joinLater()}, call {@code operations().declare(specs)}, then join
+ * and start the children.
  */
 public final class ChildSpec {
 

@@ -15,6 +15,69 @@ import java.lang.annotation.Target;
  * <p>When the state is not confirmed, the caller gets an {@link
  * io.github.distributedsupervisor.exception.OutcomeUnknownException}. When it cannot be captured, the child crashes and
  * continues from the state before.
+ *
+ * <h2>Fast failover</h2>
+ *
+ * <ul>
+ *   <li><b>Reads fail while the database is down</b>, like calls that change the state. So do {@code terminateChild}
+ *       and the actions of operators.
+ *   <li><b>Two instances can run at once</b>, until the old node notices that it is replaced: some seconds after a
+ *       network partition, and up to the outage tolerance if all old nodes are cut off from the database. The old
+ *       instance saves nothing. But it still runs methods, timers, reminders and listeners, calls other children, and
+ *       emits the elements of {@code @Unconfirmed} streams. Do not use the attribute for a child that must be alone
+ *       with a connection or a device. Before an effect outside the state, {@code context.checkpoint()} proves that the
+ *       instance still had the child at that moment.
+ * </ul>
+ *
+ * <p>A node that falls silent must first leave the cluster, which takes {@code cluster.heartbeat-timeout}. A child that
+ * had run for less than two seconds waits a little longer, because it may have killed its node. With a tolerance of
+ * {@code forever}, the successors of all nodes still wait for an operator.
+ *
+ * <p>You can add or remove {@code fastFailover} in any deployment. It applies to each child from its next start.
+ *
+ * <h2>Isolation</h2>
+ *
+ * <p>The isolation level of a method holds for its transaction alone, unless the transaction manager runs a query as it
+ * begins. The driver then sets the level for the session, as for a bean.
+ *
+ * <h2>The start of a transactional child</h2>
+ *
+ * <p>While the child starts, its read-only transactions use the primary database instead of a read replica, and bypass
+ * Hibernate's second-level cache. If your own code chooses the replica by another sign than Spring's read-only flag,
+ * put {@code @Transactional} on {@code onStart}. Do not load the rows through a cache of one node, such as
+ * {@code @Cacheable} with Caffeine or that of MyBatis, because the previous instance may have run on another node.
+ *
+ * <p>An exception of {@code onStart} that is listed in {@code answers} reaches the caller, and the unknown id leaves no
+ * row in {@code supervised_child}. {@code startChild} reports it in a {@code ChildStartException}. If a child that has
+ * run before throws the exception, the child is removed. A child that has a state or reminders, or was not started on
+ * demand, is restarted as after a crash instead, so that nothing is lost.
+ *
+ * <h2>Failed commits of a child that is not transactional</h2>
+ *
+ * <p>A commit can fail after the method has changed the state: at JPA's flush, through {@code @Version}, a deferred
+ * constraint or a lost connection, or because an inner transaction has asked for a rollback. A new instance then
+ * continues with the state from before the method, even after a business exception.
+ *
+ * <p>In a {@code @Durable} child, the same holds for the commit of a bean that a method without a transaction calls.
+ * Any other child then crashes, or keeps its state with a warning after a business exception, provided that the child
+ * has not terminated itself. The exception of an {@code afterCommit} callback counts as a business exception, because
+ * the SQL is committed.
+ *
+ * <p>To be able to go back, a child that is not durable captures its state before each method whose transaction is not
+ * {@code readOnly}.
+ *
+ * <p>The following changes are not rolled back:
+ *
+ * <ul>
+ *   <li>the method's calls to other children, a {@code checkpoint()} of a durable child, and the reminders of a child
+ *       that is not durable;
+ *   <li>the changes of a method that throws a business exception itself, calls {@code setRollbackOnly()}, or catches
+ *       the exception of a bean's commit. Change the state last;
+ *   <li>the changes of a first attempt, if {@code @Retryable} retries the method with success. The log warns of that.
+ *       Put both annotations on a bean instead;
+ *   <li>anything after the commit of a reactive transaction, or of a bean that a {@code @Scheduled} method without a
+ *       transaction calls.
+ * </ul>
  */
 @Documented
 @Inherited

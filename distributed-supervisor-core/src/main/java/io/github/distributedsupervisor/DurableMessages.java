@@ -16,6 +16,70 @@ import java.time.Duration;
  *
  * <p>The receiver must be {@linkplain Durable#transactional transactional}. The sender is a bean, a job or a transactional
  * child. Without a transaction, the message of a bean commits alone, and that of a child with its turn.
+ *
+ * <h2>Sending</h2>
+ *
+ * <table>
+ *   <caption>The message commits</caption>
+ *   <tr><th>Sender <th>The message commits
+ *   <tr><td>a bean or a job in a transaction <td>with that transaction, like an {@code INSERT} at the same place, also
+ *       from a JPA callback
+ *   <tr><td>a bean or a job without one, a listener that runs after one, or an aspect outside it <td>alone, before the
+ *       method of the proxy returns
+ *   <tr><td>an entity or another transactional child, through {@code messages()} <td>with its turn, also if the method
+ *       has no {@code @Transactional}
+ *   <tr><td>a durable child on another thread, such as in {@code thenRun} <td>never; it is refused. A transactional
+ *       child can pass the future to {@code context.consume}, and send from the handler
+ *   <tr><td>any other child, or {@code onStart} and {@code onStop} <td>never; it is refused, because the child's state
+ *       could be lost afterwards
+ * </table>
+ *
+ * <p>A send throws an exception that names the cause if the method has a result, the receiver is unknown or not
+ * transactional, the arguments exceed {@code max-message-size} or cannot be copied whole, or the transaction is
+ * read-only or belongs to another database. A send also fails in a bean's transaction if a child has called that bean
+ * from a method without {@code @Transactional}. A node that lacks the receiver's class cannot make these checks, so an
+ * invalid message is saved and later listed as failed.
+ *
+ * <p>On another thread, the library recognizes a child only by the supervisor from its context or its constructor. A
+ * bean that sends there commits its message alone.
+ *
+ * <p>Two messages with the same {@code @RequestKey} take effect once while the receiver keeps the key. Calls and
+ * messages share their keys. The second message is refused if it has other arguments, or if a call with its key has
+ * ended with an exception. While the receiver has no room for another key, its messages wait.
+ *
+ * <p>A transaction that sends a message commits synchronously, even with {@code synchronous_commit = off}, so that no
+ * mail leaves for an order that a crash could lose.
+ *
+ * <p>A message that was committed before another one was sent to the same receiver arrives first. Overlapping
+ * transactions have no order. A failed send throws the exceptions of {@code JdbcTemplate}.
+ *
+ * <h2>Delivery</h2>
+ *
+ * <p>When a child ends, the messages that it has sent to itself are deleted, even those without a delay. So the
+ * deadline of a paid order cannot cancel a new order with the same id. A failed message of another sender is refused
+ * when its receiver ends. The other messages go to the next child with that name.
+ *
+ * <p>If a node lacks the method of a message or cannot read its arguments, or the receiver is in quarantine, the
+ * message is tried every few seconds. It uses up no attempt, and the later ones wait.
+ *
+ * <p>The trace of the sender continues in the receiver. All that {@code propagate} names travels too, and is saved in
+ * the row: the user, the MDC and your own values. Method security on the receiver therefore sees the user and the
+ * authorities from the time of the send, and without {@code propagate: security} it sees no user. A message that it
+ * denies is refused.
+ *
+ * <p>A node alternates between the types of receivers, so give urgent messages their own type. Messages leave a quarter
+ * of the {@code child-threads} to calls. If the pool has at least three connections, their transactions also leave one
+ * connection to calls. SQL outside {@code @Transactional} is not counted, so keep the {@code concurrency} of such a
+ * type below the size of the pool.
+ *
+ * <p>The first three conflicts of a transactional method are retried at once, and do not count as attempts. Jitter
+ * shortens each delay by up to a quarter. A recurring failure is logged once, and then as a count each minute.
+ *
+ * <p>A message becomes a dead letter when its node has died or run out of memory during three attempts in a row. A node
+ * runs the last of these attempts for one message at a time, so that it does not blame a harmless message.
+ *
+ * <p>If the classes of a method's parameters were renamed, a waiting message goes to the one method with its name that
+ * can take the arguments. A message for a new method waits until its receiver has moved to a node with the method.
  */
 public interface DurableMessages {
 

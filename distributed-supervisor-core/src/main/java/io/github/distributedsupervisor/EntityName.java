@@ -11,6 +11,10 @@ import java.util.Objects;
  * Converts between the id of an entity and the name of its child, which is {@code type:id}. Characters that a name
  * cannot have are written as {@code ~} and two hexadecimal digits for each of their bytes in UTF-8, as in {@code
  * room:living~20room}. If that is too long, the whole id follows {@code ~~} in Base64. Each id has exactly one name.
+ *
+ * <p>Any text of 1 to 128 bytes in UTF-8 is an id, if the type has at most 26 characters. Ids are compared exactly,
+ * including case and spaces. The console shows the id itself, and the endpoint's routes take either form. Use the name
+ * for an id with {@code /} or {@code %}, which servers often refuse in a path.
  */
 public final class EntityName {
 

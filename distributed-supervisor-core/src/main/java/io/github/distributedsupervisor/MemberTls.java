@@ -19,6 +19,49 @@ import javax.net.ssl.SSLContext;
  *
  * <p><b>Every certificate that the context trusts makes a member</b>, whatever names it has. So give the context a trust
  * manager with an authority that signs for this application only. Without one, the JDK trusts all public authorities.
+ *
+ * <h2>The bundle in Spring Boot</h2>
+ *
+ * <p>With {@code required: true}, the start fails if the {@code bundle} property is missing, empty or misspelt.
+ * Otherwise such a node starts without TLS, and warns of an empty or misspelt property unless you set
+ * {@code required: false}.
+ *
+ * <p>Key stores and PEM bundles work. If a key store has several keys, choose one with the bundle's {@code key.alias}.
+ * Host names are not checked, and the bundle's {@code options} are ignored. A certificate must allow server and client
+ * authentication. Endpoints that you add for clients require TLS too.
+ *
+ * <p>The start fails if the bundle has no trust store or does not accept its own certificate. It also fails with
+ * multicast, with a Hazelcast other than open-source 5.5 or 5.7, and with your own Hazelcast instance or configuration;
+ * a {@code HazelcastConfigCustomizer} is fine. Without Spring, call {@code MemberTls.of(sslContext).newMember(config)}.
+ *
+ * <p>With {@code cluster.ssl.allowed-names}, a certificate must be trusted and match one entry. An entry with {@code =}
+ * is a whole subject, in the order in which {@code keytool} shows it. Any other entry is an alternative name or a
+ * common name, and {@code *.} stands for one label. In a properties file, write a subject with commas as
+ * {@code allowed-names[0]}. A node does not start if its own certificate is not listed. Without Spring, check the names
+ * in the trust manager of your {@code SSLContext}.
+ *
+ * <p>To a starting node, another application on one of its ports looks like a member that refuses its certificate, so
+ * give applications on one machine different ports. A proxy that accepts connections for absent members counts as a
+ * refusal.
+ *
+ * <p>A handshake has 10 s. With more than 128 incoming handshakes, the oldest is closed.
+ *
+ * <h2>Expiry</h2>
+ *
+ * <p>When a certificate expires, open connections keep working, but no node can join with it. Each node watches its own
+ * certificate and those of its authorities:
+ *
+ * <table>
+ *   <caption>What</caption>
+ *   <tr><th>Where <th>What
+ *   <tr><td>log <td>a daily warning in the last 14 days, and an error afterwards
+ *   <tr><td>health details <td>{@code member-certificate} with {@code subject}, {@code expires} and {@code validity}:
+ *       {@code VALID}, {@code EXPIRES_SOON} or {@code EXPIRED}. The status does not change
+ *   <tr><td>meter <td>{@code distributed.supervisor.certificate.remaining}, in seconds
+ * </table>
+ *
+ * <p>For short-lived certificates, shorten the 14 days with Spring Boot's
+ * {@code management.health.ssl.certificate-validity-warning-threshold}.
  */
 public final class MemberTls {
 

@@ -10,6 +10,30 @@ import java.util.Locale;
  * that shuts down gracefully is no longer counted, but a lost node still is. So in a cluster of two nodes, the loss of
  * one stops the children of the other. A fixed number prevents duplicate children only if it is more than half of
  * all nodes that the cluster can ever have.
+ *
+ * <h2>Limits</h2>
+ *
+ * <p><b>Two sides can run all children despite a quorum:</b>
+ *
+ * <ul>
+ *   <li>when you replace a majority of nodes that are only cut off, for example two of three;
+ *   <li>when even a few new nodes start during a network partition, and one of these holds: a crashed node was not
+ *       replaced yet, there were several network partitions in a row, both sides get new nodes, or the smaller side had
+ *       only just joined;
+ *   <li>with {@code majority}, when a process starts without reaching the others, or a network partition comes just as
+ *       a single node gets its first peers. A fixed {@code min-nodes} prevents both, but runs no child on fewer nodes;
+ *   <li>when a supervisor is closed and built again on the same Hazelcast member.
+ * </ul>
+ *
+ * <p><b>Changes can be lost:</b>
+ *
+ * <ul>
+ *   <li>when the whole larger side of a network partition ends, and new nodes join the smaller one. Its older records
+ *       then win, even against {@code STORED} checkpoints. Stop the smaller side first;
+ *   <li>when the side that has run the children shrinks, so that it joins the other side. The nodes wait for its
+ *       records, but not for those of a member that is more than 2 s early or 10 s late, runs no supervisor, or is
+ *       drained meanwhile. Nodes of 0.2.0 do not wait.
+ * </ul>
  */
 public final class Quorum {
 

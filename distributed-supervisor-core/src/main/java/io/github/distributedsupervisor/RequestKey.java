@@ -18,6 +18,39 @@ import java.lang.annotation.Target;
  *
  * <p>The parameter is a {@code String}, {@code UUID}, {@code long} or {@code int} in the interface of the child. It may
  * be null only if the method also has {@link Once}.
+ *
+ * <p>{@code keepFor} takes no placeholder. An unchecked refusal by validation or security leaves the key free.
+ *
+ * <p>A retry does not pass the child's method security. From {@code Defaults.V0_4} on, a receipt therefore goes only to
+ * a caller with the same user name and propagated values, except the authorities, the MDC and the keys in
+ * {@code receipts-ignore}. Without Spring, override {@code ContextPropagator.identityOf}.
+ *
+ * <h2>Inherited and default methods</h2>
+ *
+ * <p>The annotations apply to each declaration of a method, also where a sub-interface declares a generic method again.
+ * An interface is refused if it turns such a method into a {@code @Cast} or a stream, or puts the key on another
+ * parameter.
+ *
+ * <p>A default method runs inside the entity, where its call of another method gets no receipt. So the default method
+ * needs the annotation itself:
+ *
+ * <pre>{@code
+ * int deposit(@RequestKey String key, int cents);
+ *
+ * default int depositOneEuro(@RequestKey String key) {   // without the annotation, its calls are refused
+ *     return deposit(key, 100);
+ * }
+ * }</pre>
+ *
+ * <p>If the key may be inside another parameter, such as a request object, the start of the child warns, and the calls
+ * are refused too.
+ *
+ * <h2>Changed classes</h2>
+ *
+ * <p>A retry still matches after the classes of its arguments have changed, because a receipt has a hash of each field.
+ * The hashes take about 60 bytes, 7 for each field and 12 for each propagated value, from a second budget of the same
+ * size. Beyond that budget, or beyond 250 different fields, classes and constants, a receipt survives only renames. A
+ * renamed method counts as another request.
  */
 @Documented
 @Target(ElementType.PARAMETER)

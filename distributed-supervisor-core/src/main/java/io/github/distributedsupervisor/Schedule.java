@@ -14,6 +14,30 @@ import org.jspecify.annotations.Nullable;
 /**
  * Defines the times at which a child runs {@link Child#onSchedule}. Add it to a child with {@link ChildSpec#schedule}.
  * Immutable.
+ *
+ * <p>{@code Schedule.every} runs at a fixed rate, at most once a second. Cron expressions have the syntax of
+ * {@code @Scheduled}. When the clocks change, a skipped time is left out and a repeated time runs twice. All nodes use
+ * one clock, which {@code context.now()} returns.
+ *
+ * <table>
+ *   <caption>Result</caption>
+ *   <tr><th>Event <th>Result
+ *   <tr><td>the node dies during a run <td>the run is retried with the same {@code scheduledFor}
+ *   <tr><td>{@code onSchedule} throws <td>the exception decides. An entity's run is retried with back-off, unless the
+ *       exception is listed. Another child asks for that with {@code RetryLaterException}
+ *   <tr><td>the child moves, or a run exceeds its period <td>the run finishes first; runs never overlap
+ *   <tr><td>runs are more than ten seconds late <td>one run makes up for all; with {@code Missed.SKIP}, none does
+ *   <tr><td>{@code onSchedule} sets its own reminder again <td>the delay starts at that call; after a crash, the run is
+ *       retried first
+ *   <tr><td>the child is terminated <td>its schedules and reminders are gone
+ * </table>
+ *
+ * <p>Operators can see the last and next run, run one now, and pause all runs of a child. A pause survives crashes and
+ * moves, and what was due meanwhile counts as missed. {@code ChildRanEvent} tells of each run, and in tests
+ * {@code ChildProbe.advance} lets the time come.
+ *
+ * <p>While the database does not answer, the reminder of a durable child can run before it is saved. A reminder that is
+ * set in {@code onStop} is saved at once. {@code reminders()} includes changes that are not saved yet.
  */
 public final class Schedule {
 

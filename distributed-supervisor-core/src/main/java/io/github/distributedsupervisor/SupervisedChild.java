@@ -6,7 +6,47 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** Declares a class as a type of children. */
+/**
+ * Declares a class as a type of children.
+ *
+ * <p>In a network partition, {@code onStop} begins at least 0.5 s before the child starts elsewhere, unless another
+ * method is still running. When a reentrant child terminates itself, its other open calls get one second, and then fail
+ * with an {@code OutcomeUnknownException}.
+ *
+ * <p>A proxy works for any interface of the child except {@code Child} and {@code Stateful}. A {@code Mono} or
+ * {@code Flux} calls the child at each subscription. Propagated values are removed when the method returns, so timers
+ * and later steps of a future do not see them. The propagated principal is the user's name, or a {@code User} without a
+ * password, because credentials and details can contain secrets.
+ *
+ * <h2>Scheduled methods and listeners</h2>
+ *
+ * <p>{@code @Scheduled} methods and event listeners, also {@code @TransactionalEventListener} and
+ * {@code ApplicationListener}, wait in the mailbox like messages. They neither wake a child nor keep it awake. On an
+ * entity, they therefore stop when it is passivated, by default after two idle minutes, and the start logs a warning.
+ * Use a reminder instead of a schedule, and let a listener on a bean send the entity a durable message.
+ *
+ * <ul>
+ *   <li>A schedule begins anew with each instance, except after a rollback. {@code /actuator/scheduledtasks} does not
+ *       list it.
+ *   <li>Only the children on the publishing node get an event, outside the publisher's transaction. They share the
+ *       event object.
+ *   <li>The publisher does not wait.
+ *   <li>Events wait while a child restarts. It misses them while it moves or its mailbox is full.
+ * </ul>
+ *
+ * <p>A {@code @JmsListener}, {@code @KafkaListener} or {@code @RabbitListener} of a child starts after {@code onStart},
+ * and stops before the state is captured. But it bypasses the mailbox, so it runs at the same time as the child's other
+ * methods, and the start warns of that. Put it on a bean that calls the child instead. The supervisor cannot stop the
+ * listeners of other libraries, nor those in an endpoint registry of your own. When a container stops after an error,
+ * the child crashes, and continues with its last saved state.
+ *
+ * <h2>Moves</h2>
+ *
+ * <p><b>A reentrant child</b>, which takes new messages while the futures of earlier ones are open, moves when all
+ * these futures are complete. New messages wait for at most two seconds, so that short futures can end, and are then
+ * handled as usual. A future that is still open at the time limit, such as a long poll, fails with an
+ * {@code OutcomeUnknownException}. The state is kept.
+ */
 @Documented
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)

@@ -5,6 +5,19 @@ import io.github.distributedsupervisor.internal.support.Settings;
 /**
  * The limits of a supervisor for receipts and streams.
  *
+ * <h2>Memory and threads</h2>
+ *
+ * <p>A message counts with its bytes, its context and 512 bytes more, until it is answered. An immutable message to a
+ * local child is not encoded: its size is estimated, and {@code max-message-size} does not apply.
+ *
+ * <p>Large states need more room than their size. In a heap of up to 2 GB, the G1 collector gives a state of 600 KB a
+ * whole megabyte. A node reads many records in portions of about 2 MB, but it estimates their size from the records
+ * before, so a portion can be several times as large.
+ *
+ * <p>{@code startChildren} has 256 to 1,024 starts under way, more while they are fast. Start slow children in a
+ * separate call, or they may wait for each other's threads and exceed {@code start-timeout}. A store that suddenly
+ * slows down can also fail some.
+ *
  * @param <B> the type of the builder
  */
 abstract class SupervisorLimits<B extends SupervisorLimits<B>> {

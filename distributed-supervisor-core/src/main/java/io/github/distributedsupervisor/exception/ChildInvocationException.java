@@ -5,6 +5,24 @@ import java.io.Serial;
 /**
  * The child threw an exception while it handled a call. The original exception is available as text, because the caller
  * may not have its class. If it was an answer and can be sent, a copy of it is the cause.
+ *
+ * <h2>What the caller catches</h2>
+ *
+ * <p>The caller gets a copy of the exception if it comes from an entity, if the method declares it, or if an
+ * interceptor threw it. A future or {@code Mono} also gets checked exceptions. {@code throws Exception} declares only
+ * checked ones. Otherwise the caller gets a {@code ChildInvocationException} with the class, message and stack trace as
+ * text. This wrapper crashes a calling child that does not catch it, even if that child lists the original. Without a
+ * caller, the exception is logged. Even from an entity, a {@code ChildReplyException} that the method does not declare
+ * and a checked exception of {@code onCall} arrive in the wrapper. So does an exception of this library, such as the
+ * {@code ChildUnavailableException} of a nested call, which would otherwise say that the outer method has not run.
+ *
+ * <p>An exception can be copied if its class is declared by the method, belongs to Java, Jakarta, Spring or Hibernate,
+ * or is allowed in messages. The values of its fields must be allowed in messages too, except that a {@code transient}
+ * field with any other value arrives as null. If the exception cannot be copied, the caller gets the nearest superclass
+ * that can, and that the method declares unless the child is an entity. The copy has the
+ * {@code ChildInvocationException} as its cause or as a suppressed exception. The copy of an exception of
+ * {@code RestClient} has its body as text and bytes, but no {@code getResponseBodyAs}. For the exception of another
+ * library, register an {@code ExceptionForm} with a {@code DistributedSupervisorCustomizer}.
  */
 public final class ChildInvocationException extends SupervisorException {
 

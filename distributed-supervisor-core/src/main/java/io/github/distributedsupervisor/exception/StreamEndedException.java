@@ -3,7 +3,14 @@ package io.github.distributedsupervisor.exception;
 import java.io.Serial;
 import org.jspecify.annotations.Nullable;
 
-/** A stream ended before its source did, or could not be opened. The elements that have arrived have no gaps. */
+/**
+ * A stream ended before its source did, or could not be opened. The elements that have arrived have no gaps.
+ *
+ * <p>A stream ends when its node has had no lease for 5 s or is silent for 20 s. It also ends when the subscriber's
+ * node has been shutting down for 5 s, so that an endless response does not hold up the web server. The exception does
+ * not wait for a subscriber that has taken no element for about 3 s. Streams end before {@code onStop} runs, so nothing
+ * that the child emits there arrives.
+ */
 public final class StreamEndedException extends SupervisorException {
 
     @Serial

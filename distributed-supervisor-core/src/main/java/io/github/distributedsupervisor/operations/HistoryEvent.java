@@ -8,6 +8,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * Something that happened to a child or to a node.
  *
+ * <p>The history keeps the last {@code history-size} events of all children together. Of a frequent schedule, it
+ * records at most one successful and one failed run each minute. After a failover, {@code downtimeMillis} counts from
+ * the last contact with the lost node, so it can be too long by a quarter of the lease.
+ *
+ * <p>Some events are missing: those of the last second of a killed node, exceptions of {@code onStart} after a crash,
+ * and the termination of a child that was not running. So use the history to inform people, and do not base the logic
+ * of your application on it.
+ *
  * @param at when, by a clock that all nodes share; may differ between nodes by a few milliseconds
  * @param kind what happened
  * @param child the name of the child; null for an event of a node

@@ -9,6 +9,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The state that a child has saved last. A child that runs and is not durable may have changed it since.
  *
+ * <p>The value is null if the record is damaged, or if a missing class was written by release 0.1.0 or by your own
+ * codec.
+ *
  * @param child the name of the child
  * @param status what the child was doing
  * @param version for {@link SupervisorOperations#replaceState}. It changes with each change of the child's record

@@ -18,6 +18,24 @@ import java.util.Set;
  * seconds, and interrupts it half a minute later.
  *
  * <p>To check whether the store answers, the supervisor calls {@link #load} with a name that no child has.
+ *
+ * <h2>The JDBC store outside the database mode</h2>
+ *
+ * <p>{@code startChild} returns when the child is saved, which takes two saves. Every other change takes effect in the
+ * cluster, waits at most 1.5 s for the database, and is otherwise saved later. A paused node cannot overwrite a newer
+ * row. While the database is down, {@code startChild} fails after three seconds with the reason. If nodes join or leave
+ * meanwhile, requests for names that are not in the cluster fail too, because the database may have them.
+ *
+ * <p>A store also works with other databases than the four of the database mode. Check that their commits wait for the
+ * disk.
+ *
+ * <ul>
+ *   <li>For a database with {@code BOOLEAN} and {@code BLOB}, set {@code store.platform: generic}. For any other, name
+ *       your script in {@code store.schema}, or create the table yourself.
+ *   <li>CockroachDB is not supported, and the store warns of it.
+ *   <li>Without JDBC, implement {@code ChildStore}, and pass it to {@code builder.store} in a
+ *       {@code DistributedSupervisorCustomizer}. Its {@code readClock} can give the cluster its time.
+ * </ul>
  */
 public interface ChildStore {
 

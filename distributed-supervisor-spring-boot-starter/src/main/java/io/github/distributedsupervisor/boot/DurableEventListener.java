@@ -22,6 +22,62 @@ import org.springframework.core.annotation.AliasFor;
  * its SQL takes effect exactly once. Without it, the method runs at least once and holds no connection. Events have no order, and are
  * retried like {@linkplain io.github.distributedsupervisor.DurableMessages durable messages}. A listener runs on one node at a time.
  *
+ * <h2>Transactions and connections</h2>
+ *
+ * <p>The propagations {@code REQUIRES_NEW} and {@code NESTED} count as a transaction. {@code NOT_SUPPORTED},
+ * {@code SUPPORTS}, {@code NEVER} and {@code readOnly} count as none.
+ *
+ * <p>Listeners with the default concurrency also share two bounds on each node, so that their backlogs leave
+ * connections to your requests. Each bound is half the size of the pool, plus one for a listener that would otherwise
+ * get nothing:
+ *
+ * <ul>
+ *   <li><b>Attempts.</b> An attempt stops counting after 50 to 250 ms if more than a quarter of the pool is free, so
+ *       that other listeners go on beside a slow provider.
+ *   <li><b>Transactions</b>, both those of the listeners and those of the services that they call. A service waits for
+ *       up to a minute, which counts towards the {@code timeout}.
+ * </ul>
+ *
+ * <p>SQL without a transaction has only the first bound, so use a transactional service for slow SQL that follows the
+ * call of a provider.
+ *
+ * <p>To lift both bounds for a listener, set the property {@code concurrency}, or give the attribute another value than
+ * 4. Keep the sum of those values below the size of the pool if the methods use the database.
+ *
+ * <p><b>A method that waits inside a transaction keeps its connection.</b> Transactional listeners share half of the
+ * pool and a small reserve with the entities of their node. With ten connections, six such methods of several listeners
+ * make the transactions of other listeners and of messages wait, and the log says so. Calls and your own requests go
+ * on. So call a slow provider outside the transaction.
+ *
+ * <p>The database ends a listener's transaction that has been idle for five minutes, or shortly after the
+ * {@code timeout}. {@code @Transactional(timeout = …)} replaces that limit. Until then, a paused or lost node keeps the
+ * locks of the transaction, and the retry waits for them. So set a {@code timeout} if a listener changes rows that
+ * requests need.
+ *
+ * <h2>Deployments</h2>
+ *
+ * <ul>
+ *   <li>When a node joins, a listener moves only at a moment when none of its methods runs. It goes on working until
+ *       then, and delays new events by at most two seconds to find such a moment.
+ *   <li>When its node stops, a listener begins no further event, and gives its running methods three quarters of
+ *       {@code drain-timeout}. Then it interrupts them. <b>An interrupted event rolls back and runs again</b>, even if
+ *       the method catches the interruption and returns.
+ * </ul>
+ *
+ * <p>The events of a renamed listener move when the last node with the old name has left. Until then, each name has its
+ * own limits. Retries alternate with new events, and leave one slot to them.
+ *
+ * <h2>What is refused</h2>
+ *
+ * <p>The application does not start if two listeners have the same name, or if a listener has {@code @Async}, returns a
+ * value or is a method of a child. The start also fails for an event that extends {@code ApplicationEvent}, or declares
+ * a JPA entity, a stream or a class whose package is not allowed. Publish a record with ids and values instead.
+ * {@code publishEvent} refuses any other event that would arrive incomplete, and each event while the supervisor is
+ * disabled.
+ *
+ * <p>A test slice without {@code @AutoConfigureTestSupervisor} runs the method as an ordinary {@code @EventListener},
+ * in which {@code DurableEvent.id()} throws an exception.
+ *
  * @since 0.5.0
  */
 @Documented

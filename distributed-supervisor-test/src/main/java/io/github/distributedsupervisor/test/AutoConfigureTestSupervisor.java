@@ -16,6 +16,35 @@ import org.springframework.context.annotation.Import;
  * transaction of the test. Inject a {@link TestSupervisor} to deliver messages and to let time pass.
  *
  * <p>JUnit runs the tests with this annotation one at a time, because the tests of a context share its children.
+ *
+ * <p>With {@code defaults: v0.6}, each call or message, a <em>turn</em>, follows the rules of a node:
+ *
+ * <ul>
+ *   <li>It runs on another thread while its caller waits. It sees the propagated values, but no other thread-local
+ *       value and no static mock.
+ *   <li>An entity is restored from its saved state before each call, message and delayed reminder, so {@code onStop}
+ *       and {@code onStart} run each time. An entity with a stream, a timer or a {@code @Scheduled} method keeps its
+ *       instance.
+ *   <li>The log warns when a service calls an entity from a writing transaction, also inside the transaction of the
+ *       test. There, each {@code TransactionTemplate} counts as writing.
+ * </ul>
+ *
+ * <p>In a {@code @Transactional} test, each transaction of a turn is a savepoint. So the child sees your test data, and
+ * a rollback in the child keeps that data. The child's rows are rolled back at the end of the test. The test's JPA
+ * entities are flushed before a turn, and refreshed after it. As with any bean, a call from another thread does not
+ * join that transaction. The log warns of it.
+ *
+ * <p>With earlier defaults, a turn runs on the calling thread, an entity keeps its instance, no bean moves with
+ * {@code advance}, and each test begins without children.
+ *
+ * <p>Jobs and beans with {@code @OncePerCluster} never start by themselves, and a declared child starts when it is
+ * first used or time passes. The {@code @Scheduled} methods of a child follow the real clock, outside the test's
+ * transaction. Of {@code operations()}, only {@code restart(name)} works, which shows whether a state survives a move.
+ *
+ * <p>With {@code defaults: v0.6}, each test begins with the children and messages that {@code @BeforeAll} and
+ * {@code @BeforeTransaction} have left, and without those of the application's start. A module test of Spring Modulith
+ * has the children and listeners of its module. A child cannot be called synchronously by its own subscriber, or by a
+ * child that it has called asynchronously.
  */
 @Documented
 @Inherited

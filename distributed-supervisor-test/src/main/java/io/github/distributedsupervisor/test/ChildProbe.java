@@ -27,6 +27,12 @@ import org.jspecify.annotations.Nullable;
  * <p>A transactional child follows the {@code @Transactional} of Spring or Jakarta on its methods, without a database. When
  * it needs a new instance after a rollback, the message waits for that, so that up to a second passes.
  *
+ * <p>The id of an entity in a probe is {@code probe}. To choose another, call
+ * {@code spec(spec -> spec.name(EntityName.of("cart", "ann")))} before {@code start()}.
+ *
+ * <p>A {@code @SupervisedEntity} gets the defaults {@code v0.5} unless you name others. A rollback does not undo what
+ * the child has done to a mock. A business exception of {@code onStart} comes out of {@code start}.
+ *
  * @param <C> the class of the child
  */
 public final class ChildProbe<C extends Child> {

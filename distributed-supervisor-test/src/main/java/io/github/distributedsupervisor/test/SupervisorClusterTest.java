@@ -21,6 +21,25 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * each node is an application context. It is made of the {@link #classes}, or of the {@code @SpringBootApplication} in
  * the package of the test class or above it. The members listen only on the loopback address, on free ports, and form a
  * cluster with a random name.
+ *
+ * <h2>The database of the kit</h2>
+ *
+ * <p>An application with {@code cluster.type: database} gets a new database in memory for each test, and keeps its own
+ * outage tolerance. To use the application's database instead, set {@code distributed-supervisor.store.type=jdbc} in
+ * the test's {@code properties}. Nodes without Spring need {@code database = true}, or {@code database(tolerance)} on
+ * the builder, and have a tolerance of {@code outageToleranceSeconds} (30 by default). A call waits up to 15 s, unless
+ * you set {@code call-timeout}.
+ *
+ * <p>Spring nodes run the transactions of your own {@code DataSource}, also when the children's rows are in the kit's
+ * database. Give all nodes the same one, such as {@code spring.datasource.url=jdbc:h2:mem:shop}. Unlike a broken
+ * connection, the faults of commits let your {@code @TransactionalEventListener} hear the outcome.
+ *
+ * <h2>Older set-ups</h2>
+ *
+ * <p>A test cluster has no quorum unless the application or the test asks for the database mode. One instance of a
+ * child on each side of a partition is then allowed. With a quorum, set {@code allowOverlapWhilePartitioned = false}.
+ * With earlier defaults, {@code database = true} keeps the records in memory, unless you add
+ * {@code recordsInDatabase = true} or the application has {@code cluster.records: database}.
  */
 @Documented
 @Inherited

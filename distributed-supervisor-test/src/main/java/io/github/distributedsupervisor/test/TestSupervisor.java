@@ -10,6 +10,20 @@ import java.util.List;
  * delivers them.
  *
  * <p>A test with a real node can inject it too, but only for {@link #deliver}, which then waits, {@link #failedMessages} and {@link #reset}.
+ *
+ * <h2>Real nodes</h2>
+ *
+ * <p>With {@code defaults: v0.6}, each context has its own cluster, children and messages, also on a shared database.
+ * To share them, set {@code distributed-supervisor.cluster.name} in the test's {@code properties}. When Spring pauses
+ * such a context, the next test waits up to 5 s until the children have moved to its own context. An application with
+ * its own Hazelcast configuration keeps its cluster name.
+ *
+ * <p>{@code @MockitoBean DistributedSupervisor} runs no children. Publishing an event for a durable listener then
+ * fails.
+ *
+ * <p>After {@code reset()}, declared children start anew, and jobs go on. The method creates missing tables if
+ * {@code store.initialize-schema} allows it. Avoid truncating the library's tables, because the node then logs an error
+ * about a database that went back in time.
  */
 public interface TestSupervisor {
 

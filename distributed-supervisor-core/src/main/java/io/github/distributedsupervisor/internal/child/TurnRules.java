@@ -1,6 +1,36 @@
 package io.github.distributedsupervisor.internal.child;
 
-/** Decides what follows from the end of a turn. A pure function, which a test holds against the table in {@code docs/exceptions.md}. */
+/**
+ * Decides what follows from the end of a turn. A pure function, which a test holds against the table in {@code
+ * docs/design/turns.md}.
+ *
+ * <h2>The columns of the table</h2>
+ *
+ * <p><b>Saved.</b> A turn of a durable child saves its state, receipt, reminders, durable messages and termination
+ * together, and only then sends its stream elements. In a {@code @Transactional} method of a transactional child, the
+ * same commit includes the SQL. <em>The answer</em> means that the changes are rolled back, and only the receipt or the
+ * end of the run is saved. A retry then gets the same exception. A plain child, which is not durable, keeps its changes
+ * in memory and saves each reminder at once. Calls to other children and a {@code checkpoint()} never roll back, and a
+ * timer or {@code consume} that the turn has begun ends only with the instance. A reentrant child keeps its changes
+ * when a future fails later with {@code RetryLaterException}, because they may belong to another call.
+ *
+ * <p><b>A caller</b> gets <em>the outcome</em> of the method, which is its result or its exception. <em>The crash</em>
+ * is a {@code ChildInvocationException}, unless the method declares the exception.
+ *
+ * <p><b>Retried.</b> A once-call is retried until its timeout, and the later calls of the same node to that child wait
+ * behind it. A run keeps its {@code scheduledFor}, even if it has set its own reminder again. Its back-off doubles from
+ * 100 ms to one minute, and other reminders pass it meanwhile. Messages have settings for their delays and attempts.
+ * {@code RetryLaterException.after(delay, text)} replaces the back-off of runs and messages, and gives an HTTP client
+ * that delay as {@code Retry-After}. A run that moves to another node is retried there at once.
+ *
+ * <p><b>The instance.</b> A crash restarts the child with its last saved state, and counts towards the back-off and a
+ * quarantine. An <em>uncounted</em> crash does not count. A <em>pause</em> lasts at most a second. To roll back, the
+ * library replaces the object with a <em>new</em> instance. The new instance continues from the last commit, and
+ * meters, events and the history show no crash or restart. Its periodic {@code @Scheduled} methods keep their times.
+ * The old instance gets {@code onStop(CRASHED)}, and its timers, streams and other fields end with it. To keep them,
+ * throw the exception before you change anything. A child counts as <em>changed</em> if the turn has touched its state,
+ * its reminders or a stream, or if it is not {@code Stateful}.
+ */
 public final class TurnRules {
 
     enum ChildKind {

@@ -7,6 +7,34 @@ import io.github.distributedsupervisor.internal.support.Time;
  * node starts with the clock of the store, or without one with its own. A node that joins takes over the time of the others. From then on, the time of a node
  * follows its monotonic clock. It is set forward when another node is ahead or {@link ClockWatch} finds it late, but never
  * back. Any thread.
+ *
+ * <h2>Suspended machines</h2>
+ *
+ * <p>The time of the cluster stands still while all its machines are suspended. When the clocks of a node and of the
+ * database are both more than two seconds ahead, the cluster catches up with the earlier of the two, normally within
+ * one {@code sweep-interval}. If only one clock differs, the node warns, and nothing expires. The time never goes back
+ * while a node runs.
+ *
+ * <ul>
+ *   <li>When the time catches up, all that was due meanwhile runs or expires. Only receipts get ten more minutes, so
+ *       that an interrupted call can still be retried. A child does not get this extension if it has ended, or if it
+ *       moves to a node which started later.
+ *   <li>The clock of the database must be right whenever all nodes start anew.
+ *   <li>A database on the machine of a node, such as an embedded H2, shares that node's clock. If you set this clock
+ *       forward, the cluster follows.
+ *   <li>After a network partition, all nodes follow the side that is ahead.
+ * </ul>
+ *
+ * <h2>Why a common clock</h2>
+ *
+ * <p>Times in records are those of a common clock, which each node takes over when it joins ({@code ClusterTime}).
+ * Until then it has the time of its store ({@code StoreClock}), so that a node that starts alone, or merges later,
+ * brings no wrong clock into the cluster. A hybrid logical clock would stand still until slower nodes had caught up,
+ * and records would not age meanwhile.
+ *
+ * <p>The common clock follows the monotonic clock, so it misses a suspension. {@code ClockWatch} sets it forward to the
+ * earlier of the node's and the database's time of day. As long as one of the two is right, that moment has really
+ * passed.
  */
 public class ClusterTime implements Time {
 

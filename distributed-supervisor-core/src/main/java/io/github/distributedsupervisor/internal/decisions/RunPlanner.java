@@ -17,6 +17,14 @@ import org.jspecify.annotations.Nullable;
  * Decides when the schedules and reminders of a child are due. The next time is calculated from the one before, not
  * from the clock, so no run is lost or repeated when a child moves to a node with another clock. All times are in epoch
  * millis.
+ *
+ * <p>The planned runs of a child are part of its record, so backups, merges and the store cover them. The next time is
+ * calculated from the previous one, and is written together with the end of a run. A move therefore neither repeats nor
+ * skips a run.
+ *
+ * <p>A run counts as missed when it is ten seconds late, because most failovers take less. A coordinator wakes a
+ * passivated child shortly before its run. When an operator asks for a run, that is stored as a reminder, so it does
+ * not shift the schedule. Spring parses the cron expressions, so they mean the same as in {@code @Scheduled}.
  */
 public final class RunPlanner {
 

@@ -23,7 +23,51 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.slf4j.LoggerFactory;
 
-/** Shows that clusters with random faults keep the promises of the library. docs/simulation.md lists the options. */
+/**
+ * Shows that clusters with random faults keep the promises of the library. docs/design/simulation.md lists the options.
+ *
+ * <h2>What is left out</h2>
+ *
+ * <p>The checks are relaxed where all current copies of a partition were lost, but never for a {@code STORED}
+ * checkpoint in the database mode. The records that a node has set aside count as lost once the list loses that node.
+ * Without a quorum, only the checks at the end apply after a network partition.
+ *
+ * <p>With a quorum, the simulation avoids the cases in which one instance is not promised:
+ *
+ * <ul>
+ *   <li>New nodes during a network partition, except one in the scenario {@code REPLACEMENT}. Say {@code c} of
+ *       {@code a b c} is cut off, and {@code d} joins {@code a b}. All still count three nodes, so after a cut between
+ *       {@code a c} and {@code b d} both sides have a majority.
+ *   <li>A fault while the first nodes join.
+ *   <li>A cut while the nodes disagree on who belongs to a new cluster: one counts a node that is not yet its member,
+ *       or a new node still counts only itself.
+ *   <li>A map that is cleared just after the members have changed, or the list of active nodes while the records are in
+ *       memory.
+ * </ul>
+ *
+ * <p>{@code KnownLimitsTest} shows two of the documented limits step by step: a new cluster that gets two majorities,
+ * and a termination during a network partition without a quorum, which also removes the other side's child of that
+ * name. Clocks begin up to an hour apart, except without a quorum, where a node can run children before it has heard
+ * the time of the others.
+ *
+ * <p>A simulated merge moves all records in one step; {@code SlowMergeTest} covers merges that take long. The
+ * simulation does not reach batched starts and writes, or a full {@code HandOffQueue}, which have their own tests.
+ * Neither does it reach the thread of a child ({@code ChildProcess}), reentrant children, streams, or the
+ * {@code Channel} of a caller. Its callers follow the same rules for repeating a call.
+ *
+ * <h2>Each rule is needed</h2>
+ *
+ * <p>{@code findsFailureWithoutMitigation} switches off one rule at a time, from outside the real classes, and checks
+ * that its seed then fails. The seeds stand beside the rules in the test code. A change of the protocol changes what
+ * each seed plays; {@code .ci/seeds} then searches for new ones. Nine rules are needed in only one of many thousand
+ * seeds, so {@code ScriptedFaultsTest} plays their faults step by step, with and without the rule.
+ * {@code TurnRulesTest} does the same for the rules of a turn. For the same reason, a defect that a seed has found gets
+ * a script, as in {@code ClearedMapTest}, and no fixed seed.
+ *
+ * <p>Two rules have neither a seed nor a script: a failed start on one side of a network partition does not remove the
+ * child of the other, and a record is not removed while its instance exists. The groups of {@code PoisonCheck}, the
+ * check of a bulletin in {@code LeaseRelay}, and {@code GroupRules.applicants} have no switch.
+ */
 class SimulationTest {
 
     private static final int SEEDS = Integer.getInteger("simulation.seeds", 120);

@@ -48,6 +48,31 @@ import org.springframework.context.ApplicationEventPublisher;
  * {@code management.endpoint.supervisor.access} is {@code unrestricted}.
  *
  * <p>Each operation has a parameter {@code supervisor} for applications with several supervisors.
+ *
+ * <h2>Responses</h2>
+ *
+ * <ul>
+ *   <li>The nodes in {@code unreachable} did not answer, so their children are missing.
+ *   <li>{@code after} is the key of the next page. Counts of children that do not run can lag, and a child that changes
+ *       during the request may be counted twice or not at all.
+ *   <li>A message that waits for a retry counts as both {@code due} and {@code retrying}, and its age,
+ *       {@code oldestDueMillis}, keeps growing.
+ *   <li>{@code lease.held} says whether this node may run children.
+ *   <li>A drained node still holds records, so stop it normally.
+ *   <li>Send {@code accept-losses} to the node that it names. <b>If the missing nodes still run behind a network
+ *       partition, children run twice.</b>
+ * </ul>
+ *
+ * <table>
+ *   <caption>Meaning</caption>
+ *   <tr><th>Status <th>Meaning
+ *   <tr><td>400, 415 <td>an unknown query or action, or a body that is not JSON
+ *   <tr><td>403 <td>a request from another site, or under an unlisted host name
+ *   <tr><td>404 <td>no such child, node or supervisor
+ *   <tr><td>405 <td>changes are not allowed
+ *   <tr><td>409 <td>the child or node is in the wrong state
+ *   <tr><td>503 <td>the action did not finish in time, but may still do so
+ * </table>
  */
 @Endpoint(id = "supervisor", defaultAccess = Access.READ_ONLY)
 @RegisterReflectionForBinding({

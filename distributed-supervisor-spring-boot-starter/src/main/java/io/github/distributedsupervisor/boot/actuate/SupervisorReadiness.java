@@ -15,6 +15,26 @@ import org.springframework.core.env.Environment;
  * Takes a standby out of service while an active node runs that it could join, because its calls fail until then. A node at
  * a listed address is always ready, so one is left. A standby of another Hazelcast version, or one that waits for an
  * operator, is ready too, or the update would never go on.
+ *
+ * <table>
+ *   <caption>Ready</caption>
+ *   <tr><th>The node is <th>Ready
+ *   <tr><td>active <td>yes
+ *   <tr><td>a standby that should be able to join a running active node, for example behind a closed port <td>no:
+ *       {@code OUT_OF_SERVICE}
+ *   <tr><td>a standby whose active nodes have died <td>yes, because no other node could answer
+ *   <tr><td>a standby whose active nodes differ in their Hazelcast version, use of TLS or cluster type <td>yes, so that
+ *       the rolling update goes on
+ * </table>
+ *
+ * <p>The contributor takes a node out of service only if a health group includes it, or
+ * {@code management.health.supervisor-readiness.enabled} is {@code true}. Otherwise it reports {@code STANDBY} with
+ * HTTP 200. Leave it out if your nodes are not meant to reach each other. With your own Hazelcast configuration, it is
+ * always {@code UP}.
+ *
+ * <p>You can add the health indicator to the readiness group, as in
+ * {@code readinessState,supervisorReadiness,distributedSupervisor}. It also takes out a node that is drained or
+ * {@code CUT_OFF}. During a long outage of the database, that is every node.
  */
 final class SupervisorReadiness extends AbstractHealthIndicator {
 

@@ -40,6 +40,79 @@ import java.lang.annotation.Target;
  * {@code distributed-supervisor.lease}. So set a lease that is more than three times as long as {@code stop()} takes.
  *
  * <p>Each method or bean is a child of the supervisor, so {@code /actuator/supervisor} shows where it runs.
+ *
+ * <h2>Scheduled methods</h2>
+ *
+ * <ul>
+ *   <li>A run ends when the returned {@code CompletableFuture}, {@code Mono} or {@code Flux} completes. Runs of one
+ *       method never overlap.
+ *   <li>Each method has a thread outside {@code child-threads}, so neither jobs nor children delay it. A custom
+ *       scheduler runs it on its own threads.
+ *   <li>Each run writes to the cluster. A run of more than 30 s logs a warning.
+ *   <li>With {@code distributed-supervisor.enabled: false}, each node runs everything.
+ * </ul>
+ *
+ * <p>A changed schedule applies as soon as a node with it has the job. With {@code fixedRate}, a run on demand starts
+ * the period again. {@code /actuator/scheduledtasks} knows only the last run on its own node. A transactional job
+ * cannot have {@code @Async}, and does not run while the database is down. In a network partition, the losing side
+ * interrupts a running method after 5 s. The beans of a paused process work for a moment when it continues, so use
+ * {@code ScheduledRun.incarnation()} as a fencing token where necessary.
+ *
+ * <h2>Lifecycle beans</h2>
+ *
+ * <p><b>Start and stop follow Spring's order.</b> Runs begin when all beans have started, and the lifecycle beans that
+ * a job uses stop after its run. An annotated bean runs only while the supervisor does, whose lifecycle phase is
+ * {@code Integer.MAX_VALUE - 4096}. A bean with a higher phase can therefore stop some time before it starts on another
+ * node. To avoid that gap, give the bean and its dependencies a lower phase. Other beans cannot rely on an annotated
+ * bean, because it may run elsewhere.
+ *
+ * <p>If a {@code @Bean} method returns only an interface, annotations in the bean's class are not found, and the start
+ * says so.
+ *
+ * <p>A bean that is a listener container of Kafka starts again after an abnormal stop, even without
+ * {@code restartIfStopped}.
+ *
+ * <h2>Broker listeners</h2>
+ *
+ * <ul>
+ *   <li>Both annotations must be on a method of a singleton bean, and the application must use Spring's default
+ *       endpoint registry. RabbitMQ needs Spring Boot 4.1 or newer.
+ *   <li>The container exists only on the node that runs it. {@code getListenerContainer(id)} finds it there, but
+ *       {@code getListenerContainers()} and container groups leave it out.
+ *   <li>With {@code autoStartup} off, the container is created but not started.
+ *   <li>With RabbitMQ's {@code acknowledge-mode: none}, the listener first handles all messages that it has already
+ *       received, because the broker no longer has them.
+ *   <li>The retries of a {@code @RetryableTopic} move with the listener, and one that is not due yet runs on the next
+ *       node. The {@code @DltHandler} listens on all nodes.
+ * </ul>
+ *
+ * <p>A container that can no longer listen counts as a crash. It is replaced on the same node, with growing delays and
+ * without a limit, and the console shows the reason.
+ *
+ * <table>
+ *   <caption>The container is replaced when</caption>
+ *   <tr><th>Broker <th>The container is replaced when
+ *   <tr><td>Kafka <td>one of its consumers dies or stops abnormally, for example through
+ *       {@code CommonContainerStoppingErrorHandler}, a fatal authorization error or fencing
+ *   <tr><td>RabbitMQ <td>it has a fatal error, such as a missing queue of the simple container, or has used up the
+ *       attempts of its {@code recoveryBackOff}
+ *   <tr><td>JMS <td>the {@code DefaultMessageListenerContainer} has used up the attempts of its {@code backOff}
+ * </table>
+ *
+ * <p>A container that keeps trying by itself is left alone, such as RabbitMQ's direct container without its queue.
+ * Containers of other classes, such as those for RabbitMQ's streams and Kafka's share groups, are not watched. Do not
+ * restart a failed container yourself: one that has been replaced consumes nothing, and Kafka's
+ * {@code restartAfterAuthExceptions} has no effect.
+ *
+ * <p>The application can still stop or pause a container:
+ *
+ * <pre>{@code
+ * registry.getListenerContainer("orders").stop(); // null on the other nodes
+ * }</pre>
+ *
+ * <p>The container stays stopped or paused until you start or resume it, or until the listener moves or restarts. A
+ * record that always fails under {@code CommonContainerStoppingErrorHandler} is tried again after each restart. To stay
+ * stopped instead, call {@code setStopContainerAbnormally(false)} on that handler.
  */
 @Documented
 @Target({ElementType.METHOD, ElementType.TYPE})

@@ -30,6 +30,16 @@ import reactor.core.publisher.Signal;
  *   <li>Otherwise a stream that is over sends a last event named {@code end}, whose data is {@code completed},
  *       {@code terminated} or {@code failed}. The page should then close its {@code EventSource}.
  * </ul>
+ *
+ * <p>With WebFlux on Tomcat, a closed browser occasionally makes Tomcat log an error about {@code asyncComplete()}. Any
+ * {@code Flux} can cause that, and the stream is released all the same.
+ *
+ * <p>Through {@code entity}, a browser that connects again creates a terminated child anew; through
+ * {@code existingEntity}, it gets 404. The cause of the event with the data {@code failed} is logged as a warning.
+ *
+ * <p>Without {@code ServerSentEvents}, a temporary failure before the first element gives 503. After it, and with
+ * problem details, a response of the type {@code text/event-stream} ends quietly. With any other type, the server
+ * breaks the connection and logs the exception, so that the client does not take a part for the whole.
  */
 public final class ServerSentEvents {
 

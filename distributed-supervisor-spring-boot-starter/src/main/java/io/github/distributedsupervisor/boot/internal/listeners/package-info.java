@@ -9,6 +9,11 @@
  * <p>The containers of Kafka's retry topics stop first when the context closes. They put off a record with the
  * application's scheduler, which refuses tasks from then on, and Spring Kafka would take that refusal for a failure of
  * the listener.
+ *
+ * <p>Each start of a listener creates a new container, and the starter prepares it before it runs. A container of
+ * RabbitMQ or JMS looks the same whether an error or the application has stopped it. So the starter does not poll its
+ * state. It listens to the container's events, and wraps its back-off to learn when the attempts to connect are used
+ * up. A plain lifecycle bean gives no such signals, which is why {@code restartIfStopped} is a choice.
  */
 @NullMarked
 package io.github.distributedsupervisor.boot.internal.listeners;

@@ -39,6 +39,26 @@ import org.springframework.web.bind.annotation.ResponseStatus;
 /**
  * The response to a failed call. The library's own messages name nodes and settings, so they go to the log, and the
  * client gets a fixed text.
+ *
+ * <table>
+ *   <caption>Cause</caption>
+ *   <tr><th>Status <th>Cause
+ *   <tr><td>400 <td>an invalid name or id, or a missing key
+ *   <tr><td>404 <td>{@code ChildNotFoundException}, or a stream whose child was terminated before its first element
+ *   <tr><td>409 <td>{@code ChildAlreadyStartedException}
+ *   <tr><td>410 <td>{@code AnswerNotKeptException}: the request was carried out, and must not be sent again
+ *   <tr><td>422 <td>a key that was used for a different request
+ *   <tr><td>503 with {@code Retry-After} <td>The call was not delivered: {@code ChildUnavailableException},
+ *       {@code MailboxFullException}, {@code NodeUnavailableException}, {@code SupervisorClosedException}. Or the child
+ *       threw a {@code RetryLaterException}, or a stream ended for another reason before its first element, unless you
+ *       use {@code ServerSentEvents}.
+ *   <tr><td>504 <td>{@code ChildCallTimeoutException}, {@code OutcomeUnknownException}
+ *   <tr><td>its own <td>a business exception that is a {@code ResponseStatusException} or has {@code @ResponseStatus}
+ *   <tr><td>500 <td>a crash, the failure of a nested call, or any other failure of the library
+ * </table>
+ *
+ * <p>The application's own exception handlers come first. A conflict such as a stale {@code @Version} gives status 503,
+ * unless its exception is listed in {@code answers}.
  */
 record CallProblem(ProblemDetail body, HttpHeaders headers) {
 
