@@ -402,7 +402,7 @@
         <module>tests/compatibility-tests</module>
       </modules>
     </profile>
-    <!-- Deploys signed jars with sources and Javadoc to target/staged; see docs/releasing.md. -->
+    <!-- Deploys signed jars with sources and Javadoc to target/staged; see docs/design/releasing.md. -->
     <profile>
       <id>release</id>
       <properties>

@@ -1,5 +1,5 @@
 /*
- * Two senders commit two messages each to one receiver (docs/design/transactions.md). An id is drawn before its commit, so ids appear out
+ * Two senders commit two messages each to one receiver (see the package outbox). An id is drawn before its commit, so ids appear out
  * of order. The receiver reads a batch, and can fail or be replaced at any moment. transactions.pml shows that the commits of
  * its instances form one line. Not modelled: delays, operators, waking.
  */

@@ -127,7 +127,7 @@
   </build>
 
   <profiles>
-    <!-- Prints a line for each scenario; see docs/faults.md. -->
+    <!-- Prints a line for each scenario; see docs/design/faults.md. -->
     <profile>
       <id>faults</id>
       <build>

@@ -38,7 +38,7 @@ public enum Defaults {
 
     /**
      * Recommended. In addition to {@link #V0_5}, a failure harms only its own work, and a program that would lose
-     * data silently is refused. The page {@code docs/older-set-ups.md} lists each difference.
+     * data silently is refused. The page {@code docs/operations/older-set-ups.md} lists each difference.
      *
      * @since 0.6.0
      */

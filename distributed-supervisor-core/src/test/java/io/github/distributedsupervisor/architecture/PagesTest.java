@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.architecture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -27,6 +28,9 @@ class PagesTest {
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)");
     private static final Pattern TEST = Pattern.compile("`([A-Z]\\w+(?:Test|IT))[`.]");
     private static final Pattern CLASS = Pattern.compile("`([A-Z][a-z]\\w*)[`.]");
+    private static final Pattern CLASS_IN_JAVADOC = Pattern.compile("\\{@code ([A-Z][a-z]\\w*)[}.]");
+    private static final Pattern PAGE = Pattern.compile("docs/[\\w/-]+[.](?:md|yaml)");
+    private static final Pattern WORD = Pattern.compile("\\S+");
     private static final Pattern QUOTATION = Pattern.compile("\"([^\"]+)\"");
     private static final Pattern JOINED_LITERALS = Pattern.compile("\"\\s*\\+\\s*\"");
     private static final Pattern COMMIT = Pattern.compile("\\b(?=\\d*[a-f])(?=[a-f]*\\d)[\\da-f]{7,40}\\b");
@@ -62,7 +66,7 @@ class PagesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"docs/how-it-works.md", "CONTRIBUTING.md"})
+    @ValueSource(strings = {"docs/design/how-it-works.md", "CONTRIBUTING.md"})
     void classesForContributorsExist(String page) throws IOException {
         Set<String> classes = classes();
         List<String> named = find(CLASS, ROOT.resolve(page)).toList();
@@ -71,16 +75,20 @@ class PagesTest {
     }
 
     @Test
-    void classesOfTheDesignPagesExist() throws IOException {
+    void classesOfTheDesignPagesAndPackageCommentsExist() throws IOException {
         Set<String> classes = classes();
         Set<String> ofOthers = Set.of(
                 "Error",
+                "ErrorHandler",
                 "EventSource",
+                "HikariCredentialsProvider",
+                "IllegalArgumentException",
                 "Integer",
                 "Long",
                 "MapStore",
                 "OutOfMemoryError",
                 "Publisher",
+                "SmartLifecycle",
                 "TransactionSynchronization",
                 "UnifiedProtocolEncoder");
 
@@ -89,6 +97,13 @@ class PagesTest {
                 assertThat(find(CLASS, page).filter(name -> !classes.contains(name) && !ofOthers.contains(name)))
                         .as("missing classes in %s", page)
                         .isEmpty();
+            }
+        }
+        for (Path source : sources()) {
+            if (source.endsWith("package-info.java")) {
+                assertThat(find(CLASS_IN_JAVADOC, source))
+                        .as("classes in %s", source)
+                        .allMatch(name -> classes.contains(name) || ofOthers.contains(name));
             }
         }
     }
@@ -101,7 +116,7 @@ class PagesTest {
                 shipped.append(JOINED_LITERALS.matcher(Files.readString(source)).replaceAll(""));
             }
         }
-        List<String> quoted = find(QUOTATION, ROOT.resolve("docs/troubleshooting.md"))
+        List<String> quoted = find(QUOTATION, ROOT.resolve("docs/operations/troubleshooting.md"))
                 .flatMap(message -> Stream.of(message.split(" … ")))
                 .toList();
 
@@ -119,14 +134,56 @@ class PagesTest {
     }
 
     @Test
-    void readmeLeadsToEveryPage() throws IOException {
+    void theIndexLeadsToEveryPage() throws IOException {
         Path readme = ROOT.resolve("README.md");
-        Path design = ROOT.resolve("docs/how-it-works.md");
-        List<Path> reached = new ArrayList<>(List.of(readme));
-        find(LINK, readme).map(readme::resolveSibling).forEach(reached::add);
-        find(LINK, design).map(design::resolveSibling).forEach(reached::add);
+        Path index = ROOT.resolve("docs/README.md");
+        List<Path> reached = new ArrayList<>(List.of(readme, index));
+        find(LINK, index).map(index::resolveSibling).map(Path::normalize).forEach(reached::add);
 
+        assertThat(find(LINK, readme)).contains("docs/README.md");
         assertThat(pages()).filteredOn(page -> !reached.contains(page)).isEmpty();
+    }
+
+    @Test
+    void pagesThatCodeAndScriptsNameExist() throws IOException {
+        List<Path> files = sources();
+        for (String folder : List.of(".ci", ".github", "docs", "tests/models")) {
+            try (Stream<Path> found = Files.walk(ROOT.resolve(folder))) {
+                found.forEach(files::add);
+            }
+        }
+        files.add(ROOT.resolve("pom.xml"));
+        files.addAll(files.stream()
+                .filter(file -> file.endsWith("src"))
+                .map(file -> file.resolveSibling("pom.xml"))
+                .toList());
+        List<String> named = new ArrayList<>();
+        for (Path file : files) {
+            if (Files.isRegularFile(file)) {
+                String text = Files.readString(file, StandardCharsets.ISO_8859_1); // some files are binary
+                PAGE.matcher(text).results().forEach(match -> named.add(match.group()));
+            }
+        }
+
+        assertThat(named).hasSizeGreaterThan(40).allMatch(page -> Files.exists(ROOT.resolve(page)));
+    }
+
+    @Test
+    void theManualStaysShort() throws IOException {
+        assertThat(words("README.md")).isBetween(1L, 1_000L);
+        assertThat(words("docs/guide")).isBetween(1L, 12_000L);
+        assertThat(words("README.md") + words("docs")).isLessThanOrEqualTo(50_000L);
+    }
+
+    /** Counts the words of a page, or of all pages in a folder, as {@code wc -w} does. */
+    private static long words(String path) throws IOException {
+        long words = 0;
+        for (Path page : pages()) {
+            if (page.startsWith(ROOT.resolve(path))) {
+                words += WORD.matcher(Files.readString(page)).results().count();
+            }
+        }
+        return words;
     }
 
     private static List<String> deadLinks(Path page) throws IOException {

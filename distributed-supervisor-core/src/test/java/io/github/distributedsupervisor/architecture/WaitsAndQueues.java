@@ -6,7 +6,7 @@ import java.util.Set;
 
 /**
  * The classes of the core that may wait or queue, each with its bound. A bound that users can run into also belongs
- * into docs/limits.md.
+ * into docs/reference/limits.md.
  */
 final class WaitsAndQueues {
 

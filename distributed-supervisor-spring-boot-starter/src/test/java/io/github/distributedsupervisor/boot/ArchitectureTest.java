@@ -36,7 +36,9 @@ class ArchitectureTest {
             .withImportOption(new ImportOption.DoNotIncludeTests())
             .importPackages(ROOT + ".boot");
 
-    /** The classes that may wait or queue. A bound that users can run into also belongs into docs/limits.md. */
+    /**
+     * The classes that may wait or queue. A bound that users can run into also belongs into docs/reference/limits.md.
+     */
     private static final Set<String> WAITS_AND_QUEUES = Set.of(
             "AsyncJobInterceptor", // the work of a job, until the node ends
             "Borrower", // the time limit of the data source; a thread for each one that waits

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jayway.jsonpath.JsonPath;
 import io.github.distributedsupervisor.boot.actuate.ReferenceTables;
+import io.github.distributedsupervisor.boot.autoconfigure.RecommendedValues;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -18,10 +19,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** docs/reference.md contains the current descriptions from the source code. */
+/** docs/reference/properties.md contains the current descriptions from the source code. */
 class ReferencePageTest {
 
-    private static final Path PAGE = Path.of("../docs/reference.md");
+    private static final Path PAGE = Path.of("../docs/reference/properties.md");
     private static final Path METADATA = Path.of("target/classes/META-INF/spring-configuration-metadata.json");
     private static final Path SOURCES = Path.of("src/main/java/io/github/distributedsupervisor/boot");
     private static final Pattern JAVADOC = Pattern.compile("/\\*\\*(.*?)\\*/\\s*(.*?)[;{]", Pattern.DOTALL);
@@ -34,35 +35,61 @@ class ReferencePageTest {
             Files.writeString(PAGE, page);
         }
         assertThat(Files.readString(PAGE))
-                .as("docs/reference.md is stale: run this test with -Dreference.write=true")
+                .as("docs/reference/properties.md is stale: run this test with -Dreference.write=true")
                 .isEqualTo(page);
     }
 
     private static String page() throws IOException {
-        StringBuilder page = new StringBuilder("# Reference\n\nMade of the descriptions in the sources by a test, which"
-                + " fails when this page is stale.\n\n## Properties\n\n| Property | Default | |\n|---|---|---|\n");
+        StringBuilder page = new StringBuilder("""
+                # Properties, events and meters
+
+                This page is generated from the sources.
+
+                ## Properties
+
+                The second column has the value with `defaults: v0.6` and `cluster.type: database`. Where a property
+                has another default without these two settings, it follows in brackets.
+
+                | Property | Recommended set-up | |
+                |---|---|---|
+                """);
+        Map<String, String> recommended = RecommendedValues.all();
         for (Map<String, Object> property : properties()) {
-            row(page, code(property.get("name")), defaultOf(property), String.valueOf(property.get("description")));
+            String name = String.valueOf(property.get("name"));
+            String plain = defaultOf(property);
+            String value = recommended.getOrDefault(name, plain);
+            recommended.remove(name);
+            String both = plain.isEmpty() || plain.equals(value) ? value : value + " (" + plain + ")";
+            row(page, code(name), both, String.valueOf(property.get("description")));
         }
-        page.append("\nEach of `distributed-supervisor.children[n]`:\n\n| Property | |\n|---|---|\n");
-        String source = Files.readString(SOURCES.resolve("internal/settings/SupervisorProperties.java"));
-        Javadoc child = javadocs(source).stream()
-                .filter(each -> each.subject().contains("record DeclaredChild"))
-                .findFirst()
-                .orElseThrow();
-        child.parameters().forEach((name, text) -> row(page, code(kebab(name)), text));
-        page.append(
-                "\n## Events\n\nPublished to the application context of the node they are about."
-                        + " For the children of all nodes, see [operations](operations.md#events-of-all-nodes).\n\n| Event | |\n|---|---|\n");
+        assertThat(recommended).as("values of unknown properties").isEmpty();
+        appendKeys(page, "messages.types.<name>", "MessageType");
+        appendKeys(page, "children[n]", "DeclaredChild");
+        page.append("\n## Events\n\nPublished to the application context of the node they are about."
+                + " For the children of all nodes, see"
+                + " [the history](../operations/console.md#events-of-all-nodes)."
+                + "\n\n| Event | |\n|---|---|\n");
         for (Path file : files(SOURCES, "*Event.java")) {
-            row(
-                    page,
-                    code(nameOf(file)),
-                    javadocs(Files.readString(file)).get(0).text());
+            if (!file.endsWith("DurableEvent.java")) { // a helper of listeners, which is not published
+                row(
+                        page,
+                        code(nameOf(file)),
+                        javadocs(Files.readString(file)).get(0).text());
+            }
         }
         appendEndpoint(page);
         appendOperations(page);
         return page.toString();
+    }
+
+    private static void appendKeys(StringBuilder page, String prefix, String type) throws IOException {
+        page.append("\nThe keys below `distributed-supervisor." + prefix + "`:\n\n| Key | |\n|---|---|\n");
+        javadocs(Files.readString(SOURCES.resolve("internal/settings/SupervisorProperties.java"))).stream()
+                .filter(each -> each.subject().contains("record " + type + "("))
+                .findFirst()
+                .orElseThrow()
+                .parameters()
+                .forEach((name, text) -> row(page, code(kebab(name)), text));
     }
 
     private static void appendEndpoint(StringBuilder page) throws IOException {
@@ -88,10 +115,9 @@ class ReferencePageTest {
     }
 
     private static void appendOperations(StringBuilder page) {
-        page.append(
-                "\n## Health\n\nOf each supervisor, under its name. No child is named.\n\n| Detail | |\n|---|---|\n");
+        page.append("\n## Health\n\nEach supervisor has these details.\n\n| Detail | |\n|---|---|\n");
         ReferenceTables.health().forEach(cells -> row(page, cells.toArray(String[]::new)));
-        page.append("\n## Meters\n\nEach node tells its own part; no tag has the name of a child.\n\n"
+        page.append("\n## Meters\n\nEach node reports its own values.\n\n"
                 + "| Meter | Type | Tags | |\n|---|---|---|---|\n");
         ReferenceTables.meters().forEach(cells -> row(page, cells.toArray(String[]::new)));
         page.append(

@@ -23,7 +23,9 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.test.context.TestContextManager;
 import org.springframework.test.context.TestPropertySource;
 
-/** What the library adds to the start of this application, in new JVMs. docs/performance.md has the command. */
+/**
+ * What the library adds to the start of this application, in new JVMs. docs/reference/performance.md has the command.
+ */
 class StartCostBenchmark {
 
     private static final int ROUNDS = 5;

@@ -20,7 +20,10 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 
-/** README's cart, and its set-up with the application of docs/children.md: word for word, small, and run on two nodes. */
+/**
+ * README's cart, and its set-up with the application of docs/workers/children.md: word for word, small, and run on two
+ * nodes.
+ */
 @ExtendWith(OutputCaptureExtension.class)
 class ReadmeTest {
 
@@ -44,17 +47,29 @@ class ReadmeTest {
     @Test
     void showsCompiledApplicationAndConfiguration() throws IOException {
         String readme = Files.readString(README);
-        assertThat(Files.readString(Path.of("../docs/children.md"))).contains("```java\n" + application() + "```\n");
+        assertThat(Files.readString(Path.of("../docs/workers/children.md")))
+                .contains("```java\n" + application() + "```\n");
         assertThat(readme).contains("```yaml\n" + Files.readString(CONFIGURATION) + "```\n");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"../README.md", "../docs/entities.md"})
+    @ValueSource(strings = {"../README.md", "../docs/guide/entities.md"})
     void beginsWithLinesThatTheTutorialRuns(Path page) throws IOException {
         String readme = Files.readString(page);
         int begin = readme.indexOf("```java\n") + "```java\n".length();
 
-        assertThat(Files.readAllLines(Path.of("../docs/tutorial.md")))
+        assertThat(Files.readAllLines(Path.of("../docs/guide/tutorial.md")))
+                .containsSubsequence(readme.substring(begin, readme.indexOf("    ...", begin))
+                        .lines()
+                        .toList());
+    }
+
+    @Test
+    void showsLinesOfTheCompiledWorker() throws IOException {
+        String readme = Files.readString(README);
+        int begin = readme.indexOf("@SupervisedChild(");
+
+        assertThat(Files.readAllLines(Path.of("../docs/workers/children.md")))
                 .containsSubsequence(readme.substring(begin, readme.indexOf("    ...", begin))
                         .lines()
                         .toList());

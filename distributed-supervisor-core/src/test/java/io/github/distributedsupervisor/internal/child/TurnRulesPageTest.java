@@ -56,7 +56,7 @@ class TurnRulesPageTest {
 
     @Test
     void theFirstRowThatFitsHasTheDecisionAndEachRowIsNeeded() throws IOException {
-        List<Row> rows = Files.readAllLines(Path.of("../docs/exceptions.md")).stream()
+        List<Row> rows = Files.readAllLines(Path.of("../docs/design/turns.md")).stream()
                 .dropWhile(line -> !line.startsWith("| The turn ends with"))
                 .skip(2)
                 .takeWhile(line -> line.startsWith("|"))
@@ -153,7 +153,7 @@ class TurnRulesPageTest {
             case SOON -> "soon";
             case BACK_OFF -> "with back-off";
             case ATTEMPT -> "next attempt";
-            case SET_ASIDE -> "set aside";
+            case SET_ASIDE -> "refused";
             case DEAD_LETTER -> "dead letter";
         };
     }

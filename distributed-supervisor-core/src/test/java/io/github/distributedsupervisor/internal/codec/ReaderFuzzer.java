@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 
-/** The target for Jazzer, whose command is in docs/design/serialization.md. {@link #main} writes the inputs to begin with. */
+/** The target for Jazzer, whose command is in the package's Javadoc. {@link #main} writes the inputs to begin with. */
 public final class ReaderFuzzer {
 
     /** Twice what the reader may reserve for one value. */

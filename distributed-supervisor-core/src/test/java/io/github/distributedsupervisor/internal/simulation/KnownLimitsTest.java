@@ -13,8 +13,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Plays two cases of "What is not promised" in {@code docs/guarantees.md}, which the random faults excuse or avoid. Each
- * script shows the limit in its mode, and that the database mode does not have it.
+ * Plays two cases of "What is not promised" in {@code docs/reference/guarantees.md}, which the random faults excuse or
+ * avoid. Each script shows the limit in its mode, and that the database mode does not have it.
  */
 class KnownLimitsTest {
 

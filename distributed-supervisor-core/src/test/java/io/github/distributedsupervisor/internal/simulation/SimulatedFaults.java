@@ -271,7 +271,7 @@ final class SimulatedFaults {
     }
 
     /**
-     * Whether a node may join now. During a split, a new node could lead to two majorities, see docs/simulation.md.
+     * Whether a node may join now. During a split, a new node could lead to two majorities, see SimulationTest.
      *
      * @param another the node that is about to join; null when it does not exist yet
      */
@@ -325,7 +325,7 @@ final class SimulatedFaults {
         simulation.after(simulation.between(300, 12_000), this::heal);
     }
 
-    /** Whether a node counts only itself, and no other node sees it as a member yet. See docs/simulation.md. */
+    /** Whether a node counts only itself, and no other node sees it as a member yet. See SimulationTest. */
     private boolean isUnknownAndAlone(SimulatedNode node) {
         return node.knowsNoOther()
                 && node.directory().members().size() > 1
@@ -333,7 +333,7 @@ final class SimulatedFaults {
                         .noneMatch(other -> other != node && other.hazelcast().sees(node.id()));
     }
 
-    /** Whether a node counts one of the first nodes, but does not see it as a member yet. See docs/simulation.md. */
+    /** Whether a node counts one of the first nodes, but does not see it as a member yet. See SimulationTest. */
     private boolean missesAFirstNode(SimulatedNode node) {
         return simulation.mode == Mode.MAJORITY
                 && simulation.elapsed() <= SimulatedGrid.LONGEST_JOIN + simulation.scenario.latestNewsMillis()

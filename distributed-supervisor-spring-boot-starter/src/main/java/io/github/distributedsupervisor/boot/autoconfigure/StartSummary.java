@@ -105,7 +105,7 @@ record StartSummary(List<String> guarantees, List<String> risks) {
         if (database.records() == RecordPlace.MEMORY) {
             risks.add("This cluster keeps its records in memory, so sleeping children take heap. To switch, set"
                     + " distributed-supervisor.cluster.records=database on all nodes, which ends a rolling rollback"
-                    + " (docs/older-set-ups.md).");
+                    + " (docs/operations/older-set-ups.md).");
         }
     }
 
@@ -124,7 +124,8 @@ record StartSummary(List<String> guarantees, List<String> risks) {
                         ? "Transactional children and durable messages are refused."
                         : "Nodes that do not reach each other all run the children, so @Once, transactional children and"
                                 + " durable messages are refused.")
-                + " Let a database decide: distributed-supervisor.cluster.type=database. docs/older-set-ups.md has the"
+                + " Let a database decide: distributed-supervisor.cluster.type=database."
+                + " docs/operations/older-set-ups.md has the"
                 + " steps for a running cluster, which also needs cluster.records=database.");
     }
 
@@ -135,7 +136,7 @@ record StartSummary(List<String> guarantees, List<String> risks) {
         }
         if (cluster.ssl().bundle() == null) {
             risks.add("Whoever reaches the Hazelcast port can join. Set distributed-supervisor.cluster.ssl.bundle"
-                    + " (docs/security.md).");
+                    + " (docs/guide/production.md).");
         }
     }
 }

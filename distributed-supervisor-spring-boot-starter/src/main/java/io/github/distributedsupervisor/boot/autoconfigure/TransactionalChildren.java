@@ -102,7 +102,7 @@ final class TransactionalChildren {
             throw new InvalidSupervisorSetupException(
                     need + " This cluster keeps its records in memory.",
                     "Set distributed-supervisor.cluster.records=database. Switch a running cluster one deployment"
-                            + " earlier, as docs/older-set-ups.md describes.");
+                            + " earlier, as docs/operations/older-set-ups.md describes.");
         }
     }
 }

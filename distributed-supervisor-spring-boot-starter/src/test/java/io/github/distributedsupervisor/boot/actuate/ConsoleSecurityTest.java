@@ -35,7 +35,7 @@ import org.springframework.test.web.servlet.assertj.MockMvcTester;
 import org.springframework.test.web.servlet.setup.MockMvcBuilders;
 import org.springframework.web.context.support.AnnotationConfigWebApplicationContext;
 
-/** The security rules in docs/security.md protect the console. */
+/** The security rules in docs/operations/security.md protect the console. */
 class ConsoleSecurityTest {
 
     private static final String TERMINATE = "/supervisor/data/child?name=room-1&action=terminate";

@@ -9,7 +9,7 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Creates the tables of meters, observations and health details for docs/reference.md. */
+/** Creates the tables of meters, observations and health details for docs/reference/properties.md. */
 public final class ReferenceTables {
 
     private ReferenceTables() {}

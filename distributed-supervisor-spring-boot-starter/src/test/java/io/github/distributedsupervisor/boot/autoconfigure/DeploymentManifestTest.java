@@ -31,7 +31,7 @@ class DeploymentManifestTest {
     @BeforeEach
     void read() throws IOException {
         new Yaml()
-                .loadAll(Files.readString(Path.of("../docs/kubernetes/deployment.yaml")))
+                .loadAll(Files.readString(Path.of("../docs/operations/kubernetes/deployment.yaml")))
                 .forEach(each -> objects.put(at(each, "kind"), each));
     }
 

@@ -28,7 +28,7 @@ import org.yaml.snakeyaml.Yaml;
 /** The Kubernetes manifest in the documentation is valid and fits the library. */
 class KubernetesManifestTest {
 
-    private static final Path MANIFEST = Path.of("../docs/kubernetes/rooms.yaml");
+    private static final Path MANIFEST = Path.of("../docs/operations/kubernetes/rooms.yaml");
 
     private final Map<String, Map<String, Object>> objects = new HashMap<>();
 

@@ -29,7 +29,7 @@ import org.springframework.web.servlet.function.RouterFunctions;
 import org.springframework.web.servlet.function.ServerResponse;
 
 /**
- * README's production settings, as they stand there, against an empty PostgreSQL behind PgBouncer. Two processes go through
+ * The guide's production settings, unchanged, against an empty PostgreSQL behind PgBouncer. Two processes go through
  * a table lock, a rolling update and a kill, and lose no answered call of a durable child.
  */
 @EnabledIfSystemProperty(named = "postgresql.programs", matches = "true")
@@ -76,7 +76,8 @@ class ProductionExampleIT {
     void losesNoAnsweredCall() throws Exception {
         Files.writeString(
                 folder.resolve("application.yaml"),
-                Stream.of(Files.readString(Path.of("../README.md")).split("```(yaml)?", -1))
+                Stream.of(Files.readString(Path.of("../docs/guide/production.md"))
+                                .split("```(yaml)?", -1))
                         .filter(block -> block.contains("jdbc:postgresql"))
                         .findFirst()
                         .orElseThrow());

@@ -19,7 +19,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Scope;
 import org.springframework.context.event.EventListener;
 
-/** The example in docs/operations.md: Spring events about the children of all nodes. */
+/** The example in docs/operations/console.md: Spring events about the children of all nodes. */
 class ClusterEventsExampleTest {
 
     @Test

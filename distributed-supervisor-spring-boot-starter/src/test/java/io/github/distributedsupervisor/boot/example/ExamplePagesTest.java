@@ -13,15 +13,16 @@ class ExamplePagesTest {
 
     @ParameterizedTest
     @CsvSource({
-        "children.md, DeviceChild, @SupervisedChild",
-        "non-transactional.md, Transfers, @Service",
-        "guarantees.md, FencedStore, /** A table",
-        "once-per-cluster.md, InvoiceJobs, @Component",
-        "schedules.md, SubscriptionChild, @SupervisedChild"
+        "workers/children.md, example/DeviceChild, @SupervisedChild",
+        "workers/non-transactional.md, example/Transfers, @Service",
+        "reference/guarantees.md, example/FencedStore, /** A table",
+        "guide/jobs.md, example/InvoiceJobs, @Component",
+        "guide/messages.md, guide/SeatChild, @SupervisedEntity",
+        "workers/state.md, example/SubscriptionChild, @SupervisedChild"
     })
     void pageShowsExample(String page, String example, String begin) throws IOException {
-        String code = Files.readString(
-                Path.of("src/test/java/io/github/distributedsupervisor/boot/example", example + ".java"));
+        String code =
+                Files.readString(Path.of("src/test/java/io/github/distributedsupervisor/boot", example + ".java"));
 
         assertThat(Files.readString(Path.of("../docs", page))).contains(code.substring(code.indexOf(begin)));
     }

@@ -26,7 +26,7 @@ import org.springframework.web.bind.annotation.RestController;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Sinks;
 
-/** The stream that docs/streams.md shows. */
+/** The stream that docs/workers/streams.md shows. */
 class StreamExampleTest {
 
     interface Chat {
@@ -74,7 +74,7 @@ class StreamExampleTest {
                 Files.readString(Path.of("src/test/java", getClass().getName().replace('.', '/') + ".java"));
         String example = source.substring(source.indexOf("    interface Chat"), source.indexOf("    @Configuration"));
 
-        assertThat(Files.readString(Path.of("../docs/streams.md")))
+        assertThat(Files.readString(Path.of("../docs/workers/streams.md")))
                 .contains(example.stripTrailing().stripIndent());
     }
 

@@ -21,7 +21,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Scope;
 
-/** The template and the timeout that docs/children.md shows. */
+/** The template and the timeout that the Javadoc of ChildSpec and docs/guide/entities.md show. */
 class TemplateExampleTest {
 
     interface Meter {

@@ -22,7 +22,7 @@ import org.springframework.jdbc.core.simple.SimpleJdbcInsert;
 import org.springframework.transaction.annotation.EnableTransactionManagement;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Shows which writes without a transaction are refused, as docs/transactions.md lists them. */
+/** Shows which writes without a transaction are refused, as docs/reference/transactions.md lists them. */
 class OwnTemplatesTest {
 
     private static final String INSERT = "insert into line values (1)";

@@ -18,7 +18,7 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Shows each difference from a node that docs/testing.md lists. */
+/** Shows each difference from a node that docs/guide/testing.md lists. */
 @AutoConfigureTestSupervisor
 @ExtendWith(OutputCaptureExtension.class)
 class KitDifferencesTest extends LoyaltyTests {

@@ -46,7 +46,7 @@ class TiersTest {
         final List<OrderPlaced> sent = new CopyOnWriteArrayList<>();
     }
 
-    /** The recipe of {@code docs/clients.md}. */
+    /** The recipe of {@code docs/operations/clients.md}. */
     static class Confirmations {
         private final ObjectProvider<Mailer> mailer;
 

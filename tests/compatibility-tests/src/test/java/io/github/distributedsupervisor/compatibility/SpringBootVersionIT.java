@@ -14,7 +14,10 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.SpringBootVersion;
 
-/** The example of docs/children.md runs on two nodes with Spring Boot 4. With an earlier one, the start says what works. */
+/**
+ * The example of docs/workers/children.md runs on two nodes with Spring Boot 4. With an earlier one, the start says
+ * what works.
+ */
 class SpringBootVersionIT {
 
     private static final String MAIN = "rooms.RoomApplication";
@@ -49,7 +52,7 @@ class SpringBootVersionIT {
     }
 
     private static List<String> compileExample(Path folder) throws IOException {
-        String page = Files.readString(Path.of("../../docs/children.md"));
+        String page = Files.readString(Path.of("../../docs/workers/children.md"));
         int begin = page.indexOf("@SpringBootApplication\nclass RoomApplication");
         Path source = Files.writeString(
                 folder.resolve("RoomApplication.java"), HEAD + page.substring(begin, page.indexOf("```", begin)));

@@ -19,7 +19,7 @@ final class DifferentSettingsFailureAnalyzer extends AbstractFailureAnalyzer<Dif
                 "Give all nodes the same properties 'distributed-supervisor.*', and MessageCodec and PlacementStrategy"
                         + " beans of the same classes. A rolling restart cannot change these settings: stop all nodes,"
                         + " then start them with the new values. Without a store, children lose their state then"
-                        + " (docs/operations.md, 'Settings that all nodes share').",
+                        + " (docs/operations/deployments.md, 'Settings that all nodes share').",
                 cause);
     }
 }

@@ -25,7 +25,7 @@ import org.springframework.core.env.Environment;
 /** Starts members with the SSL bundle that {@code cluster.ssl.bundle} names, and follows its reloads. */
 public final class ClusterTls {
 
-    static final String SEE = "See docs/security.md.";
+    static final String SEE = "See docs/operations/security.md.";
 
     private static final String PROPERTY = TlsSettings.BUNDLE;
 

@@ -12,7 +12,10 @@ import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
-/** The recipe of docs/spring-features.md for SQL that takes effect once. An id that begins with "jdbc" uses no JPA. */
+/**
+ * The recipe of docs/workers/non-transactional.md for SQL that takes effect once. An id that begins with "jdbc" uses no
+ * JPA.
+ */
 @Durable
 @SupervisedChild(value = "account", onDemand = true)
 class AccountChild implements Account, Child, Stateful<AccountChild.Balance> {

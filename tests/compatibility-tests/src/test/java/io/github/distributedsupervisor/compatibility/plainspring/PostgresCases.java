@@ -98,7 +98,7 @@ abstract class PostgresCases {
         assertThatThrownBy(() -> child.runWithoutKey(script.id)).hasMessageContaining("needs SELECT and UPDATE");
         assertThatThrownBy(() -> office.bean.runWithJpa(script.id)).hasMessageContaining("Grant INSERT");
 
-        Files.readAllLines(Path.of("../../docs/tenants.md")).stream()
+        Files.readAllLines(Path.of("../../docs/reference/tenants.md")).stream()
                 .filter(line -> line.startsWith("GRANT"))
                 .forEach(grant -> office.database.sql.execute(grant.replace("tenant_role", role)));
         office.messagesTo(script).runMessage(script.id);

@@ -7,7 +7,9 @@ import io.github.distributedsupervisor.Quorum;
 import io.github.distributedsupervisor.RecommendedHazelcastSettings;
 import java.time.Duration;
 
-/** The settings of most fault tests, with shorter times than the defaults. {@code docs/faults.md} explains them. */
+/**
+ * The settings of most fault tests, with shorter times than the defaults. {@code docs/design/faults.md} explains them.
+ */
 final class FastProfile {
 
     private static final int BACKUPS = 3;

@@ -16,7 +16,9 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
-/** With {@code -Dfaults.tls=true}, each {@link FaultNode} uses TLS, with one key store as in docs/security.md. */
+/**
+ * With {@code -Dfaults.tls=true}, each {@link FaultNode} uses TLS, with one key store as in docs/guide/production.md.
+ */
 final class FaultTls {
 
     private static final String STORE = "witness.key-store";

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
- * A web application with README's settings stays up when a container or the database fails. A plain endpoint on the
+ * A web application with the guide's settings stays up when a container or the database fails. A plain endpoint on the
  * same threads is the control. Each scenario can run alone, and their order only saves starts.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)

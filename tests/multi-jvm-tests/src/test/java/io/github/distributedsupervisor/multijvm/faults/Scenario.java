@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** The settings of a scenario. {@code docs/faults.md} lists the system properties that change them. */
+/** The settings of a scenario. {@code docs/design/faults.md} lists the system properties that change them. */
 final class Scenario {
 
     /** The quorum of the scenarios that use one. {@code 1} shows what happens without. */

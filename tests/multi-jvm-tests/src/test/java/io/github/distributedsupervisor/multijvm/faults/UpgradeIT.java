@@ -10,7 +10,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** All children keep their states when Hazelcast is upgraded by the steps of docs/operations.md. */
+/** All children keep their states when Hazelcast is upgraded by the steps of docs/operations/deployments.md. */
 class UpgradeIT {
 
     private static final Duration AWAY = Duration.ofSeconds(60);
