@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.sample;
 
 import io.github.distributedsupervisor.sample.feed.FeedRegistrar;
+import io.github.distributedsupervisor.sample.node.OrderlyStop;
 import io.github.distributedsupervisor.sample.node.PortSelection;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
@@ -23,6 +24,6 @@ public class TickerWallApplication {
         System.getProperties().putIfAbsent("h2.bindAddress", "127.0.0.1"); // H2 would listen on all addresses
         SpringApplication application = new SpringApplication(TickerWallApplication.class);
         application.addListeners(new PortSelection());
-        application.run(arguments);
+        OrderlyStop.onSignals(application.run(arguments));
     }
 }

@@ -7,6 +7,7 @@ import io.github.distributedsupervisor.SupervisorNode;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.stereotype.Component;
 
 /** Ends any node of the cluster. All nodes receive the command, and only the node that it names executes it. */
@@ -18,9 +19,12 @@ public class NodeCommands {
     private static final int EXIT_CODE_OF_A_KILLED_PROCESS = 137;
 
     private final DistributedSupervisor supervisor;
+    private final ConfigurableApplicationContext application;
     private final ITopic<String> topic;
 
-    NodeCommands(DistributedSupervisor supervisor, HazelcastInstance hazelcast) {
+    NodeCommands(
+            DistributedSupervisor supervisor, HazelcastInstance hazelcast, ConfigurableApplicationContext application) {
+        this.application = application;
         this.supervisor = supervisor;
         this.topic = hazelcast.getTopic(TOPIC);
         topic.addMessageListener(message -> receive(message.getMessageObject()));
@@ -63,10 +67,10 @@ public class NodeCommands {
         }
     }
 
-    private static void end(Command command) {
+    private void end(Command command) {
         if (command == Command.KILL) {
             Runtime.getRuntime().halt(EXIT_CODE_OF_A_KILLED_PROCESS);
         }
-        new Thread(() -> System.exit(0), "node-stop").start();
+        OrderlyStop.exit(application, 0);
     }
 }
