@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.StringJoiner;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +30,9 @@ final class MysqlDialect extends TransactionDialect {
 
     private static final ThreadLocal<@Nullable Savepoint> OF_TURN = new ThreadLocal<>();
     private static final int NO_SUCH_SAVEPOINT = 1305;
+
+    /** Whether a driver ignores {@code releaseSavepoint}, as Connector/J 8 does. Druid's firewall refuses the SQL. */
+    private static final AtomicBoolean RELEASES_BY_SQL = new AtomicBoolean();
 
     private static final String VARIABLES =
             "SHOW VARIABLES WHERE Variable_name IN ('version', 'server_uuid', 'idle_transaction_timeout')";
@@ -151,9 +155,7 @@ final class MysqlDialect extends TransactionDialect {
                     "Connect to the server directly, or through a proxy that passes the settings of a session on.");
         }
         if (!releasesSavepoints(connection)) {
-            throw new InvalidSupervisorSetupException(
-                    need + ", but its connections ignore releaseSavepoint, so a caught deadlock would go unnoticed.",
-                    "Use the version of the JDBC driver that Spring Boot manages.");
+            RELEASES_BY_SQL.set(true);
         }
     }
 
@@ -190,7 +192,11 @@ final class MysqlDialect extends TransactionDialect {
 
     private static void requireSameTransaction(Connection connection, String child) throws SQLException {
         try {
-            connection.releaseSavepoint(Objects.requireNonNull(OF_TURN.get()));
+            if (RELEASES_BY_SQL.get()) {
+                Sql.execute(connection, "RELEASE SAVEPOINT " + SAVEPOINT);
+            } else {
+                connection.releaseSavepoint(Objects.requireNonNull(OF_TURN.get()));
+            }
         } catch (SQLException e) {
             if (e.getErrorCode() != NO_SUCH_SAVEPOINT) {
                 throw e;
