@@ -91,7 +91,7 @@ final class TransactionalCommits implements TurnTransactions {
         if (boundary == null) {
             watch(work.method());
         } else {
-            transaction = new TransactionOfTurn(parts, saves, boundary, received);
+            transaction = new TransactionOfTurn(parts, saves, boundary, received, this::watchForHang);
         }
         return transaction;
     }
@@ -104,8 +104,20 @@ final class TransactionalCommits implements TurnTransactions {
         Boundary after = transactions.afterMethod();
         queue.release(); // a receipt or advice may have kept the method from its own transaction
         queue.awaitToFinish(after.permits());
-        transaction = new TransactionOfTurn(parts, saves, after, received);
+        transaction = new TransactionOfTurn(parts, saves, after, received, this::watchForHang);
         return transaction;
+    }
+
+    private Runnable watchForHang() {
+        Runnable freePermit = queue.releaseOfPermit();
+        return transactions.ifHanging(() -> {
+            freePermit.run();
+            MessageInbox messages = inbox;
+            if (messages != null) {
+                messages.freePlaces();
+                parts.thread().order(messages::stop); // if the turn ever ends, its batch has no place
+            }
+        });
     }
 
     @Override

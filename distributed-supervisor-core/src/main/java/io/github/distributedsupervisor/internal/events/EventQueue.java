@@ -63,6 +63,9 @@ final class EventQueue implements QueueOwner.Attempts {
     /** Those that may have been running when the last host was lost. */
     private final Set<Long> suspects = new HashSet<>();
 
+    /** Those whose attempts hang on dead connections, and do not count towards the concurrency. */
+    private final Set<Long> hanging = new HashSet<>();
+
     private final Step reads;
     private final Step runs;
     private final Step deletions;
@@ -87,7 +90,7 @@ final class EventQueue implements QueueOwner.Attempts {
 
     /** One kind of work, with a limit and a time before which no more of it begins. */
     private final class Step {
-        final int most;
+        int most;
         int underWay;
         long notBefore;
         boolean alarmIsSet;
@@ -284,10 +287,22 @@ final class EventQueue implements QueueOwner.Attempts {
         readAhead.attemptBegins(parts.time().nanos());
         Runnable freeSlot = takeSlot();
         runs.begin(() -> {
+            Runnable endOfWatch = parts.transactions().ifHanging(() -> {
+                freeSlot.run();
+                change(() -> hangs(event));
+            });
             EventDelivery.Result result = attempt(event, suspected);
+            endOfWatch.run();
             freeSlot.run();
             return () -> ended(event, result);
         });
+    }
+
+    /** Lets another attempt take its place. The event stays known, so it does not run twice at once. */
+    private void hangs(StoredMessage event) {
+        hanging.add(event.id());
+        runs.most++;
+        ready.ended(event);
     }
 
     private void readAgain(StoredMessage event) {
@@ -297,7 +312,11 @@ final class EventQueue implements QueueOwner.Attempts {
     }
 
     private void ended(StoredMessage event, EventDelivery.Result result) {
-        ready.ended(event);
+        if (hanging.remove(event.id())) {
+            runs.most--;
+        } else {
+            ready.ended(event);
+        }
         switch (result) {
             case FINISHED -> finished.add(event);
             case NO_LONGER_DUE -> known.remove(event.id());

@@ -7,7 +7,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Makes the transactions that one attempt of a listener begins wait for a permit. Attempts that have waited for a
- * provider would otherwise take the whole pool together. Used on the thread of the attempt only.
+ * provider would otherwise take the whole pool together. Used on the thread of the attempt only,
+ * except where noted.
  */
 public final class ServiceTransactions {
 
@@ -16,7 +17,7 @@ public final class ServiceTransactions {
 
     // null outside a transaction
     private @Nullable Object outermost;
-    private Permits.@Nullable Permit held;
+    private volatile Permits.@Nullable Permit held;
 
     public ServiceTransactions(Permits permits, String listener) {
         this.permits = permits;
@@ -50,10 +51,16 @@ public final class ServiceTransactions {
         }
     }
 
-    void release() {
-        if (held != null) {
-            held.release();
+    /** Frees the permit of the open transaction. Can be called on any thread. */
+    public void freePermit() {
+        Permits.Permit permit = held;
+        if (permit != null) {
+            permit.release();
         }
+    }
+
+    void release() {
+        freePermit();
         held = null;
         outermost = null;
     }
