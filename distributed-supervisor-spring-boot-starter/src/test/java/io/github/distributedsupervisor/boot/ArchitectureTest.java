@@ -53,7 +53,7 @@ class ArchitectureTest {
             "LifecycleChild", // the stop of a bean, until the node ends
             "PausedNode", // one entry
             "ScheduledMethod", // the work of a job, until the node ends
-            "SilentConnections", // one repeated check for each pool
+            "SilentConnections", // one repeated check
             "SupervisorLifecycle", // drains, which have a time limit
             "SuspendingFunctions"); // the work of a job, until the node ends
 

@@ -69,6 +69,11 @@ public final class Relay implements AutoCloseable {
         }
     }
 
+    /** Ends the silent connections, as the operating system does at last. */
+    public void endSilentConnections() {
+        silent.forEach(this::end);
+    }
+
     private void accept() {
         try {
             while (!server.isClosed()) {

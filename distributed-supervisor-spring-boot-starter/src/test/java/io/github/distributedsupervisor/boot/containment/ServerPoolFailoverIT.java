@@ -11,6 +11,9 @@ import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.HikariPoolMXBean;
 import io.github.distributedsupervisor.boot.Clusters;
 import io.github.distributedsupervisor.boot.autoconfigure.Relay;
+import io.github.distributedsupervisor.boot.internal.store.DriverSession;
+import io.github.distributedsupervisor.boot.internal.store.Sessions;
+import io.github.distributedsupervisor.boot.internal.store.StoreDatabase;
 import io.github.distributedsupervisor.exception.RetryLaterException;
 import io.github.distributedsupervisor.operations.FailedMessage;
 import io.github.distributedsupervisor.operations.SupervisorOperations;
@@ -21,19 +24,22 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
@@ -51,7 +57,9 @@ class ServerPoolFailoverIT extends RunningPlant {
     private static final boolean POSTGRES = System.getProperty("postgresql.url") != null;
     private static final String URL = System.getProperty(POSTGRES ? "postgresql.url" : "mariadb.url");
     private static final String USER = POSTGRES ? "postgres" : "root";
-    private static final int POOL_SIZE = 20;
+    private static final int POOL_SIZE = 10;
+    private static final int CONCURRENCY = 4;
+    private static final boolean ABORTS = !String.valueOf(URL).startsWith("jdbc:mariadb");
     private static final List<String> WORK =
             List.of("message", "reminder", "listener", "service", "auto-commit", "transactional-job");
 
@@ -67,8 +75,14 @@ class ServerPoolFailoverIT extends RunningPlant {
         }
         return List.of(
                 "spring.datasource.url=" + relay.url(),
+                "distributed-supervisor.messages.concurrency=2",
                 "spring.datasource.username=" + USER,
                 "spring.datasource.hikari.maximum-pool-size=" + POOL_SIZE);
+    }
+
+    @AfterEach
+    void endHangingWork() {
+        relay.endSilentConnections();
     }
 
     @AfterAll
@@ -78,43 +92,111 @@ class ServerPoolFailoverIT extends RunningPlant {
         assertThatCode(relay::close).doesNotThrowAnyException();
     }
 
-    /** Waits for a pool of sound connections, which the watch has had time to find on the server. */
+    /** Waits for a pool of sound connections. */
     private void settle() {
         HikariPoolMXBean pool = bean(HikariDataSource.class).getHikariPoolMXBean();
         pool.softEvictConnections();
-        await().during(Duration.ofSeconds(3))
-                .until(() -> pool.getTotalConnections() == POOL_SIZE
-                        && health().getStatus().equals(Status.UP));
+        await().until(() ->
+                pool.getTotalConnections() == POOL_SIZE && health().getStatus().equals(Status.UP));
     }
 
+    /** The hanging work holds all places of its kind, and hanging requests hold the rest of the pool. */
     @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void workUnderWayEndsAfterItsConnectionsFallSilent(boolean endsSessions) {
+    @CsvSource({"listener, false", "service, false", "auto-commit, true", "message, true"})
+    void otherWorkFlowsWhileConnectionsAreSilent(String work, boolean endsSessions) {
         settle();
-        Set<String> begun = ConcurrentHashMap.newKeySet();
-        CompletableFuture<Boolean> silent = new CompletableFuture<>();
-        WORK.forEach(work -> submit(
-                work,
-                () -> jdbc.execute((StatementCallback<Integer>) statement -> {
-                    begun.add(work);
-                    silent.join();
-                    return statement.executeUpdate("insert into plant_row values ('" + id + "')");
-                })));
-        await().until(() -> begun.containsAll(WORK));
-        jdbc.execute("select 1"); // the pool lends this connection unchecked, so a transaction hangs as it begins
+        int hanging = work.equals("message") ? 2 : CONCURRENCY;
+        Gate gate = new Gate();
+        for (int i = 0; i < hanging; i++) {
+            submit(work, work + i, gate::insertRow);
+        }
+        List<CompletableFuture<Void>> requests = gate.fillPoolBeside(hanging);
 
-        relay.failOver(endsSessions);
-        silent.complete(true);
-        CompletableFuture<Void> request = CompletableFuture.runAsync(
-                () -> inTransaction(false, () -> jdbc.execute("select 1")), task -> new Thread(task).start());
+        gate.failOver(endsSessions);
 
-        Health meanwhile = await().until(this::health, each -> each.getDetails().containsKey("connection-pool"));
-        assertThat(meanwhile.getStatus().getCode()).isEqualTo("STORE_BEHIND");
-        await().until(() -> rows() == WORK.size() && request.isDone());
+        awaitProblem();
+        await().until(() -> !isExhausted());
+        AtomicInteger others = new AtomicInteger();
+        WORK.forEach(other -> submit(other, () -> {
+            jdbc.execute("select 1");
+            others.incrementAndGet();
+        }));
+        await().until(() -> others.get() >= WORK.size());
+        assertThat(requests).noneMatch(CompletableFuture::isDone);
+
+        relay.endSilentConnections();
+        cluster.awaitMessages();
+        assertThat(rows()).isEqualTo(hanging);
+        await().until(() -> bean(HikariDataSource.class).getMaximumPoolSize() == POOL_SIZE);
+    }
+
+    @Test
+    void transactionsEndWhenTheirSessionsAreGone() {
+        assumeTrue(ABORTS);
+        settle();
+        Gate gate = new Gate();
+        List<String> transactions = List.of("message", "reminder", "listener", "service", "transactional-job");
+        transactions.forEach(work -> submit(work, gate::insertRow));
+        await().until(() -> gate.arrived.get() == transactions.size());
+
+        gate.failOver(true);
+
+        await().until(() -> rows() == transactions.size());
         cluster.awaitMessages();
         assertThat(machine(id + "message").count()).isOne();
         assertThat(machine(id + "reminder").count()).isOne();
-        assertThat(rows()).isEqualTo(WORK.size());
+        assertThat(rows()).isEqualTo(transactions.size());
+    }
+
+    @Test
+    void healthShowsThatRequestsHangOnTheWholePool() {
+        settle();
+        Gate gate = new Gate();
+        List<CompletableFuture<Void>> requests = gate.fillPoolBeside(0);
+
+        gate.failOver(true);
+
+        awaitProblem();
+        assertThat(requests).noneMatch(CompletableFuture::isDone);
+    }
+
+    /** Holds work with its connections until these are silent. */
+    private final class Gate {
+        final AtomicInteger arrived = new AtomicInteger();
+        private final CompletableFuture<Boolean> silent = new CompletableFuture<>();
+
+        void insertRow() {
+            jdbc.execute((StatementCallback<Integer>) statement -> {
+                arrived.incrementAndGet();
+                silent.join();
+                return statement.executeUpdate("insert into plant_row values ('" + id + "')");
+            });
+        }
+
+        List<CompletableFuture<Void>> fillPoolBeside(int work) {
+            await().until(() -> arrived.get() == work);
+            List<CompletableFuture<Void>> requests = IntStream.range(work, POOL_SIZE)
+                    .mapToObj(any -> CompletableFuture.runAsync(
+                            () -> inTransaction(false, this::insertRow), task -> new Thread(task).start()))
+                    .toList();
+            await().until(() -> arrived.get() == POOL_SIZE);
+            return requests;
+        }
+
+        void failOver(boolean endsSessions) {
+            relay.failOver(endsSessions);
+            silent.complete(true);
+        }
+    }
+
+    private boolean isExhausted() {
+        HikariDataSource pool = bean(HikariDataSource.class);
+        return pool.getHikariPoolMXBean().getActiveConnections() >= pool.getMaximumPoolSize();
+    }
+
+    private void awaitProblem() {
+        Health meanwhile = await().until(this::health, each -> each.getDetails().containsKey("connection-pool"));
+        assertThat(meanwhile.getStatus().getCode()).isEqualTo("STORE_BEHIND");
     }
 
     /** A deferred trigger holds the commit on the server until its answer can no longer arrive. */
@@ -158,8 +240,9 @@ class ServerPoolFailoverIT extends RunningPlant {
     }
 
     @Test
-    void aLongQueryALockWaitAndASlowProviderAreLeftAlone() {
+    void aLongQueryALockWaitAndASlowProviderAreLeftAlone() throws SQLException {
         settle();
+        Set<Long> ofPool = sessionsOfPool(POOL_SIZE);
         String sleep = POSTGRES ? "select pg_sleep(25)" : "select sleep(25)";
         String lock = "update plant_row set subject = subject where subject = '" + id + "'";
         AtomicInteger runs = new AtomicInteger();
@@ -180,14 +263,47 @@ class ServerPoolFailoverIT extends RunningPlant {
         submit("service", () -> {
             runs.incrementAndGet();
             jdbc.execute("select 1");
-            await().until(() -> ends.get() == 2);
+            await().until(() -> ends.get() == 3);
             jdbc.execute("select 1");
             ends.incrementAndGet();
         });
 
+        submit("auto-commit", () -> {
+            runs.incrementAndGet();
+            jdbc.execute(sleep);
+            ends.incrementAndGet();
+        });
+        await().until(() -> runs.get() == 4);
+
+        endSessionsExcept(ofPool);
+
         await().failFast(() -> health().getDetails().containsKey("connection-pool"))
-                .until(() -> ends.get() == 3);
-        assertThat(runs).hasValue(3);
+                .until(() -> ends.get() == 4);
+        assertThat(runs).hasValue(4);
+    }
+
+    /** Makes the node suspect a failover, by ending the other sessions, among which are those of the store. */
+    private void endSessionsExcept(Set<Long> spared) {
+        Sessions sessions = new Sessions(bean(StoreDatabase.class).statements());
+        long before = sessions.lostByStore();
+        String all = POSTGRES
+                ? "select pid from pg_stat_activity where datname = current_database()"
+                : "select id from information_schema.processlist where db = database()";
+        for (Long session : direct.queryForList(all, Long.class)) {
+            if (!spared.contains(session)) {
+                String end = POSTGRES ? "select pg_terminate_backend(" + session + ")" : "kill " + session;
+                var unused = catchThrowable(() -> direct.execute(end)); // it may have ended by itself
+            }
+        }
+        await().until(() -> sessions.lostByStore() > before);
+    }
+
+    private Set<Long> sessionsOfPool(int count) throws SQLException {
+        try (Connection connection = bean(HikariDataSource.class).getConnection()) {
+            Set<Long> all = count > 1 ? sessionsOfPool(count - 1) : new HashSet<>();
+            all.add(Objects.requireNonNull(DriverSession.of(connection)).id());
+            return all;
+        }
     }
 
     @ParameterizedTest
@@ -256,15 +372,19 @@ class ServerPoolFailoverIT extends RunningPlant {
     }
 
     private void submit(String work, Runnable sql) {
-        Plant.STEPS.put(work, sql::run);
+        submit(work, work, sql);
+    }
+
+    private void submit(String work, String name, Runnable sql) {
+        Plant.STEPS.put(name, sql::run);
         SupervisorOperations jobs = cluster.supervisor(0).operations();
         switch (work) {
             case "message" ->
-                assertThatCode(() -> messagesTo(id + work).transactional(work)).doesNotThrowAnyException();
-            case "reminder" -> machine(id + work).remind(work);
-            case "listener" -> publish("required", work);
+                assertThatCode(() -> messagesTo(id + name).transactional(name)).doesNotThrowAnyException();
+            case "reminder" -> machine(id + name).remind(name);
+            case "listener" -> publish("required", name);
             case "service" -> publish("plain", step(() -> inTransaction(false, sql)));
-            case "auto-commit" -> publish("plain", work);
+            case "auto-commit" -> publish("plain", name);
             default ->
                 await().ignoreExceptions()
                         .until(() -> jobs.runNow(

@@ -1,16 +1,14 @@
 package io.github.distributedsupervisor.boot.internal.pool;
 
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
 import org.springframework.boot.jdbc.DataSourceUnwrapper;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
-/** A pool of HikariCP, on which the library does not depend. Any thread. */
+/** Calls the MXBeans of a HikariCP pool by name, because the library does not depend on it. Any thread. */
 record Hikari(DataSource source) {
 
     private static final String TYPE = "com.zaxxer.hikari.HikariConfigMXBean";
@@ -24,38 +22,30 @@ record Hikari(DataSource source) {
                 : Optional.empty();
     }
 
-    /** Whether both certainly connect to one server. Among several hosts, the parameters of the URL choose. */
-    boolean hasServerOf(Hikari other) {
-        return equals(other)
-                || (Fields.read(source, "jdbcUrl") instanceof String own
-                        && Fields.read(other.source, "jdbcUrl") instanceof String url
-                        && serverIn(own).equals(serverIn(url)));
-    }
-
-    private static String serverIn(String url) {
-        return url.contains(",") ? url : url.replaceFirst("[?].*", "");
-    }
-
-    /** Returns the connections of known drivers, each with a number that changes whenever it returns to the pool. */
-    Map<DriverConnection, Long> connections() {
-        Map<DriverConnection, Long> all = new HashMap<>();
-        if (Fields.read(source, "pool.connectionBag.sharedList") instanceof List<?> entries) {
-            for (Object entry : entries) {
-                DriverConnection connection = DriverConnection.of(Fields.read(entry, "connection"));
-                if (connection != null && Fields.read(entry, "lastAccessed") instanceof Long loan) {
-                    all.put(connection, loan);
-                }
-            }
-        }
-        return all;
-    }
-
     /** Replaces the idle connections now, and the others when they return. */
     void renew() {
-        Object pool = Fields.read(source, "pool");
-        if (pool != null) {
-            ReflectionUtils.invokeMethod(
-                    Objects.requireNonNull(ReflectionUtils.findMethod(pool.getClass(), "softEvictConnections")), pool);
-        }
+        callPool("softEvictConnections");
+    }
+
+    boolean isExhausted() {
+        return callPool("getActiveConnections") instanceof Integer active && active >= size();
+    }
+
+    void resizeBy(int connections) {
+        call(source, "setMaximumPoolSize", size() + connections);
+    }
+
+    private int size() {
+        return (Integer) Objects.requireNonNull(call(source, "getMaximumPoolSize"));
+    }
+
+    private @Nullable Object callPool(String method) {
+        Object pool = call(source, "getHikariPoolMXBean");
+        return pool == null ? null : call(pool, method);
+    }
+
+    private static @Nullable Object call(Object target, String method, Object... arguments) {
+        return ReflectionUtils.invokeMethod(
+                ClassUtils.getMethod(target.getClass(), method, (Class<?>[]) null), target, arguments);
     }
 }

@@ -1,5 +1,7 @@
 package io.github.distributedsupervisor.boot.internal.pool;
 
+import static io.github.distributedsupervisor.boot.internal.pool.PoolProblem.Kind.READ_ONLY;
+
 import io.github.distributedsupervisor.boot.internal.store.Sessions;
 import io.github.distributedsupervisor.internal.support.LogText;
 import java.sql.Connection;
@@ -17,7 +19,6 @@ import org.slf4j.Logger;
 public record ReadOnlyConnections(PoolProblem problem) {
 
     private static final Logger LOGGER = LogText.logger(ReadOnlyConnections.class);
-    private static final String READ_ONLY = "Connections of the application's pool are read-only";
 
     /**
      * Returns whether a pool has such connections, or has just had them. Called on the thread whose write was refused,

@@ -1,14 +1,13 @@
 /**
- * Removes the silent and read-only connections that a failover of the database leaves in the application's pool.
+ * Handles the silent and read-only connections that a failover of the database leaves in the application's pool.
  *
- * <p>A time limit cannot tell a dead connection from a long query. So {@code SilentConnections} asks the server about
- * each pooled connection that has waited for three seconds, and {@code Silence} decides. It judges only sessions that
- * it has seen before. It watches the pool instead of the turns, because a thread can hang before its transaction has
- * begun. A commit that it cuts off has an unknown outcome like any other.
+ * <p>A time limit cannot tell a dead connection from a long query. So {@code SilentConnections} judges only turns and
+ * attempts during which the store has lost a connection, and whose stack shows a JDBC driver. It asks the server
+ * whether it runs their statements, and {@code Silence} decides. It aborts a connection only if its session is gone.
  *
- * <p>JDBC can neither list a pool nor say whether a connection waits, and MariaDB's {@code abort} waits behind the
- * hanging thread. So the watch reads private fields, and closes the socket. It ignores a pool or driver that lacks
- * these fields, which {@code ServerPoolFailoverIT} notices after an update.
+ * <p>MariaDB's {@code abort} could kill another session, and Spring shows no connection before or outside a
+ * transaction. Such work only gives up its places, and the pool grows by one until it ends. Its entity or event stays
+ * taken, so nothing runs twice at once.
  *
  * <p>PostgreSQL has one error for a read-only server and a read-only transaction. So {@code ReadOnlyConnections} asks a
  * pooled connection after the rollback.

@@ -31,7 +31,7 @@ final class MysqlDialect extends TransactionDialect {
     private static final ThreadLocal<@Nullable Savepoint> OF_TURN = new ThreadLocal<>();
     private static final int NO_SUCH_SAVEPOINT = 1305;
 
-    /** Whether a driver ignores {@code releaseSavepoint}, as Connector/J 8 does. Druid's firewall refuses the SQL. */
+    /** Whether a driver ignores {@code releaseSavepoint}, as Connector/J 8.0 does. Druid's firewall refuses the SQL. */
     private static final AtomicBoolean RELEASES_BY_SQL = new AtomicBoolean();
 
     private static final String VARIABLES =

@@ -7,56 +7,72 @@ import java.sql.Statement;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Asks the server about its sessions. A user needs no right to see its own. Any thread. */
 public record Sessions(Statements statements) {
 
     private static final int SECONDS = 2;
 
-    private static final String OF_POSTGRESQL = "SELECT pid, concat(extract(epoch FROM backend_start)), current_user,"
-            + " state LIKE 'idle%' AND state_change < clock_timestamp() - INTERVAL '2' SECOND, pg_backend_pid()"
+    private static final String OF_POSTGRESQL = "SELECT pid, CASE WHEN state = 'active'"
+            + " AND backend_type = 'client backend' AND wait_event_type IS DISTINCT FROM 'Client'"
+            + " THEN floor(extract(epoch FROM clock_timestamp() - query_start)) ELSE -1 END, pg_backend_pid()"
             + " FROM pg_stat_activity WHERE datname = current_database() AND NOT pg_is_in_recovery()";
 
-    private static final String OF_MYSQL = "SELECT id, CONCAT_WS(' ', host, @@hostname, @@port), CURRENT_USER(),"
-            + " command = 'Sleep' AND time >= 2, CONNECTION_ID()"
-            + " FROM information_schema.processlist WHERE CONCAT(@@read_only) IN ('0', 'OFF')";
+    private static final String OF_MYSQL = "SELECT id, IF(command IN ('Query', 'Execute', 'Bulk_execute'), time, -1),"
+            + " CONNECTION_ID() FROM information_schema.processlist WHERE CONCAT(@@read_only) IN ('0', 'OFF')";
 
     private static final String READ_ONLY_OF_MYSQL = "SHOW VARIABLES WHERE Variable_name IN"
             + " ('read_only', 'innodb_read_only', 'tx_read_only', 'transaction_read_only')";
 
     /**
-     * A session on the server.
+     * The sessions that the store sees.
      *
-     * @param origin tells it from a session with the same id after a failover
-     * @param viewer the user who has seen it
-     * @param idle whether it has certainly run nothing for two seconds
+     * @param scope that of its {@link DriverSession}. Null behind a pooler, which gives the drivers ids of its own
+     * @param secondsById how long the statement of each session has run, or -1 without one
      */
-    public record Session(String origin, String viewer, boolean idle) {}
+    public record Listing(@Nullable String scope, Map<Long, Long> secondsById) {
 
-    /** The sessions that a user sees. It has none behind a pooler, which gives the drivers ids of its own. */
-    public record Listing(String viewer, Map<Long, Session> byId) {}
+        public boolean covers(DriverSession session) {
+            return session.scope().equals(scope);
+        }
 
-    private record Found(long id, Session session, boolean direct) {}
+        public boolean lacks(DriverSession session) {
+            return covers(session) && !secondsById.containsKey(session.id());
+        }
+
+        public boolean worksFor(DriverSession session) {
+            return secondsById.getOrDefault(session.id(), -1L) >= 0;
+        }
+
+        public boolean hasStatementOf(long seconds) {
+            return secondsById.values().stream().anyMatch(each -> each >= seconds);
+        }
+    }
+
+    private record Found(long id, long seconds, @Nullable String scope) {}
+
+    /** Counts the connections of the store that have broken or fallen silent. */
+    public long lostByStore() {
+        return statements.lostConnections.get();
+    }
 
     public boolean canBeListed() {
         return statements.dialect() == Dialect.POSTGRESQL || statements.dialect() == Dialect.MYSQL;
     }
 
     /** Lists the sessions of the primary. Empty while the store is still connected to a former one. */
-    public Optional<Listing> list(ToLongFunction<Connection> idInDriver) {
+    public Optional<Listing> list() {
         List<Found> all = statements
                 .of(Purpose.CHECK, SECONDS)
                 .query(statements.dialect() == Dialect.POSTGRESQL ? OF_POSTGRESQL : OF_MYSQL, (row, number) -> {
-                    Connection own = row.getStatement().getConnection().unwrap(Connection.class);
-                    Session session = new Session(row.getString(2), row.getString(3), row.getBoolean(4));
-                    return new Found(row.getLong(1), session, row.getLong(5) == idInDriver.applyAsLong(own));
+                    DriverSession own = DriverSession.of(row.getStatement().getConnection());
+                    String scope = own != null && own.id() == row.getLong(3) ? own.scope() : null;
+                    return new Found(row.getLong(1), row.getLong(2), scope);
                 });
-        Map<Long, Session> byId = all.stream().collect(Collectors.toMap(Found::id, Found::session, (one, same) -> one));
-        return all.stream()
-                .findFirst()
-                .map(any -> any.direct() ? new Listing(any.session().viewer(), byId) : new Listing("", Map.of()));
+        Map<Long, Long> byId = all.stream().collect(Collectors.toMap(Found::id, Found::seconds, Math::max));
+        return all.stream().findFirst().map(any -> new Listing(any.scope(), byId));
     }
 
     /** Whether a connection that has no transaction refuses all writes. */

@@ -46,6 +46,9 @@ public final class Statements {
 
     final Refusals refusals = new Refusals(() -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
 
+    /** Counts the connections that were given up without an answer. */
+    final AtomicLong lostConnections = new AtomicLong();
+
     private final StoreConnections connections;
     private final @Nullable Dialect dialect;
     private final @Nullable String flush;
@@ -333,6 +336,9 @@ public final class Statements {
                 || (failure == SqlFailure.DENIED && connections.isWorthReplacing(link));
         if (!useless && failure.isAnswer()) {
             return false;
+        }
+        if (!failure.isAnswer()) {
+            lostConnections.incrementAndGet();
         }
         if (useless && link.borrowed) {
             link.abort(); // its pool would keep one that still answers

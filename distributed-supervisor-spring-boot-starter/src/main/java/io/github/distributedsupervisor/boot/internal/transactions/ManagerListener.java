@@ -1,8 +1,10 @@
 package io.github.distributedsupervisor.boot.internal.transactions;
 
+import io.github.distributedsupervisor.boot.internal.pool.SilentConnections;
 import io.github.distributedsupervisor.internal.transactions.CurrentEvent;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.transaction.ConfigurableTransactionManager;
@@ -43,6 +45,10 @@ public record ManagerListener(ConfigurableTransactionManager manager) implements
         if (failure != null) {
             ended(transaction);
         } else if (transaction.isNewTransaction()) {
+            if (!transaction.isReadOnly()) { // a driver may send such a transaction to a replica
+                SilentConnections.begun(
+                        transaction, () -> Optional.ofNullable(TransactionManagers.dataSourceOf(manager)));
+            }
             LatestReads.begun(manager, transaction);
             if (hasSynchronizations(transaction) && !transaction.isReadOnly()) {
                 Sends.current().begunBy(manager);
@@ -77,6 +83,7 @@ public record ManagerListener(ConfigurableTransactionManager manager) implements
     }
 
     private static void ended(TransactionExecution transaction) {
+        SilentConnections.ended(transaction);
         CurrentEvent.services().ifPresent(services -> services.ended(transaction));
     }
 }

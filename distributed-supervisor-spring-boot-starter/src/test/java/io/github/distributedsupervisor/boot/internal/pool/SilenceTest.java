@@ -2,47 +2,41 @@ package io.github.distributedsupervisor.boot.internal.pool;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.distributedsupervisor.boot.internal.pool.Silence.Verdict;
-import io.github.distributedsupervisor.boot.internal.store.Sessions.Session;
-import java.util.function.IntToLongFunction;
-import org.jspecify.annotations.Nullable;
+import io.github.distributedsupervisor.boot.internal.store.DriverSession;
+import io.github.distributedsupervisor.boot.internal.store.Sessions.Listing;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class SilenceTest {
 
-    private static final Session WORKING = new Session("first", "shop", false);
-    private static final Session IDLE = new Session("first", "shop", true);
+    private static final DriverSession OWN = new DriverSession(1, "shop", null);
 
     @Test
-    void aWaitEndsIfItsSessionIsGoneIdleOrAnotherOneWithItsId() {
-        assertThat(afterLongWait(IDLE, null, "shop", check -> 1)).isEqualTo(Verdict.DEAD);
-        assertThat(afterLongWait(IDLE, IDLE, "shop", check -> 1)).isEqualTo(Verdict.DEAD);
-        assertThat(afterLongWait(IDLE, new Session("second", "shop", false), "shop", check -> 1))
-                .isEqualTo(Verdict.DEAD);
+    void workHangsUnlessItsSessionRunsAStatement() {
+        assertThat(hangs(List.of(OWN), Map.of(2L, 99L))).isTrue();
+        assertThat(hangs(List.of(OWN), Map.of(1L, -1L))).isTrue();
+        assertThat(hangs(List.of(OWN), Map.of(1L, 0L))).isFalse();
     }
 
     @Test
-    void aWorkingSessionAndManyShortLoansAreSound() {
-        assertThat(afterLongWait(IDLE, WORKING, "shop", check -> 1)).isEqualTo(Verdict.SOUND);
-        assertThat(afterLongWait(IDLE, null, "shop", check -> check)).isEqualTo(Verdict.SOUND);
+    void workWithAnUnknownSessionHangsUnlessAStatementHasOutlastedTheFailover() {
+        assertThat(hangs(List.of(), Map.of(2L, 3L))).isTrue();
+        assertThat(hangs(List.of(), Map.of(2L, 99L))).isFalse();
     }
 
     @Test
-    void aSessionThatMayBeInvisibleIsSound() {
-        assertThat(afterLongWait(null, null, "shop", check -> 1)).isEqualTo(Verdict.SOUND);
-        assertThat(afterLongWait(IDLE, null, "next user", check -> 1)).isEqualTo(Verdict.SOUND);
+    void aSessionThatMayBeInvisibleIsNotLost() {
+        assertThat(new Listing("shop", Map.of()).lacks(OWN)).isTrue();
+        assertThat(new Listing("another server or user", Map.of()).lacks(OWN)).isFalse();
+        assertThat(new Listing(null, Map.of()).lacks(OWN)).isFalse();
     }
 
-    private static Verdict afterLongWait(
-            @Nullable Session first, @Nullable Session later, String viewer, IntToLongFunction loan) {
+    private static boolean hangs(List<DriverSession> sessions, Map<Long, Long> onServer) {
         Silence silence = new Silence();
-        Verdict verdict = silence.judge(first, "shop");
-        for (int check = 0; check < 30; check++) {
-            silence.observe(loan.applyAsLong(check), true);
-            if (silence.needsServer()) {
-                verdict = silence.judge(later, viewer);
-            }
+        for (int second = 0; second < 30; second++) {
+            silence.waits(sessions, new Listing("shop", onServer), second);
         }
-        return verdict;
+        return silence.hangs();
     }
 }
