@@ -57,9 +57,13 @@ record Rules(Defaults defaults, Kind kind, Step step, Ending ending) {
         };
     }
 
-    /** Follows Spring's rules, except that a failed message and work that is retried always roll back. */
+    /**
+     * Follows Spring's rules, except that a failed message and work that is retried roll back. An interrupted plain
+     * child keeps its state, and therefore its SQL too.
+     */
     private boolean commits() {
         return ending == Ending.RESULT
+                || (ending == Ending.SWALLOWS_INTERRUPTION && kind.isPlain())
                 || (ending.isChecked() && !failsWithoutCaller() && !step.work().isMessage());
     }
 
