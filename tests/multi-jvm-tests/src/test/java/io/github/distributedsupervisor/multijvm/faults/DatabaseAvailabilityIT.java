@@ -41,7 +41,7 @@ class DatabaseAvailabilityIT {
     private Shop begin(int replicas, Load load) throws Exception {
         if (shared == null || !shared.isSettled() || databaseHasFailed) {
             close();
-            shared = Shop.create();
+            shared = Shop.create("");
         }
         Shop shop = shared;
         shop.begin(replicas, load);
@@ -187,11 +187,55 @@ class DatabaseAvailabilityIT {
         }
     }
 
-    /** Silences the connections in the transactions of two carts and of all the listener's slots. */
+    /** Also the work that hangs goes on. MariaDB and MySQL need the manual's {@code socketTimeout} for that. */
     @Test
     @Order(8)
     void databaseFailsOverSilently() throws Exception {
+        boolean needsTimeout = System.getProperty("mariadb.product") != null;
+        close();
+        Shop shop = Shop.create(needsTimeout ? "&socketTimeout=30000" : "");
+        shared = shop;
+        shop.begin(2, Load.STEADY);
+        long silenced = silence(shop);
+        Outcomes outcomes = shop.end("the database fails over, and open connections fall silent"
+                + (needsTimeout ? ", with a `socketTimeout` of 30 s" : ""));
+
+        TimeLimits.check(
+                "until all work flows after a silent failover",
+                Duration.ofNanos(allBackAt(outcomes, silenced) - silenced),
+                Duration.ofMinutes(1));
+    }
+
+    /** With the default URL, new carts and further events flow, and the work that hangs survives a restart. */
+    @Test
+    @Order(10)
+    @EnabledIfSystemProperty(named = "mariadb.product", matches = ".+")
+    void otherWorkFlowsBesideSilentConnections() throws Exception {
         Shop shop = begin(2, Load.STEADY);
+        long silenced = silence(shop);
+        long since = System.nanoTime();
+        Shop.patiently("new carts and further events")
+                .until(
+                        shop::outcomes,
+                        seen -> seen.backAt(Work.LISTENER, since).isPresent()
+                                && seen.of(Work.ENTITY)
+                                        .anyMatch(each -> each.series().equals(ShopClients.NEW)
+                                                && each.began() > since
+                                                && each.succeeded()));
+        Duration gap = Duration.ofNanos(System.nanoTime() - silenced);
+        shop.replicas.kill(shop.replicas.indexes());
+        shop.scaleTo(1);
+        shop.load(Load.NONE);
+        shop.audit();
+
+        TimeLimits.check("until other work flows with the default URL", gap, Duration.ofMinutes(1));
+    }
+
+    /**
+     * Silences the connections in the transactions of two carts and of all the listener's slots, and awaits the end of
+     * the turn with a timeout. Returns when they fell silent.
+     */
+    private long silence(Shop shop) throws Exception {
         databaseHasFailed = true;
         shop.hold(ShopApplication.LISTENER, LISTENER_SLOTS);
         shop.hold(Cart.WITH_TIMEOUT, 1);
@@ -203,13 +247,8 @@ class DatabaseAvailabilityIT {
         Shop.patiently("the end of the turn with a timeout")
                 .until(() -> shop.replicas.count("caught " + Cart.WITH_TIMEOUT) == 0);
         Duration turn = Duration.ofNanos(System.nanoTime() - silenced);
-        Outcomes outcomes = shop.end("the database fails over, and open connections fall silent");
-
-        TimeLimits.check(
-                "until all work flows after a silent failover",
-                Duration.ofNanos(allBackAt(outcomes, silenced) - silenced),
-                Duration.ofMinutes(1));
         TimeLimits.check("until a turn with a timeout of 10 s ends", turn, Duration.ofSeconds(30));
+        return silenced;
     }
 
     @Test

@@ -32,20 +32,20 @@ final class Shop implements AutoCloseable {
     private long began;
     private boolean settled;
 
-    private Shop(FaultNetwork network) throws IOException, InterruptedException {
+    private Shop(FaultNetwork network, String urlParameters) throws IOException, InterruptedException {
         this.network = network;
         database = FaultDatabase.in(network);
         primary = database;
         database.execute(ShopApplication.SCHEMA);
         directory = Files.createTempDirectory(Files.createDirectories(Path.of("target/faults")), "availability-")
                 .toAbsolutePath();
-        replicas = new ShopReplicas(network, database.url(), directory);
+        replicas = new ShopReplicas(network, database.url() + urlParameters, directory);
     }
 
-    static Shop create() throws IOException, InterruptedException {
+    static Shop create(String urlParameters) throws IOException, InterruptedException {
         FaultNetwork network = FaultNetwork.create(ShopReplicas.ADDRESSES);
         try {
-            return new Shop(network);
+            return new Shop(network, urlParameters);
         } catch (Throwable e) {
             network.close();
             throw e;
@@ -136,7 +136,7 @@ final class Shop implements AutoCloseable {
     }
 
     /** Retries the failed orders with their keys. Then each order must have had each of its effects once. */
-    private void audit() throws IOException, InterruptedException {
+    void audit() throws IOException, InterruptedException {
         patiently("the retries").until(() -> replicas.clients.ask("retry").getOrDefault("unconfirmed", 1L) == 0);
         patiently("the messages and events")
                 .until(

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 final class ShopClients {
 
     /** Stands for another cart in each request. */
-    private static final String NEW = "new";
+    static final String NEW = "new";
 
     static final List<String> CARTS = List.of("0", "1", "2", "3", "4", "5", "6", NEW);
     static final String HANGING_CART = "hanging";
