@@ -39,6 +39,8 @@ final class EventQueue implements QueueOwner.Attempts {
 
     private static final long AFTER_FAILURE = 1_000 * MILLI;
 
+    private static final long MAX_AFTER_FAILED_DELETION = 30_000 * MILLI;
+
     /** If an event killed the node sooner after a failover, the whole listener would be quarantined instead of that event. */
     private static final long AFTER_FAILOVER = 3_000 * MILLI;
 
@@ -69,6 +71,7 @@ final class EventQueue implements QueueOwner.Attempts {
     private final Step reads;
     private final Step runs;
     private final Step deletions;
+    private long afterFailedDeletion = AFTER_FAILURE;
     private long failedOverAt;
     private boolean mayHaveUntried;
     private boolean mayHaveRetries;
@@ -273,12 +276,25 @@ final class EventQueue implements QueueOwner.Attempts {
     }
 
     private Runnable delete(List<StoredMessage> events) {
-        rows.delete(events);
+        try {
+            rows.delete(events);
+        } catch (RuntimeException e) {
+            warn(e);
+            boolean outage = parts.host().outage() != null;
+            return () -> deletionFailed(outage);
+        }
         return () -> {
+            afterFailedDeletion = AFTER_FAILURE;
             finished.subList(0, events.size()).clear();
             events.forEach(event -> known.remove(event.id()));
             deletions.pause(events.size() < batch ? DELETE_PAUSE : 0);
         };
+    }
+
+    /** Doubles the pause, because each wait for a locked row takes a connection from the other listeners. */
+    private void deletionFailed(boolean outage) {
+        afterFailedDeletion = outage ? AFTER_FAILURE : Math.min(2 * afterFailedDeletion, MAX_AFTER_FAILED_DELETION);
+        deletions.pause(afterFailedDeletion);
     }
 
     private void begin(StoredMessage event) {

@@ -4,15 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.distributedsupervisor.boot.Clusters;
 import io.github.distributedsupervisor.boot.DurableEventListener;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
+import org.h2.api.Trigger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -139,5 +145,33 @@ class ListenerReadsTest {
         long sweeps = 1 + Duration.ofNanos(System.nanoTime() - began).toSeconds() / 2;
         assertThat(searches).isLessThanOrEqualTo(4 + sweeps);
         assertThat(ofReads("CUMULATIVE_ROW_COUNT", "")).isLessThan(3 * retries);
+    }
+
+    /** Fails the first two deletions like a locked row. */
+    public static class LockedTwice implements Trigger {
+        private static final List<Long> NANOS = new CopyOnWriteArrayList<>();
+
+        @Override
+        public void fire(Connection connection, Object[] before, Object[] after) throws SQLException {
+            NANOS.add(System.nanoTime());
+            if (NANOS.size() <= 2) {
+                throw new SQLException("locked", "HYT00", 50200);
+            }
+        }
+    }
+
+    @Test
+    void thePauseDoublesAfterEachFailedDeletion() {
+        sql.execute("CREATE TRIGGER locked_twice BEFORE DELETE ON supervised_message FOR EACH ROW CALL '"
+                + LockedTwice.class.getName() + "'");
+        publish(new Retried(), 1, () -> {});
+
+        Clusters.await()
+                .until(() ->
+                        sql.queryForList("SELECT id FROM supervised_message").isEmpty());
+
+        assertThat(Duration.ofNanos(LockedTwice.NANOS.get(2) - LockedTwice.NANOS.get(1)))
+                .isGreaterThanOrEqualTo(Duration.ofSeconds(4));
+        assertThat(begun).hasValue(1);
     }
 }
