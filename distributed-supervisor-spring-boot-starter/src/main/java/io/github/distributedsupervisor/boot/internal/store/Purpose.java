@@ -33,6 +33,11 @@ enum Purpose {
         return other.rank >= rank && (other.isBackground() || !isBackground());
     }
 
+    /** Whether both need the only connection that background work has. */
+    boolean takesTurnsWith(Purpose other, int limit) {
+        return isBackground() && other.isBackground() && BACKGROUND_READ.shareOf(limit) == 1;
+    }
+
     boolean isForChildren() {
         return rank >= READ.rank;
     }

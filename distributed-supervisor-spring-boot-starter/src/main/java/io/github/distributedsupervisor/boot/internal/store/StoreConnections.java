@@ -168,20 +168,30 @@ final class StoreConnections implements AutoCloseable {
         return new StoreBusyException(whyNone(), failedLogin == null ? null : failedLogin.cause());
     }
 
-    /** Whether this thread is next. Only checks and heartbeats overtake a statement that has room. */
+    /** Whether this thread is next. Only checks and heartbeats overtake a statement that may begin. */
     private boolean hasTurn(Purpose purpose) {
-        if (!hasRoom(purpose)) {
+        if (!mayBegin(purpose)) {
             return false;
         }
         boolean earlier = purpose.isForChildren();
         for (Map.Entry<Thread, Purpose> each : waiting.entrySet()) {
             Purpose other = each.getValue();
             earlier = earlier && !each.getKey().equals(Thread.currentThread());
-            if (other.isForChildren() ? (earlier && hasRoom(other)) : other.rank < purpose.rank) {
+            if (other.isForChildren() ? (earlier && mayBegin(other)) : other.rank < purpose.rank) {
                 return false;
             }
         }
         return true;
+    }
+
+    /** Keeps background work in order while it has one connection. Its reads would overtake a write for ever. */
+    private boolean mayBegin(Purpose purpose) {
+        for (Purpose first : waiting.values()) {
+            if (purpose.takesTurnsWith(first, limit)) {
+                return first == purpose && hasRoom(purpose);
+            }
+        }
+        return hasRoom(purpose);
     }
 
     private boolean hasRoom(Purpose purpose) {

@@ -16,6 +16,7 @@ import javax.sql.DataSource;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
@@ -98,5 +99,21 @@ class ConnectionOrderTest {
         ask(Purpose.MEMBERSHIP, 1);
 
         assertThat(List.of(finishNext(), finishNext(), finishNext())).endsWith(Purpose.MEMBERSHIP, first);
+    }
+
+    @Test
+    void alternatingReadsAndSavesDoNotOvertakeABackgroundWrite() throws SQLException {
+        open(4);
+        Place read = connections.take(Purpose.BACKGROUND_READ, 9);
+        Place save = connections.take(Purpose.WRITE, 9);
+        ask(Purpose.BACKGROUND_WRITE, 1);
+        ask(Purpose.BACKGROUND_READ, 1);
+        ask(Purpose.WRITE, 1);
+
+        connections.giveBack(read);
+        connections.giveBack(connections.take(Purpose.READ, 9)); // comes after all that may begin
+        connections.giveBack(save);
+
+        assertThat(finishNext()).isEqualTo(Purpose.BACKGROUND_WRITE);
     }
 }
