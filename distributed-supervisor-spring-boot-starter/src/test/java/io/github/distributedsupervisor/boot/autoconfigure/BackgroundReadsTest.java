@@ -30,7 +30,7 @@ class BackgroundReadsTest {
             @Override
             public Connection getConnection() throws SQLException {
                 ProxyFactory proxy = new ProxyFactory(Connection.class, (MethodInterceptor) call -> {
-                    if (Arrays.toString(call.getArguments()).matches(".*retry_at.* FROM supervised_message.*")) {
+                    if (Arrays.toString(call.getArguments()).matches(".* FROM supervised_message .*cluster_name.*")) {
                         hanging.incrementAndGet();
                         end.join();
                     }
@@ -58,6 +58,9 @@ class BackgroundReadsTest {
                 new Thread(() -> table.events().due("a:events", Set.of(), true, 9)),
                 new Thread(() -> table.events().due("b:events", Set.of(), false, 9)),
                 new Thread(() -> table.next("c:1")),
+                new Thread(table::hasAny),
+                new Thread(table::pausedTypes),
+                new Thread(() -> table.withMessages(List.of("c:1"), true)),
                 new Thread(() -> table.heads("", 9)),
                 new Thread(() -> table.backlog(9)));
         readers.forEach(Thread::start);

@@ -1,5 +1,7 @@
 package io.github.distributedsupervisor.boot.internal.store;
 
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -42,16 +44,7 @@ record Index(String name, List<String> columns, String condition, boolean unique
     static List<Index> allOf(JdbcTemplate jdbc, Dialect dialect, String table) {
         int dot = table.lastIndexOf('.');
         List<Index> parts = switch (dialect) {
-            case POSTGRESQL ->
-                jdbc.query(
-                        OF_POSTGRES,
-                        (row, number) -> new Index(
-                                row.getString("name"),
-                                List.of(row.getString("part") + (row.getBoolean("bytewise") ? BYTEWISE : "")),
-                                Objects.requireNonNullElse(row.getString("condition"), ""),
-                                row.getBoolean("is_unique"),
-                                row.getBoolean("usable")),
-                        table);
+            case POSTGRESQL -> jdbc.query(OF_POSTGRES, (row, number) -> ofPostgres(row), table);
             case MYSQL ->
                 jdbc.queryForList("SHOW INDEX FROM " + table).stream()
                         .map(Index::ofMysql)
@@ -72,6 +65,20 @@ record Index(String name, List<String> columns, String condition, boolean unique
         return merged(reads.query("SHOW INDEX FROM " + table, new ColumnMapRowMapper()).stream()
                 .map(Index::ofMysql)
                 .toList());
+    }
+
+    /** Asks PostgreSQL on a connection of the store. */
+    static List<Index> allOfPostgres(Statements.Runner reads, String table) {
+        return merged(reads.query(OF_POSTGRES, (row, number) -> ofPostgres(row), table));
+    }
+
+    private static Index ofPostgres(ResultSet row) throws SQLException {
+        return new Index(
+                row.getString("name"),
+                List.of(row.getString("part") + (row.getBoolean("bytewise") ? BYTEWISE : "")),
+                Objects.requireNonNullElse(row.getString("condition"), ""),
+                row.getBoolean("is_unique"),
+                row.getBoolean("usable"));
     }
 
     private static List<Index> merged(List<Index> parts) {

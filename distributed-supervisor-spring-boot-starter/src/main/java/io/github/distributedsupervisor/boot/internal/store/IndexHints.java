@@ -24,6 +24,15 @@ final class IndexHints {
     static final Index READY = Index.needed(
             "supervised_message_ready", "", "cluster_name", "supervisor_name", "due_at", "retry_at", "receiver", "id");
 
+    /** The optional index of {@code messages-3-postgresql.sql}. */
+    private static final Index UNTRIED = Index.needed(
+            "supervised_message_untried",
+            "due_at = 0 AND failure IS NULL",
+            "cluster_name",
+            "supervisor_name",
+            "receiver",
+            "id");
+
     private static final Logger LOGGER = LogText.logger(IndexHints.class);
 
     /** The error for an index that is missing, invisible or ignored. */
@@ -62,11 +71,20 @@ final class IndexHints {
         if (statements.dialect() != Dialect.MYSQL) {
             return Optional.empty();
         }
-        Catalog known = catalog;
-        boolean stale = known == null || StoreConnections.millisSince(known.readNanos()) > REFRESH_MILLIS;
-        return find(stale ? refresh() : Objects.requireNonNull(known).indexes(), needed)
+        return find(current(), needed)
                 .map(index ->
                         table + " FORCE INDEX (" + statements.transactions().quoted(index.name()) + ")");
+    }
+
+    /** Whether the table has its optional index. Only for PostgreSQL. */
+    boolean hasUntried() {
+        return current().stream().anyMatch(index -> !index.condition().isEmpty() && index.serves(UNTRIED));
+    }
+
+    private List<Index> current() {
+        Catalog known = catalog;
+        boolean stale = known == null || StoreConnections.millisSince(known.readNanos()) > REFRESH_MILLIS;
+        return stale ? refresh() : Objects.requireNonNull(known).indexes();
     }
 
     /** Also accepts an index without the last column, the id, because InnoDB appends that to each index. */
@@ -78,9 +96,11 @@ final class IndexHints {
     }
 
     private List<Index> refresh() {
-        List<Index> present = Index.allOfMysql(statements.of(Purpose.READ), table);
+        Statements.Runner reads = statements.of(Purpose.BACKGROUND_READ);
+        boolean mysql = statements.dialect() == Dialect.MYSQL;
+        List<Index> present = mysql ? Index.allOfMysql(reads, table) : Index.allOfPostgres(reads, table);
         catalog = new Catalog(present, System.nanoTime());
-        boolean missing = find(present, DUE).isEmpty();
+        boolean missing = mysql && find(present, DUE).isEmpty();
         if (!warned.getAndSet(missing) && missing) {
             LOGGER.warn(
                     "The index {} of the table '{}' is missing or switched off, so delivery gets slower with each"

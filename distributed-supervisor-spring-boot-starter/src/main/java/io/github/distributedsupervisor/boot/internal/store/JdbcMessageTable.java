@@ -144,8 +144,8 @@ public final class JdbcMessageTable implements MessageTable {
                 DUE + " AND receiver = ? AND retry_at > 0" + dialect.limit(BATCH), owner.key(), receiver);
     }
 
-    private Set<String> names(String sql, Object... values) {
-        return Set.copyOf(statements.of(Purpose.READ).query(sql, (row, number) -> row.getString(1), values));
+    private Set<String> names(Purpose purpose, String sql, Object... values) {
+        return Set.copyOf(statements.of(purpose).query(sql, (row, number) -> row.getString(1), values));
     }
 
     /** In the transaction of the turn that has handled it. */
@@ -196,15 +196,18 @@ public final class JdbcMessageTable implements MessageTable {
 
     @Override
     public Set<String> withMessages(List<String> receivers, boolean alsoDelayed) {
-        if (!exists()) {
+        // an expiry can wait, but a caller waits for an end or a failover
+        Purpose purpose = alsoDelayed ? Purpose.BACKGROUND_READ : Purpose.READ;
+        if (!exists(purpose)) {
             return Set.of();
         }
         Sql named = forms.hasReceiver(receivers);
         String sql = "SELECT DISTINCT receiver FROM " + table + Owner.WHERE + " AND " + named.text() + " AND due_at ";
         List<?> values = List.of(owner.key(), named.values());
         long began = System.nanoTime();
-        Set<String> found =
-                alsoDelayed ? names(sql + "= 0 UNION " + sql + "> 0", values, values) : names(sql + "= 0", values);
+        Set<String> found = alsoDelayed
+                ? names(purpose, sql + "= 0 UNION " + sql + "> 0", values, values)
+                : names(purpose, sql + "= 0", values);
         if (alsoDelayed && StoreConnections.millisSince(began) > SLOW_LOOKUP_MILLIS && !advisedIndex.getAndSet(true)) {
             LOGGER.info(
                     "It was slow to look for delayed messages to children that expire. If the table '{}' lacks the index for that, create it{}",
@@ -216,10 +219,10 @@ public final class JdbcMessageTable implements MessageTable {
 
     // ---- sweeps
 
-    private boolean exists() {
+    private boolean exists(Purpose purpose) {
         if (!exists) {
             Sql sql = forms.existenceOf(table);
-            exists = statements.of(Purpose.READ).exists(sql.text(), sql.values());
+            exists = statements.of(purpose).exists(sql.text(), sql.values());
         }
         return exists;
     }
@@ -229,10 +232,11 @@ public final class JdbcMessageTable implements MessageTable {
         String sql =
                 "SELECT 1 FROM " + table + " WHERE cluster_name = ? AND supervisor_name IN (?, ?)" + dialect.limit(1);
         try {
-            return exists() && statements.of(Purpose.READ).exists(sql, owner.key(), pauses.supervisor());
+            return exists(Purpose.BACKGROUND_READ)
+                    && statements.of(Purpose.BACKGROUND_READ).exists(sql, owner.key(), pauses.supervisor());
         } catch (DataAccessException e) {
             exists = false;
-            if (MessageInserts.isDenied(e.getCause()) && !exists()) {
+            if (MessageInserts.isDenied(e.getCause()) && !exists(Purpose.BACKGROUND_READ)) {
                 return false;
             }
             throw e;
@@ -242,7 +246,7 @@ public final class JdbcMessageTable implements MessageTable {
     @Override
     public boolean explain(String type, String cause) {
         String some = "SELECT id FROM " + table + DUE + " AND failure IS NULL AND " + TYPE + " = ?"
-                + dialect.limit(RELEASED_AT_ONCE);
+                + dialect.limit(RELEASED_AT_ONCE) + forms.unlessLocked();
         return StorableText.write(
                 cause,
                 text -> updateBatch(
@@ -252,7 +256,7 @@ public final class JdbcMessageTable implements MessageTable {
     /** Returns whether the batch was full. */
     private boolean updateBatch(String change, List<?> values, String ids, List<?> ofIds) {
         Sql update = new Sql(forms.updateByIds(table) + " SET " + change, values);
-        return forms.changeSelected(statements, update, new Sql(ids + forms.unlessLocked(), ofIds)) == RELEASED_AT_ONCE;
+        return forms.changeSelected(statements, update, new Sql(ids, ofIds)) == RELEASED_AT_ONCE;
     }
 
     @Override
@@ -262,8 +266,12 @@ public final class JdbcMessageTable implements MessageTable {
     }
 
     private boolean releaseBatch(long now) {
+        // MySQL locks all that such a query reads, so it needs the index
+        String unlessLocked = rows.hints().tableWith(IndexHints.DUE).isPresent()
+                ? statements.transactions().lockOrSkip()
+                : forms.unlessLocked();
         String due = "SELECT id FROM " + rows.byDueTime() + Owner.WHERE
-                + " AND due_at > 0 AND due_at <= ? ORDER BY due_at" + dialect.limit(RELEASED_AT_ONCE);
+                + " AND due_at > 0 AND due_at <= ? ORDER BY due_at" + dialect.limit(RELEASED_AT_ONCE) + unlessLocked;
         return updateBatch("due_at = 0 WHERE due_at > 0 AND due_at <= ?", List.of(now), due, List.of(owner.key(), now));
     }
 
@@ -281,7 +289,9 @@ public final class JdbcMessageTable implements MessageTable {
 
     @Override
     public Set<String> pausedTypes() {
-        return exists() ? names("SELECT receiver FROM " + table + DUE, pauses.key()) : Set.of();
+        return exists(Purpose.BACKGROUND_READ)
+                ? names(Purpose.BACKGROUND_READ, "SELECT receiver FROM " + table + DUE, pauses.key())
+                : Set.of();
     }
 
     @Override

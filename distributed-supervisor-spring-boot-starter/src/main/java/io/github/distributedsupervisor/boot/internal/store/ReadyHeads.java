@@ -10,11 +10,17 @@ import java.util.Optional;
  */
 record ReadyHeads(DueMessages due, long now) {
 
+    /** Matches the name of each listener. Its first event holds back no other, even after a clock has gone back. */
+    static final String OF_LISTENER = " LIKE '%:events'";
+
     private static final int MAX_READY = 1_000;
     private static final String LIMIT = " LIMIT " + MAX_READY;
 
     /** See {@link MessageTable#readyHeads}. */
     List<Head> after(String receiver, int limit) {
+        if (isPostgres() && !due.hints().hasUntried()) {
+            return due.statements().transactions().heads(due, receiver, limit);
+        }
         Sql ready = readyRows().orElse(null);
         int count = ready == null ? MAX_READY : count(ready);
         if (ready == null || count == MAX_READY) {
@@ -27,7 +33,6 @@ record ReadyHeads(DueMessages due, long now) {
     private Optional<Sql> readyRows() {
         List<?> owner = due.owner().key();
         if (isPostgres()) {
-            // the retries come first, because without the optional index the second part would have to skip them all
             String select = "(SELECT receiver FROM " + due.table();
             return Optional.of(Sql.of(
                     select + Owner.WHERE + " AND failure IS NOT NULL AND retry_at BETWEEN 0 AND ? ORDER BY retry_at"
@@ -60,7 +65,7 @@ record ReadyHeads(DueMessages due, long now) {
         // the inner limit keeps the server from running the lookup again for the condition
         return due.heads(
                 "SELECT * FROM (SELECT name, (" + first + ") AS retry_at FROM (" + names + ") c" + LIMIT
-                        + ") h WHERE retry_at <= ? ORDER BY name",
+                        + ") h WHERE retry_at <= ? OR name" + OF_LISTENER + " ORDER BY name",
                 limit,
                 ready.values(),
                 after,
