@@ -6,6 +6,9 @@ import io.github.distributedsupervisor.boot.Clusters;
 import io.github.distributedsupervisor.internal.transactions.MessageFailure;
 import io.github.distributedsupervisor.internal.transactions.MessageTable;
 import io.github.distributedsupervisor.internal.transactions.MessageTable.Head;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.Collections;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -13,6 +16,7 @@ import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -87,13 +91,17 @@ class ServerBacklogsIT {
         long large = costOf(what + ", ten times as many", query);
         analyze();
         long analyzed = costOf(what + ", with new statistics", query);
+        dropOptionalIndex();
+        long withoutIndex = costOf(what + ", without the index", query);
+
+        assertThat(Math.max(large, analyzed)).isLessThan(small + 20).isLessThan(withoutIndex / 4);
+    }
+
+    private void dropOptionalIndex() {
         sql.execute(
                 postgres
                         ? "DROP INDEX supervised_message_untried"
                         : "ALTER TABLE supervised_message DROP INDEX supervised_message_ready");
-        long withoutIndex = costOf(what + ", without the index", query);
-
-        assertThat(Math.max(large, analyzed)).isLessThan(small + 20).isLessThan(withoutIndex / 4);
     }
 
     /** Leaves statistics in which no message has failed. */
@@ -153,5 +161,46 @@ class ServerBacklogsIT {
                 table -> assertThat(table.readyHeads(NOW, "", 3_000))
                         .endsWith(new Head("b:1", 0))
                         .hasSize(postgres || count < 1_000 ? 1 : count + 1));
+    }
+
+    @Test
+    void withoutTheOptionalIndexASweepReadsOnePage() {
+        dropOptionalIndex();
+        insert("a:#", 10_000, LATER);
+        analyze();
+
+        long page = costOf("one page", table -> table.heads("", 5));
+
+        assertThat(costOf("a sweep", table -> table.readyHeads(NOW, "", 5))).isLessThan(page + 20);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 1_000})
+    void aRetryFromBeforeTheClockWentBackHidesNoListener(int events) {
+        insert("mail:events", 1, LATER);
+        insert("mail:events", events, 0);
+
+        try (MessageStore store = new MessageStore(database)) {
+            assertThat(store.table.readyHeads(NOW, "", 9)).containsExactly(new Head("mail:events", LATER));
+        }
+    }
+
+    @Test
+    void aLockedRowDelaysNoOtherRelease() throws SQLException {
+        insert("a:#", 3, 0);
+        sql.execute("UPDATE supervised_message SET due_at = 5");
+        try (MessageStore store = new MessageStore(database);
+                Connection operator = database.unpooled().getConnection();
+                Statement statement = operator.createStatement()) {
+            operator.setAutoCommit(false);
+            statement.execute("UPDATE supervised_message SET attempts = 1 WHERE id = 1");
+
+            store.table.releaseDelayed(NOW);
+            assertThat(store.table.heads("", 9)).hasSize(2);
+
+            operator.rollback();
+            store.table.releaseDelayed(NOW);
+            assertThat(store.table.heads("", 9)).hasSize(3);
+        }
     }
 }

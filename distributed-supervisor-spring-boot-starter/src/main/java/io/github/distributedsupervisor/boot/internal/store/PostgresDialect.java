@@ -163,7 +163,7 @@ final class PostgresDialect extends TransactionDialect {
                 "WITH RECURSIVE h AS ((" + first.replace("#", "?") + ") UNION ALL SELECT n.* FROM h, LATERAL ("
                         + first.replace("#", "h.receiver")
                         + ") n) SELECT * FROM (SELECT *, row_number() OVER () AS step FROM h) s"
-                        + " WHERE retry_at <= ? OR step > " + maxSkipped,
+                        + " WHERE retry_at <= ? OR receiver" + ReadyHeads.OF_LISTENER + " OR step > " + maxSkipped,
                 limit,
                 after,
                 due.owner().key(),
