@@ -143,6 +143,9 @@ public interface ChildContext {
      * <p>With {@link Defaults#V0_4} or later, a {@link Durable} child does not block here. The reminder is saved together with its
      * state, and a crash takes back both.
      *
+     * <p>With {@link Defaults#V0_6} or later, a call in {@link Child#onStart} keeps a reminder of that name that is
+     * pending from before the start. To move that one, {@linkplain #cancelReminder cancel} it first.
+     *
      * @param name replaces the reminder of that name
      * @param delay the time from now
      * @throws SupervisorException when the cluster did not confirm in time; the reminder may or may not be set

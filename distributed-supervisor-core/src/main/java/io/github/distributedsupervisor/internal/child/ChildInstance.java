@@ -97,7 +97,7 @@ final class ChildInstance {
 
             attach();
             if (transactional == null) {
-                child.get().onStart(context);
+                context.callOnStart();
             } else {
                 startTransactional(transactional);
             }
@@ -128,7 +128,7 @@ final class ChildInstance {
     private void startTransactional(TransactionalCommits commits) throws Exception {
         commits.watch(ON_START);
         try {
-            child.get().onStart(context);
+            context.callOnStart();
         } catch (Exception e) {
             boolean listed = ends.isListed(e);
             boolean setBack = commits.isTransient(e, listed, false);

@@ -17,7 +17,10 @@ import io.github.distributedsupervisor.internal.transactions.SupervisorOfChild;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
@@ -43,6 +46,9 @@ final class ProcessContext implements ChildContext {
 
     private @Nullable MessageDelivery received;
 
+    /** The reminders that {@code onStart} has set so far; null outside it. On the child's thread. */
+    private @Nullable Set<String> setInStart;
+
     ProcessContext(
             InstanceParts parts,
             ChildTimers timers,
@@ -57,6 +63,16 @@ final class ProcessContext implements ChildContext {
         this.turns = turns;
         this.background = background;
         this.waits = waits;
+    }
+
+    /** Calls the child's {@code onStart} with this context. */
+    void callOnStart() throws Exception {
+        setInStart = new HashSet<>();
+        try {
+            parts.child().get().onStart(this);
+        } finally {
+            setInStart = null;
+        }
     }
 
     /** No commit follows, so what {@code onStop} does to the reminders is saved at once. */
@@ -132,7 +148,28 @@ final class ProcessContext implements ChildContext {
             throw new IllegalStateException("child '" + name() + "' already has " + MOST_REMINDERS
                     + " reminders; cancel some, or spread them over several children");
         }
-        plan(Schedule.checkName(name), due.toEpochMilli());
+        if (!keepsPending(Schedule.checkName(name), present.get(name), due.toEpochMilli())) {
+            plan(name, due.toEpochMilli());
+        }
+    }
+
+    /** Whether {@code onStart} leaves an earlier instance's reminder alone, which each start would otherwise move. */
+    private boolean keepsPending(String reminder, @Nullable Long pending, long due) {
+        if (!parts.thread().isCurrent() || setInStart == null) {
+            return false;
+        }
+        if (pending == null || setInStart.contains(reminder)) {
+            setInStart.add(reminder);
+            return false;
+        }
+        boolean keeps = services.calls().defaults().includes(Defaults.V0_6);
+        if (!keeps && pending != due) {
+            String warning = "child '" + name() + "' moves its pending reminder '" + reminder + "' in onStart. If each"
+                    + " start postpones it, it may never run. Check reminders() first, or call cancelReminder to"
+                    + " move it on purpose. With defaults v0.6, the pending reminder stays";
+            parts.owner().owner().warnOnce(List.of(parts.child().maker.type(), "reminder in onStart"), warning);
+        }
+        return keeps;
     }
 
     @Override
