@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntConsumer;
 import javax.sql.DataSource;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +36,7 @@ final class CallerTransaction implements CallerState {
     private final List<Object> sources = new CopyOnWriteArrayList<>();
     private final JoinedService joined = new JoinedService();
     private final AtomicBoolean written = new AtomicBoolean();
+    private final AtomicBoolean testTransactionOpen = new AtomicBoolean();
     private volatile @Nullable String nameOfTest;
     private volatile boolean testRuns;
     private volatile boolean sentInTest;
@@ -46,6 +48,14 @@ final class CallerTransaction implements CallerState {
     public void testBegins() {
         nameOfTest = TransactionSynchronizationManager.getCurrentTransactionName();
         testRuns = true;
+        watchTestTransaction();
+    }
+
+    /** Notes when the test's transaction ends. {@code TestTransaction} can end it early, and start another. */
+    private void watchTestTransaction() {
+        if (isOfTest() && !testTransactionOpen.getAndSet(true)) {
+            whenCompleted(status -> testTransactionOpen.set(false));
+        }
     }
 
     @Override
@@ -71,6 +81,7 @@ final class CallerTransaction implements CallerState {
 
     @Override
     public void runWithout(Runnable turns) {
+        watchTestTransaction();
         Map<Object, Object> resources = Map.copyOf(TransactionSynchronizationManager.getResourceMap());
         boolean withEntities = JPA && testRuns && isOfTest();
         if (withEntities) {
@@ -144,7 +155,7 @@ final class CallerTransaction implements CallerState {
                 return holder;
             }
         }
-        if (testRuns && nameOfTest != null) {
+        if (testRuns && testTransactionOpen.get()) {
             LOG.warn(
                     "child '{}' does not join the transaction of the test {}, because it is called from another thread or transaction, or"
                             + " uses another DataSource. It does not see the fixture, and its rows stay",
@@ -180,15 +191,21 @@ final class CallerTransaction implements CallerState {
 
     @Override
     public boolean whenCommitted(Runnable action) {
+        return whenCompleted(status -> {
+            if (status == TransactionSynchronization.STATUS_COMMITTED) {
+                action.run();
+            }
+        });
+    }
+
+    private static boolean whenCompleted(IntConsumer action) {
         boolean active = TransactionSynchronizationManager.isActualTransactionActive()
                 && TransactionSynchronizationManager.isSynchronizationActive();
         if (active) {
             TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
                 @Override
                 public void afterCompletion(int status) {
-                    if (status == STATUS_COMMITTED) {
-                        action.run();
-                    }
+                    action.accept(status);
                 }
             });
         }
