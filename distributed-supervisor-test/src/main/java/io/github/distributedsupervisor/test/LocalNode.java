@@ -28,6 +28,7 @@ import io.github.distributedsupervisor.test.internal.transactions.MessageRows;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -97,12 +98,7 @@ final class LocalNode implements SendingNode {
 
     synchronized LocalDelivery delivery() {
         if (current == null) {
-            Fixture first = fixture != null
-                    ? fixture
-                    : new Fixture(
-                            new HandTime(System.currentTimeMillis(), threads::beforeTurns),
-                            List.of(),
-                            new MessageRows(this::note));
+            Fixture first = fixture();
             ProbedWorld world = new ProbedWorld(
                     plan.name(),
                     first.time().copy(),
@@ -133,9 +129,17 @@ final class LocalNode implements SendingNode {
         return Optional.ofNullable(current).map(LocalDelivery::children);
     }
 
-    /** Returns how much time has passed for the children. */
-    synchronized Duration passed() {
-        return current == null && fixture == null ? Duration.ZERO : Duration.ofMillis(time().millis());
+    /** Returns the time of the children without starting them, because a bean may ask while it is created. */
+    synchronized Instant now() {
+        return Instant.ofEpochMilli((current == null ? fixture().time() : time()).epochMillis());
+    }
+
+    private synchronized Fixture fixture() {
+        if (fixture == null) {
+            HandTime time = new HandTime(System.currentTimeMillis(), threads::beforeTurns);
+            fixture = new Fixture(time, List.of(), new MessageRows(this::note));
+        }
+        return fixture;
     }
 
     /** Stops the children, and returns an action that brings back their states, the messages and the time. */

@@ -89,20 +89,17 @@ final class LocalSupervisors
 
     @Override
     public Clock clock() {
-        InstantSource ofChildren = () -> nodes.isEmpty()
-                ? Instant.now()
-                : Instant.ofEpochMilli(nodes.get(0).time().epochMillis());
+        InstantSource ofChildren =
+                () -> nodes.isEmpty() ? Instant.now() : nodes.get(0).now();
         return ofChildren.withZone(ZoneOffset.UTC);
     }
 
-    /** Adds the time of {@link #advance} to a system clock. A fixed clock, a mock or a spy stays as it is. */
+    /** Gives a system clock the time of the children. A fixed clock, a mock or a spy stays as it is. */
     private Clock advancing(Clock clock) {
         if (!Clock.systemUTC().getClass().isInstance(clock) || !clock.equals(Clock.system(clock.getZone()))) {
             return clock;
         }
-        InstantSource advanced = () -> clock.instant()
-                .plus(nodes.isEmpty() ? Duration.ZERO : nodes.get(0).passed());
-        return advanced.withZone(clock.getZone());
+        return clock().withZone(clock.getZone());
     }
 
     @Override

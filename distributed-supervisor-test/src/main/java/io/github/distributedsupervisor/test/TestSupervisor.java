@@ -53,7 +53,8 @@ public interface TestSupervisor {
 
     /**
      * Lets time pass for the children. Messages, events, retries, reminders, sleep and expiry each happen at their own time.
-     * Jobs do not run. With the defaults v0.6, a bean that is a system {@link Clock} moves forward too.
+     * Jobs do not run. With the defaults v0.6, a bean that is a system {@link Clock} shows the time of
+     * {@link #clock} in its own zone, so it stands still between two calls of this method.
      *
      * @param duration how much time passes
      */
@@ -63,7 +64,8 @@ public interface TestSupervisor {
      * Returns the exact time of the children, which follows {@link #advance} instead of the real time. With a real
      * node, this is the system clock.
      *
-     * @return a clock in UTC, which stays valid for all tests of the context
+     * @return a clock in UTC, which stays valid for all tests of the context. {@link Clock#withZone} gives it the
+     *     zone of your application
      * @since 0.6.0
      */
     default Clock clock() {
