@@ -5,17 +5,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.test.AutoConfigureTestSupervisor;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.test.annotation.DirtiesContext;
 import org.springframework.test.context.TestPropertySource;
 
 /** What tests that were written for 0.5.0 may rely on. */
 @DirtiesContext
 @AutoConfigureTestSupervisor
-@TestPropertySource(properties = "distributed-supervisor.defaults=v0.5")
+@ExtendWith(OutputCaptureExtension.class)
+@TestPropertySource(
+        properties = {
+            "distributed-supervisor.defaults=v0.5",
+            "logging.level.io.github.distributedsupervisor.internal=warn"
+        })
 class EarlierKitTest extends LoyaltyTests {
 
     @BeforeAll
@@ -30,6 +39,18 @@ class EarlierKitTest extends LoyaltyTests {
 
         assertThat(card("1").work())
                 .isEqualTo(Thread.currentThread().getName() + " tenant=acme locale=de request=false user=null mdc=7");
+    }
+
+    @Test
+    void onStartPostponesAReminderWithOneWarning(CapturedOutput log) {
+        card("trial-PT1H").count();
+        test.advance(Duration.ofMinutes(10));
+        card("trial-PT1H").count();
+        test.advance(Duration.ofMinutes(10));
+
+        assertThat(card("trial-PT1H").reminders())
+                .containsEntry("reminder", test.clock().instant().plus(Duration.ofHours(1)));
+        assertThat(log).containsOnlyOnce("moves its pending reminder");
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.boot.parity;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 import static org.mockito.Mockito.verify;
 
 import io.github.distributedsupervisor.ChildStatus;
@@ -10,12 +11,16 @@ import io.github.distributedsupervisor.test.AutoConfigureTestSupervisor;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.mockito.Mockito;
 import org.springframework.test.context.TestContextManager;
 
@@ -79,13 +84,44 @@ class KitParityTest extends ParityContract {
     @RepeatedTest(2)
     void bothClocksFollowAdvanceUntilTheEndOfTheTest() {
         Instant exact = test.clock().instant();
-        Instant deadline = Instant.now().plus(Duration.ofDays(3));
+        Instant deadline = clock.instant().plus(Duration.ofDays(3));
+        assertThat(exact).isBeforeOrEqualTo(Instant.now());
         assertThat(card("1").isPast(deadline)).isFalse();
 
         test.advance(Duration.ofDays(3));
 
         assertThat(card("1").isPast(deadline)).isTrue();
         assertThat(test.clock().instant()).isEqualTo(exact.plus(Duration.ofDays(3)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"PT3S", "PT1H"})
+    void aReminderOfOnStartRunsAtItsFirstTime(Duration delay) {
+        card("trial-" + delay).count();
+        test.advance(Duration.ofSeconds(1));
+        card("trial-" + delay).count();
+
+        assertRemindedAfter(delay.minusSeconds(1));
+    }
+
+    @Test
+    void aDeadlineByTheClockBeanIsExactHoweverLongTheTestTakes() {
+        Instant begin = clock.instant();
+        card("1").count();
+        await().until(() -> Instant.now().isAfter(begin.plusMillis(20)));
+        card("1").remindAt(clock.instant().plusSeconds(2));
+
+        assertRemindedAfter(Duration.ofSeconds(2));
+        assertThat(ZonedDateTime.now(clock))
+                .hasToString(
+                        begin.plusSeconds(2).atZone(ZoneId.of("Europe/Rome")).toString());
+    }
+
+    private void assertRemindedAfter(Duration delay) {
+        test.advance(delay.minusMillis(1));
+        Mockito.verifyNoInteractions(reports);
+        test.advance(Duration.ofMillis(1));
+        verify(reports).saw("reminder", NO_VALUES + "null");
     }
 
     @Test

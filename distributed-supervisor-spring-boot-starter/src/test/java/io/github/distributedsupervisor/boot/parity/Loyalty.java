@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.boot.parity;
 
 import io.github.distributedsupervisor.Cast;
+import io.github.distributedsupervisor.ChildContext;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.Due;
 import io.github.distributedsupervisor.EntityChild;
@@ -13,7 +14,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.slf4j.MDC;
@@ -70,6 +73,10 @@ class Loyalty {
         void glance();
 
         void remindIn(Duration delay);
+
+        void remindAt(Instant due);
+
+        Map<String, Instant> reminders();
 
         int count();
 
@@ -194,6 +201,17 @@ class Loyalty {
         }
 
         @Override
+        public void onStart(ChildContext context) throws Exception {
+            super.onStart(context);
+            if (id().startsWith("trial-")) {
+                context.remind("reminder", Duration.ofDays(9));
+                context.remind("reminder", Duration.parse(id().substring("trial-".length())));
+                context.cancelReminder("moved");
+                context.remind("moved", Duration.ofDays(1));
+            }
+        }
+
+        @Override
         public int add(int points) {
             setState(state() + points);
             return state();
@@ -220,6 +238,16 @@ class Loyalty {
         public void remindIn(Duration delay) {
             count();
             context().remind("reminder", delay);
+        }
+
+        @Override
+        public void remindAt(Instant due) {
+            context().remind("reminder", due);
+        }
+
+        @Override
+        public Map<String, Instant> reminders() {
+            return new HashMap<>(context().reminders());
         }
 
         @Override

@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -30,6 +31,7 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.test.context.transaction.AfterTransaction;
 import org.springframework.test.context.transaction.BeforeTransaction;
+import org.springframework.test.context.transaction.TestTransaction;
 import org.springframework.test.web.servlet.request.MockMvcRequestBuilders;
 import org.springframework.test.web.servlet.setup.MockMvcBuilders;
 import org.springframework.transaction.annotation.Transactional;
@@ -115,6 +117,24 @@ abstract class ParityContract extends LoyaltyTests {
     }
 
     @Test
+    void onStartMovesAPendingReminderOnlyAfterCancellingIt() {
+        Loyalty.Card card = card("trial-PT1H");
+        Map<String, Instant> first = card.reminders();
+        pass(Duration.ofMillis(1));
+        awaitSleep("card:trial-PT1H");
+
+        assertThat(card.reminders())
+                .containsEntry("reminder", first.get("reminder"))
+                .hasEntrySatisfying("moved", due -> assertThat(due).isAfter(first.get("moved")));
+
+        Instant extended = Instant.ofEpochMilli(clock.millis()).plus(Duration.ofHours(2));
+        card.remindAt(extended);
+        awaitSleep("card:trial-PT1H");
+
+        assertThat(card.reminders()).containsEntry("reminder", extended);
+    }
+
+    @Test
     void aTimerOrAStreamKeepsTheInstance() {
         card("timed").setTimer();
         assertThat(List.of(card("timed").count(), card("timed").count())).containsExactly(1, 2);
@@ -181,6 +201,20 @@ abstract class ParityContract extends LoyaltyTests {
         void allFixturesStay() {
             assertThat(Stream.of("of class", "of nested class", id).map(this::pointsOf))
                     .containsExactly(5, 6, 7);
+        }
+
+        @Test
+        void aCallAfterTheEndOfTheTransactionGetsNoWarning(CapturedOutput log) {
+            Loyalty.Card card = supervisor.entity(Loyalty.Card.class, id);
+            TestTransaction.end();
+            card.reward();
+            TestTransaction.start();
+            card.reward();
+            TestTransaction.flagForCommit();
+            TestTransaction.end();
+            card.reward();
+
+            assertThat(log).doesNotContain(id + "' does not join");
         }
 
         @AfterTransaction
