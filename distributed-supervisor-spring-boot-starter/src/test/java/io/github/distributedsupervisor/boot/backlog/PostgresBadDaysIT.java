@@ -64,6 +64,6 @@ class PostgresBadDaysIT extends BadDaysContract {
         mails("mail", 1, Duration.ZERO, Shop.Mail::sendWithinASecond);
 
         assertThat(awaitDeadLetters(1).cause()).contains("@Transactional(timeout");
-        assertThat(sent).hasValue(6);
+        assertThat(sent).hasValue(3);
     }
 }

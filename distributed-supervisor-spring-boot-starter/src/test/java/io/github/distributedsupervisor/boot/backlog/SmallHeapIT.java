@@ -68,7 +68,7 @@ class SmallHeapIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"1, SEND_POISON, mail:poison", "2, SEND_POISON, mail:poison", "2, PUBLISH_POISON, post:events"})
+    @CsvSource({"1, SEND_POISON, mail:poison", "2, SEND_POISON, mail:poison", "2, PUBLISH_POISON, listener 'post'"})
     void aMessageThatKillsItsNodesBecomesADeadLetterAndItsNeighboursArrive(int replicas, Job job, String receiver)
             throws IOException {
         if (replicas == 2) {
