@@ -124,7 +124,7 @@ class ResetTest {
     }
 
     private void cleanWithFlyway(List<ClassPathResource> scripts, Runnable withoutTables) throws IOException {
-        Files.writeString(migrations.resolve("V1__shop.sql"), "create table stock (amount int);");
+        Files.writeString(migrations.resolve("V1__shop.sql"), "create table shelf (amount int);");
         for (int i = 0; i < scripts.size(); i++) {
             Files.write(
                     migrations.resolve("V" + (i + 2) + "__supervisor.sql"),
