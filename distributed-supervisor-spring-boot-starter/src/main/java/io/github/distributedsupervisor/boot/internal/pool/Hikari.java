@@ -4,6 +4,7 @@ import java.util.Objects;
 import java.util.Optional;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.BeanUtils;
 import org.springframework.boot.jdbc.DataSourceUnwrapper;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
@@ -46,6 +47,9 @@ record Hikari(DataSource source) {
 
     private static @Nullable Object call(Object target, String method, Object... arguments) {
         return ReflectionUtils.invokeMethod(
-                ClassUtils.getMethod(target.getClass(), method, (Class<?>[]) null), target, arguments);
+                Objects.requireNonNull(BeanUtils.findMethodWithMinimalParameters(
+                        target.getClass().getMethods(), method)),
+                target,
+                arguments);
     }
 }
