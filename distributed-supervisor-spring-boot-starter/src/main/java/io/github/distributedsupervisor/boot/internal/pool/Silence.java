@@ -22,9 +22,8 @@ final class Silence {
      * the supposed failover may be its own. A busy session does not reset the count, because ids are reused.
      */
     void waits(List<DriverSession> sessions, Listing server, long secondsSinceLoss) {
-        boolean works = !sessions.isEmpty() && sessions.stream().allMatch(server::covers)
-                ? sessions.stream().anyMatch(server::worksFor)
-                : server.hasStatementOf(secondsSinceLoss);
+        boolean known = !sessions.isEmpty() && sessions.stream().allMatch(server::covers);
+        boolean works = known ? sessions.stream().anyMatch(server::worksFor) : server.hasStatementOf(secondsSinceLoss);
         unanswered = Math.max(0, unanswered + (works ? -1 : 1));
     }
 
