@@ -142,7 +142,7 @@ final class Attempt {
                 over = cue.step.ending() == Ending.SWALLOWS_INTERRUPTION;
             }
         }
-        if (cue.interrupted && cue.step.id() % 2 == 1) {
+        if (cue.interrupted && cue.step.restoresInterruption()) {
             Thread.currentThread().interrupt();
         }
     }

@@ -89,8 +89,7 @@ final class Model {
     }
 
     private void run(Step step, boolean maySend, Map<Aspect, Object> expected) {
-        boolean succeedsLate = step.ending() == Ending.HANGS || step.ending() == Ending.KEEPS_FAILING;
-        Rules first = new Rules(defaults, kind, step, succeedsLate ? Ending.RESULT : step.ending());
+        Rules first = new Rules(defaults, kind, step, firstEnding(step));
         Rules last = first.isRepeated() ? new Rules(defaults, kind, step, Ending.RESULT) : first;
         attempt(first, step.id() + ".1", maySend);
         if (first.isRepeated()) {
@@ -109,6 +108,18 @@ final class Model {
         if (!kind.isPlain() || first.keepsTurn()) { // the elements of a plain child do not wait for the end of its turn
             expected.put(Aspect.ELEMENT_SEEN, first.keeps(Effect.ELEMENT));
         }
+    }
+
+    private Ending firstEnding(Step step) {
+        // a plain child waits until its reminder is saved, and the wait throws on an interrupted thread
+        boolean waitsInCommit =
+                kind.isPlain() && step.has(Effect.REMINDER) && step.callback() == Callback.BEFORE_COMMIT;
+        return switch (step.ending()) {
+            case HANGS, KEEPS_FAILING -> Ending.RESULT;
+            case SWALLOWS_INTERRUPTION ->
+                waitsInCommit && step.restoresInterruption() ? Ending.FAILED_COMMIT : step.ending();
+            default -> step.ending();
+        };
     }
 
     private void attempt(Rules rules, String mark, boolean maySend) {
@@ -130,8 +141,8 @@ final class Model {
         if (rules.keeps(Effect.REMINDER)) {
             reminders.add(mark);
         }
-        if (rules.countsTowardsQuarantine()) {
-            crashes++;
+        if (rules.countsTowardsQuarantine() && rules.step().ending() != Ending.SWALLOWS_INTERRUPTION) {
+            crashes++; // a crash that a stop has caused does not count
         }
         if (rules.keeps(Effect.TERMINATION)) {
             end();
@@ -140,6 +151,8 @@ final class Model {
             state.addAll(saved);
         } else if (rules.ending() == Ending.FAILED_COMMIT) {
             saved = List.copyOf(state); // also a plain child continues with the state from before the method
+        } else if (rules.ending() == Ending.SWALLOWS_INTERRUPTION) {
+            saved = List.copyOf(state); // the restart saves it
         }
     }
 }

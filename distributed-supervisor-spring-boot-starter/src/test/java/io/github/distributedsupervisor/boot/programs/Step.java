@@ -172,4 +172,9 @@ record Step(int id, Work work, String key, Set<Effect> effects, Callback callbac
         return id + ": " + work + (work.isKeyed() ? " '" + requestKey() + "'" : "") + " makes " + new TreeSet<>(effects)
                 + " in " + callback + ", ends with " + ending + (then == Then.STAY ? "" : ", then " + then);
     }
+
+    /** Whether it sets the flag of its thread again after it has swallowed an interruption. */
+    boolean restoresInterruption() {
+        return id % 2 == 1;
+    }
 }
