@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.internal.simulation;
 
 import io.github.distributedsupervisor.ChildContext.Checkpoint;
 import io.github.distributedsupervisor.internal.decisions.Placement;
+import io.github.distributedsupervisor.internal.group.Group;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Phase;
 import java.util.ArrayList;
@@ -138,6 +139,19 @@ final class Referee {
 
         lost();
         IntStream.range(0, Simulation.PARTITIONS).forEach(this::hasLost);
+    }
+
+    /** Called at the switch. The database has then missed each termination that only a dropped node knows of. */
+    void rowsTakeOver(Group list) {
+        mustNotRun.removeIf(name -> !simulation.database.hasTombstone(name)
+                && simulation.nodes().stream().anyMatch(node -> !list.lists(node.groupId()) && hasTombstone(node, name))
+                && simulation.nodes().stream()
+                        .noneMatch(node -> list.lists(node.groupId()) && hasTombstone(node, name)));
+    }
+
+    private static boolean hasTombstone(SimulatedNode node, String name) {
+        ChildRecord record = node.store().read(name);
+        return record != null && !record.live();
     }
 
     void confirmed(SimulatedProcess process, long state, Checkpoint where) {

@@ -189,6 +189,9 @@ final class SimulatedDatabase {
                 simulation.nodes().stream()
                         .filter(each -> old.lists(each.groupId()) && !next.lists(each.groupId()))
                         .forEach(SimulatedNode::dropped);
+                if (next.marked() && !old.marked()) {
+                    simulation.referee.rowsTakeOver(next);
+                }
                 simulation.databaseFaults.written(node, old, next);
             }
             return matches;
