@@ -3,7 +3,9 @@ package io.github.distributedsupervisor.boot.autoconfigure;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.store.ClusterDatabase;
+import io.github.distributedsupervisor.internal.store.RowTable;
 import io.github.distributedsupervisor.internal.store.WriteResult;
 import io.github.distributedsupervisor.internal.transactions.MessageTable;
 import java.sql.Connection;
@@ -21,16 +23,19 @@ import org.springframework.jdbc.datasource.DelegatingDataSource;
 
 class BackgroundReadsTest {
 
+    private static final String BACKGROUND_QUERY =
+            ".* FROM supervised_message .*cluster_name.*|.SELECT child_name, incarnation, revision, due_at.*";
+
     private final CompletableFuture<Boolean> end = new CompletableFuture<>();
     private final AtomicInteger hanging = new AtomicInteger();
 
-    /** Lets each query of messages hang until the end of the test. */
+    /** Lets each search for messages or due children hang until the end of the test. */
     private DataSource withHangingReads(DataSource real) {
         return new DelegatingDataSource(real) {
             @Override
             public Connection getConnection() throws SQLException {
                 ProxyFactory proxy = new ProxyFactory(Connection.class, (MethodInterceptor) call -> {
-                    if (Arrays.toString(call.getArguments()).matches(".* FROM supervised_message .*cluster_name.*")) {
+                    if (Arrays.toString(call.getArguments()).matches(BACKGROUND_QUERY)) {
                         hanging.incrementAndGet();
                         end.join();
                     }
@@ -43,7 +48,7 @@ class BackgroundReadsTest {
     }
 
     @Test
-    void aSaveGetsAConnectionWhileAllReadsOfMessagesHang() {
+    void aSaveGetsAConnectionWhileAllBackgroundReadsHang() {
         TestDatabase database = TestDatabase.inMemory();
         StoreContexts.runner()
                 .withPropertyValues(database.mode("shop"))
@@ -54,7 +59,11 @@ class BackgroundReadsTest {
 
     private void saveBesideReads(ClusterDatabase store) throws InterruptedException {
         MessageTable table = store.messages();
+        RowTable rows = store.rowsFor("unlisted").orElseThrow();
         List<Thread> readers = List.of(
+                new Thread(() -> rows.heads(Phase.PASSIVE, RowTable.Head.before(0), 9, 9)),
+                new Thread(() -> rows.heads(Phase.REMOVED, RowTable.Head.before(0), 9, 9)),
+                new Thread(() -> rows.sleepingHeads(List.of("c:1"))),
                 new Thread(() -> table.events().due("a:events", Set.of(), true, 9)),
                 new Thread(() -> table.events().due("b:events", Set.of(), false, 9)),
                 new Thread(() -> table.next("c:1")),

@@ -80,8 +80,10 @@ final class JdbcRowTable implements RowTable {
                         ? "due_at >= 0 AND (due_at, child_name) > (?, ?)"
                         : "due_at >= ? AND (due_at > ? OR child_name > ?)")
                 + " ORDER BY phase, cluster_name, supervisor_name, due_at, child_name" + dialect.limit(limit);
+        // a failover reads the other phases before it claims any child
+        boolean rests = phase == Phase.PASSIVE || phase == Phase.REMOVED;
         return statements
-                .of(Purpose.READ)
+                .of(rests ? Purpose.SWEEP : Purpose.READ)
                 .query(
                         sql,
                         HEAD,
@@ -96,7 +98,7 @@ final class JdbcRowTable implements RowTable {
     public List<Head> sleepingHeads(List<String> names) {
         // with a condition on the phase, the database might use the index that has all sleeping children
         Map<String, Optional<Head>> found = JdbcChildStore.named(
-                statements.of(Purpose.READ),
+                statements.of(Purpose.SWEEP),
                 "SELECT child_name, incarnation, revision, due_at, phase FROM " + table,
                 owner,
                 names,

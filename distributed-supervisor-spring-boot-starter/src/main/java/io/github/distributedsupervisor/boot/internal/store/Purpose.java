@@ -8,7 +8,9 @@ enum Purpose {
     MEMBERSHIP(1, 1),
     READ(2, 9),
     WRITE(3, 9),
-    /** Reads of deliveries, sweeps and operators. Their number and duration can grow with a backlog. */
+    /** Searches for due children. They are background work, but do not queue behind all reads of a backlog. */
+    SWEEP(2, 9),
+    /** Reads of deliveries and operators. Their number and duration can grow with a backlog. */
     BACKGROUND_READ(2, 9),
     BACKGROUND_WRITE(3, 9);
 
@@ -47,6 +49,6 @@ enum Purpose {
     }
 
     private boolean isBackground() {
-        return this == BACKGROUND_READ || this == BACKGROUND_WRITE;
+        return this == SWEEP || this == BACKGROUND_READ || this == BACKGROUND_WRITE;
     }
 }
