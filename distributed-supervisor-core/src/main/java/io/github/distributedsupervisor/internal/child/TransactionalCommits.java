@@ -69,10 +69,19 @@ final class TransactionalCommits implements TurnTransactions {
     public boolean mayBegin(Work work) {
         Method method = work.method();
         boundary = method == null ? null : transactions.boundaryOf(parts.child().get(), type, method);
-        String group = work.durableMessage() == null ? Permits.CALLS : MessageTable.typeOf(parts.name());
-        boolean passes = queue.passes(boundary == null ? null : boundary.permits(), group);
+        boolean passes = queue.passes(boundary == null ? null : boundary.permits(), groupOf(work));
         received = passes ? work.durableMessage() : null;
         return passes;
+    }
+
+    /** Gives the messages and the runs of each type their own groups, so that no call queues behind their retries. */
+    private String groupOf(Work work) {
+        if (work.durableMessage() != null) {
+            return MessageTable.typeOf(parts.name());
+        }
+        return work.kind() == TurnRules.WorkKind.RUN
+                ? "~runs of " + parts.child().maker.type()
+                : Permits.CALLS;
     }
 
     @Override

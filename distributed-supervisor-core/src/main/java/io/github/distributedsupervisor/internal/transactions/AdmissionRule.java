@@ -24,8 +24,19 @@ public final class AdmissionRule<T> {
      * @param shared how many places all groups may hold together
      * @param ofGroup how many one group may hold
      * @param reserve how many more than the shared ones may be held when a group has got its first
+     * @param urgent the group for which the last place is kept. It may use the reserve until it holds more than half as
+     *     many places as are shared, so that one slow piece of its work does not stop the others
      */
-    public record Limits(int shared, ToIntFunction<String> ofGroup, ToIntFunction<String> reserve) {}
+    public record Limits(
+            int shared,
+            ToIntFunction<String> ofGroup,
+            ToIntFunction<String> reserve,
+            @Nullable String urgent) {
+
+        public Limits(int shared, ToIntFunction<String> ofGroup, ToIntFunction<String> reserve) {
+            this(shared, ofGroup, reserve, null);
+        }
+    }
 
     private final Limits limits;
 
@@ -46,8 +57,15 @@ public final class AdmissionRule<T> {
         }
 
         boolean hasRoom() {
-            int reserve = admitted.isEmpty() ? limits.reserve().applyAsInt(name) : 0;
-            return admitted.size() < limit && held - reserve < limits.shared();
+            return admitted.size() < limit && held - usableReserve() < limits.shared();
+        }
+
+        private int usableReserve() {
+            int reserve = limits.reserve().applyAsInt(name);
+            if (name.equals(limits.urgent())) {
+                return admitted.size() <= limits.shared() / 2 ? reserve : 0;
+            }
+            return admitted.isEmpty() ? Math.max(0, reserve - keptForUrgent()) : 0;
         }
 
         T admitNext() {
@@ -88,6 +106,14 @@ public final class AdmissionRule<T> {
             admitted.add(next.admitNext());
         }
         return admitted;
+    }
+
+    private int keptForUrgent() {
+        if (limits.urgent() == null) {
+            return 0;
+        }
+        Group urgent = groups.get(limits.urgent());
+        return urgent == null || urgent.admitted.isEmpty() ? 1 : 0;
     }
 
     private @Nullable Group nextGroup() {

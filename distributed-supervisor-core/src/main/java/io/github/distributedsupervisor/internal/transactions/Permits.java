@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /** Lets work wait without a thread until an {@link AdmissionRule} admits it. Any thread. */
 public final class Permits {
 
-    /** The group of all turns that handle no durable message. No type can have such a name. */
+    /** The group of all turns that are neither a durable message nor a scheduled run. No type can have such a name. */
     public static final String CALLS = "~calls";
 
     /** The group of the turns that have run their method, and block a thread until they have committed. */
@@ -29,8 +29,7 @@ public final class Permits {
     public static Permits ofConnections(int poolSize) {
         int shared = Math.max(1, poolSize / 2);
         int reserve = (poolSize - shared) / 2;
-        return new Permits(new AdmissionRule.Limits(
-                shared, group -> shared, group -> group.equals(CALLS) ? reserve : Math.max(0, reserve - 1)));
+        return new Permits(new AdmissionRule.Limits(shared, group -> shared, group -> reserve, CALLS));
     }
 
     /** Durable messages share half of the threads of children. A quarter is the reserve, and the rest stays free for calls. */

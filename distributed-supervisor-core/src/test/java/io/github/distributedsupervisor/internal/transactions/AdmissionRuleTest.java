@@ -68,4 +68,28 @@ class AdmissionRuleTest {
                 .hasSize(6);
         assertThat(permits.permit(Permits.CALLS, granted -> {}).acquire()).isTrue();
     }
+
+    @Test
+    void callsBesideASlowListenerUseTheReserveAndStillLetAnotherTypeIn() {
+        Permits permits = Permits.ofConnections(10);
+        List<Permits.Permit> listener = request(permits, "slow", 4);
+        List<Permits.Permit> calls = request(permits, Permits.CALLS, 9);
+        List<Permits.Permit> other = request(permits, "other", 1);
+
+        assertThat(listener).allMatch(Permits.Permit::isGranted);
+        assertThat(calls).filteredOn(Permits.Permit::isGranted).hasSize(3);
+        assertThat(other).noneMatch(Permits.Permit::isGranted);
+
+        calls.get(0).release();
+
+        assertThat(other).allMatch(Permits.Permit::isGranted);
+    }
+
+    private static List<Permits.Permit> request(Permits permits, String group, int count) {
+        List<Permits.Permit> requests = Stream.generate(() -> permits.permit(group, granted -> {}))
+                .limit(count)
+                .toList();
+        requests.forEach(Permits.Permit::acquire);
+        return requests;
+    }
 }
