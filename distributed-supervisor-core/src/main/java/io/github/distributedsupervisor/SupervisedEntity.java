@@ -31,8 +31,10 @@ import java.lang.annotation.Target;
  * waiting message or a dead letter, or is in quarantine. A call at the moment of the expiry finds either the whole
  * entity or a new one. To run code at the end, set a reminder that terminates the entity.
  *
- * <p>A rollback may keep the changed value of a {@code transient} field or start a new instance, so use such a field
- * only for what can be derived again. From {@code Defaults.V0_6} on, a result that cannot be copied rolls the call
+ * <p>Use a {@code transient} field only for what can be derived again. From {@code Defaults.V0_6} on, each rollback of
+ * an entity with such a field starts a new instance. With earlier defaults, the field may keep its changed value.
+ *
+ * <p>From {@code Defaults.V0_6} on, a result that cannot be copied rolls the call
  * back, and so does a change in a {@code readOnly} method, because JPA would discard its other changes.
  *
  * @since 0.5.0

@@ -3,7 +3,11 @@ package io.github.distributedsupervisor.internal.child;
 import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.internal.state.ChildChange;
+import io.github.distributedsupervisor.internal.transactions.ChildClass;
+import java.lang.reflect.Modifier;
 import java.util.Arrays;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Tells whether a turn has changed its instance, so that its rollback needs a new one. Used on the child's thread only. */
@@ -83,8 +87,22 @@ final class TurnChanges {
                 || emitted
                 || emitsUnseen()
                 || !(parts.child().get() instanceof Stateful)
+                || mayHaveChangedCache()
                 || before == null
                 || !Arrays.equals(before, state.current());
+    }
+
+    /** An entity may cache a row in a transient field, from which a later call would commit the rolled-back change. */
+    private boolean mayHaveChangedCache() {
+        Class<?> type = parts.child().classOf(parts.child().get());
+        if (!ChildClass.of(type).entity()
+                || !parts.services().calls().defaults().includes(Defaults.V0_6)) {
+            return false;
+        }
+        return Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass)
+                .flatMap(each -> Stream.of(each.getDeclaredFields()))
+                .anyMatch(field ->
+                        Modifier.isTransient(field.getModifiers()) && !Modifier.isStatic(field.getModifiers()));
     }
 
     /** Whether the turn has certainly changed the state. */

@@ -29,7 +29,8 @@ package io.github.distributedsupervisor.internal.child;
  * meters, events and the history show no crash or restart. Its periodic {@code @Scheduled} methods keep their times.
  * The old instance gets {@code onStop(CRASHED)}, and its timers, streams and other fields end with it. To keep them,
  * throw the exception before you change anything. A child counts as <em>changed</em> if the turn has touched its state,
- * its reminders or a stream, or if it is not {@code Stateful}.
+ * its reminders or a stream, or if it is not {@code Stateful}. From {@code v0.6} on, so does an entity with a
+ * {@code transient} field.
  */
 public final class TurnRules {
 

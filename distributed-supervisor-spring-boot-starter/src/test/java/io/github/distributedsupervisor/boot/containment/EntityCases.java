@@ -14,10 +14,13 @@ import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntSupplier;
+import java.util.function.IntUnaryOperator;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -69,6 +72,15 @@ abstract class EntityCases extends RunningPlant {
 
         assertThat(machine.incarnation()).isEqualTo(before);
         assertThat(log).contains("entity 'machine:" + id + "' has rolled back its method check", "Assert.isTrue");
+    }
+
+    @Test
+    void aRollbackDiscardsWhatATransientFieldHasCached() {
+        IntUnaryOperator credit = cluster.supervisor(0).entity(IntUnaryOperator.class, id);
+
+        assertThatThrownBy(() -> credit.applyAsInt(500)).isInstanceOf(IllegalArgumentException.class);
+
+        assertThat(credit.applyAsInt(1)).isOne();
     }
 
     @Test
@@ -141,6 +153,27 @@ abstract class EntityCases extends RunningPlant {
         assertThat(rows()).isOne();
         assertThat(cluster.supervisor(0).whereis("machine:" + id).orElseThrow().restarts())
                 .isZero();
+    }
+
+    @Test
+    void slowRemindersOfManyEntitiesDelayNoCallToAnother() throws Exception {
+        CompletableFuture<Boolean> provider = new CompletableFuture<>();
+        String slow = step(() -> {
+            provider.join();
+            insert();
+        });
+        try {
+            IntStream.range(0, 9).forEach(i -> machine(id + i).remind(slow));
+            await().until(() -> provider.getNumberOfDependents() >= 5);
+
+            machine.transactional("");
+
+            assertThat(List.of(machine.count(), provider.getNumberOfDependents()))
+                    .containsExactly(1, 5);
+        } finally {
+            provider.complete(true);
+        }
+        await().until(() -> rows() == 9);
     }
 
     @Test

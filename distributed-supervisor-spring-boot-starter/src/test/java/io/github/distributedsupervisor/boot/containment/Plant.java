@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
+import java.util.function.IntUnaryOperator;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.springframework.aop.Advisor;
 import org.springframework.aop.support.NameMatchMethodPointcutAdvisor;
@@ -25,6 +26,7 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.transaction.annotation.EnableTransactionManagement;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
+import org.springframework.util.Assert;
 import org.springframework.util.unit.DataSize;
 
 /** An application whose methods do what the running test has put into {@link #STEPS}. */
@@ -188,6 +190,25 @@ class Plant {
         @Override
         public int getAsInt() {
             return state();
+        }
+    }
+
+    /** Changes a cached value before it checks the value. */
+    @SupervisedEntity("credit")
+    static class Credit extends EntityChild<String> implements IntUnaryOperator {
+
+        private transient int cached;
+
+        Credit() {
+            super("");
+        }
+
+        @Override
+        @Transactional
+        public int applyAsInt(int amount) {
+            cached += amount;
+            Assert.isTrue(cached < 100, "above the limit");
+            return cached;
         }
     }
 
