@@ -121,9 +121,8 @@ final class EventCall implements Transaction.Steps {
 
     private @Nullable Throwable withAdvice() {
         ListenerSlots slots = parts.slots();
-        ServiceTransactions services = slots == null || boundary != null
-                ? null
-                : new ServiceTransactions(slots.transactions(), MessageTable.typeOf(parts.name()));
+        ServiceTransactions services =
+                slots == null || boundary != null ? null : slots.servicesOf(MessageTable.typeOf(parts.name()));
         Transactions.Code method = () -> CurrentEvent.during(
                 content.key().toString(), services, () -> parts.listener().invoke(target.bean(), value));
         Runnable endOfWatch = services == null ? () -> {} : parts.transactions().ifHanging(services::freePermit);

@@ -15,6 +15,7 @@ import java.util.Set;
 public final class ListenerSlots {
 
     private static final long SLOW_MILLIS = 250;
+    private static final long SERVICE_WAIT_MILLIS = 5_000;
 
     /** The time in which an attempt that begins with a query shows in the pool. */
     private static final long CHECK_MILLIS = 50;
@@ -44,6 +45,11 @@ public final class ListenerSlots {
     /** The same bound for the transactions of attempts, which may begin after these have given up their slots. */
     public Permits transactions() {
         return transactions;
+    }
+
+    /** Bounds the transactions that one attempt begins through other beans. */
+    public ServiceTransactions servicesOf(String listener) {
+        return new ServiceTransactions(transactions, listener, pool, SERVICE_WAIT_MILLIS);
     }
 
     /** Asks for a slot. If it is not granted at once, the timer runs the action when it is. */

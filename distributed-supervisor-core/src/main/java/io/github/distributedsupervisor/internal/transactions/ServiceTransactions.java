@@ -12,19 +12,29 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ServiceTransactions {
 
+    private static final int MAX_WAITS = 12;
+
     private final Permits permits;
     private final String listener;
+    private final ConnectionPool pool;
+    private final long waitMillis;
 
     // null outside a transaction
     private @Nullable Object outermost;
     private volatile Permits.@Nullable Permit held;
 
-    public ServiceTransactions(Permits permits, String listener) {
+    ServiceTransactions(Permits permits, String listener, ConnectionPool pool, long waitMillis) {
+        this.pool = pool;
+        this.waitMillis = waitMillis;
         this.permits = permits;
         this.listener = listener;
     }
 
-    /** Waits for a permit, unless this is an inner transaction, which would wait for its own outer one. */
+    /**
+     * Waits for a permit, unless this is an inner transaction, which would wait for its own outer one. It goes on
+     * without a permit after one wait if the pool has room, and otherwise after the last. A listener may catch an
+     * exception and so lose its event. Therefore it throws only after an interruption, which is retried in any case.
+     */
     public void begins(Object transaction) {
         if (outermost != null) {
             return;
@@ -34,15 +44,15 @@ public final class ServiceTransactions {
         outermost = transaction;
         held = permit;
         try {
-            if (permit.acquire() || granted.await(1, TimeUnit.MINUTES)) {
-                return;
+            boolean mayBegin = permit.acquire();
+            for (int i = 0; !mayBegin && i < MAX_WAITS; i++) {
+                mayBegin = granted.await(waitMillis, TimeUnit.MILLISECONDS) || pool.hasRoom();
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+            release();
+            throw new RetryLaterException("it was interrupted while its transaction waited for a connection");
         }
-        release();
-        throw new RetryLaterException("its transaction has not begun, because the listeners of this node hold their"
-                + " half of the connection pool. Call slow systems outside transactions, or enlarge the pool");
     }
 
     public void ended(Object transaction) {
