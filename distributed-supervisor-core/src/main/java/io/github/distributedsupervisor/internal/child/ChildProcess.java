@@ -49,6 +49,10 @@ public final class ChildProcess implements RunningChild, ChildThread.Steps {
     private final Ending ending;
     private final ChildObject child;
     private final ChildTimers timers;
+
+    /** Lets other work follow each timer, because a timer that is slower than its period is always due. */
+    private boolean timerRanLast;
+
     private final ChildInstance instance;
     private final Turns turns;
     private final StopLimits limits;
@@ -228,9 +232,12 @@ public final class ChildProcess implements RunningChild, ChildThread.Steps {
             return true;
         }
         boolean messageFirst = turns.waiting() == Turns.Waiting.MESSAGE && mailbox.hasNext();
-        if (!messageFirst && timers.anyDue()) {
+        boolean othersFirst = timerRanLast;
+        timerRanLast = false;
+        if (!messageFirst && !othersFirst && timers.anyDue()) {
             Work due = timers.takeNext();
             if (due != null) {
+                timerRanLast = due.kind() == TurnRules.WorkKind.TIMER;
                 turns.take(due);
             }
             return true;
@@ -244,7 +251,7 @@ public final class ChildProcess implements RunningChild, ChildThread.Steps {
         } else if (delivery != null) {
             instance.handle(delivery);
         }
-        return delivery != null;
+        return delivery != null || (othersFirst && timers.anyDue());
     }
 
     /** Runs background work that the open answer may depend on. After a crash in it, that answer would never come. */

@@ -903,6 +903,23 @@ class ChildProcessTest {
     }
 
     @Test
+    void aTimerThatIsAlwaysDueAlternatesWithMessages() throws Exception {
+        start();
+        AtomicInteger runs = new AtomicInteger();
+        child.context.scheduleAtFixedRate(Duration.ZERO, Duration.ofMillis(1), () -> {
+            runs.incrementAndGet();
+            sleep(100);
+        });
+        await().atMost(SOON).until(() -> runs.get() >= 1);
+
+        cast("hello");
+
+        await().atMost(SOON).until(() -> !replies.isEmpty());
+        int before = runs.get();
+        await().atMost(SOON).until(() -> runs.get() > before + 1);
+    }
+
+    @Test
     void cancelsItsTimersWhenItStops() throws Exception {
         start();
         AtomicInteger runs = new AtomicInteger();
