@@ -103,6 +103,11 @@ public abstract class Authority implements LeaseAuthority, TakeoverAuthority, Au
         return false;
     }
 
+    /** Whether the database refuses writes or does not answer, unless other nodes are known to reach it. */
+    public boolean databaseFails() {
+        return false;
+    }
+
     /** How long the children of a dropped node may still run; 0 where that is not known. */
     public long waitMillis() {
         return 0;

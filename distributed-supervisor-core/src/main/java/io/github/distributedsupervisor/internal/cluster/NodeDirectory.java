@@ -132,6 +132,11 @@ public class NodeDirectory {
         return guard.isFailing();
     }
 
+    /** See {@link Authority#databaseFails}. */
+    public boolean databaseFails() {
+        return guard.databaseFails();
+    }
+
     /** See {@link Authority#waitMillis}. */
     public long takeoverMillis() {
         return guard.waitMillis();

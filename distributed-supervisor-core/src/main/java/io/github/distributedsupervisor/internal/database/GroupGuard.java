@@ -225,6 +225,11 @@ public class GroupGuard extends Authority {
                 || peers.keySet().stream().anyMatch(this::isSilent);
     }
 
+    @Override
+    public synchronized boolean databaseFails() {
+        return roles.databaseFails() && !aloneWithoutDatabase;
+    }
+
     synchronized void shortenWait(long mostMillis) {
         waitUntilMillis = Math.min(waitUntilMillis, time.millis() + mostMillis);
     }

@@ -115,6 +115,9 @@ final class Channel {
                 open = open == null ? new ConcurrentSkipListSet<>() : open;
                 pending.repeatable.open(channels.callNumbers.incrementAndGet(), open);
             }
+            if (pending.blocks == Pending.Blocks.REQUEST) {
+                pending.queuedNanos = channels.time.nanos();
+            }
             channels.requests.countWaiting(pending, 1);
             waiting.add(pending);
             arrived++;
@@ -399,16 +402,29 @@ final class Channel {
         return progressNanos - nanos <= 0;
     }
 
-    int waitingRequests() {
+    /** Whether unsent calls wait behind a request that is this old, however regularly the child answers. */
+    boolean isBehindSince(long nanos) {
         lock.lock();
         try {
-            return (int) Stream.of(waiting, refused, underWay)
-                    .flatMap(Collection::stream)
-                    .filter(pending -> pending.blocks == Pending.Blocks.REQUEST)
-                    .count();
+            return !waiting.isEmpty() && requests().anyMatch(pending -> pending.queuedNanos - nanos <= 0);
         } finally {
             lock.unlock();
         }
+    }
+
+    int waitingRequests() {
+        lock.lock();
+        try {
+            return (int) requests().count();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private Stream<Pending> requests() {
+        return Stream.of(waiting, refused, underWay)
+                .flatMap(Collection::stream)
+                .filter(pending -> pending.blocks == Pending.Blocks.REQUEST);
     }
 
     /** Fails at most this many unsent calls of requests. Returns how many. */

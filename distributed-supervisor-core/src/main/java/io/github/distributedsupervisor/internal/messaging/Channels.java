@@ -225,7 +225,8 @@ public final class Channels {
         long since = now - RequestLimit.stallNanos(whereabouts.isFailing());
         List<Channel> stalled = watched.stream()
                 .distinct()
-                .filter(channel -> channel.isStalledSince(since))
+                .filter(channel ->
+                        channel.isStalledSince(since) || channel.isBehindSince(now - RequestLimit.STALL_NANOS))
                 .toList();
         int excess = stalled.stream().mapToInt(Channel::waitingRequests).sum() - requests.limit();
         for (int i = stalled.size() - 1; i >= 0 && excess > 0; i--) {

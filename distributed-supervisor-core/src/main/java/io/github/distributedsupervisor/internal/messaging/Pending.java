@@ -36,6 +36,8 @@ final class Pending {
     long number;
     /** When it was last sent. Guarded by the channel's lock. */
     long sentNanos;
+    /** When the call of a request began to wait. Guarded by the channel's lock. */
+    long queuedNanos;
     /** Whether it is a cast that expires only while its child cannot be reached. Set before it is sent. */
     boolean lasting;
 

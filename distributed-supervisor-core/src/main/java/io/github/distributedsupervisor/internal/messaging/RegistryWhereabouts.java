@@ -77,6 +77,11 @@ public final class RegistryWhereabouts implements Whereabouts {
     }
 
     @Override
+    public boolean databaseFails() {
+        return directory.databaseFails();
+    }
+
+    @Override
     public CompletableFuture<Found> find(String name) {
         return find(name, true);
     }

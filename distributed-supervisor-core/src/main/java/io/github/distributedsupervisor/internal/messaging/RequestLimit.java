@@ -8,12 +8,12 @@ import java.util.function.Predicate;
 /**
  * Keeps children that do not answer from taking more than half of the web server's threads. Only an unsent call can be
  * refused without doubt about its outcome. So beyond that half, a {@link Channel} holds back the calls that would only
- * wait elsewhere, and {@link Channels} refuses them when their child has stalled. Any thread.
+ * wait elsewhere, and {@link Channels} refuses them when their child has stalled or fallen behind. Any thread.
  */
 public final class RequestLimit {
 
     /** Long enough for the first calls of a cold JVM. */
-    private static final long STALL_NANOS = TimeUnit.SECONDS.toNanos(3);
+    static final long STALL_NANOS = TimeUnit.SECONDS.toNanos(3);
 
     /** Long enough for the children that the failure has spared. */
     private static final long STALL_NANOS_IN_FAILURE = TimeUnit.MILLISECONDS.toNanos(250);
@@ -66,8 +66,14 @@ public final class RequestLimit {
 
     /** Whether a call must stay unsent for now, although the node of its child is known. */
     boolean holdsBack(Pending call, String child, boolean isBusy, String node, Whereabouts whereabouts) {
-        return call.isRefusableRequest()
-                && sent.get() >= limit()
+        if (!call.isRefusableRequest()) {
+            return false;
+        }
+        // a call that takes effect once is retried until its timeout, and cannot be refused after its first attempt
+        if (call.repeatable != null && waiting.get() > limit() && whereabouts.databaseFails()) {
+            return true;
+        }
+        return sent.get() >= limit()
                 && ((isBusy && !onlyInFailures && isSequential.test(child)) || whereabouts.isSilent(node));
     }
 

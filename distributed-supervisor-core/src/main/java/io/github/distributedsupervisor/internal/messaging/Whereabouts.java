@@ -23,6 +23,11 @@ interface Whereabouts {
         return false;
     }
 
+    /** Whether the database refuses writes or does not answer, unless other nodes are known to reach it. */
+    default boolean databaseFails() {
+        return false;
+    }
+
     /** Looks for the child in the records of the cluster. */
     CompletableFuture<Found> find(String name);
 

@@ -27,6 +27,7 @@ final class HandDrivenNetwork implements Channels.Wire, Whereabouts {
 
     final List<Sent> sent = new ArrayList<>();
     final Set<String> here = new HashSet<>();
+    boolean databaseFails;
     final Set<String> silent = new HashSet<>();
     /** What the senders got, by the texts of their messages. */
     final Map<String, Object> outcomes = new LinkedHashMap<>();
@@ -106,6 +107,11 @@ final class HandDrivenNetwork implements Channels.Wire, Whereabouts {
     @Override
     public boolean isSilent(String node) {
         return silent.contains(node);
+    }
+
+    @Override
+    public boolean databaseFails() {
+        return databaseFails;
     }
 
     @Override

@@ -42,6 +42,12 @@ class RequestLimitTest {
         return call;
     }
 
+    private Pending onceCall() {
+        Pending once = next(Blocks.REQUEST, TIMEOUT);
+        once.repeatable = new RepeatableCall(new OnceMethod(-1, 0, false, List.of()), UUID.randomUUID(), Map.of());
+        return once;
+    }
+
     private void request(int count, IntFunction<String> child) {
         for (int i = 0; i < count; i++) {
             channels.send(child.apply(i), next(Blocks.REQUEST, TIMEOUT));
@@ -84,15 +90,40 @@ class RequestLimitTest {
     }
 
     @Test
-    void slowChildThatAnswersGetsAllCallsInOrder() {
+    void busyChildThatKeepsUpGetsAllCallsInOrder() {
         request(8, i -> "slow");
         for (int call = 1; call <= 8; call++) {
-            time.pass(Duration.ofSeconds(2));
+            time.pass(Duration.ofMillis(500));
             network.accept(String.valueOf(call));
         }
 
         assertThat(sent()).hasSize(8).isSorted();
         assertThat(network.outcomes.values()).hasSize(8).containsOnly(Reply.Accepted.INSTANCE);
+    }
+
+    @Test
+    void slowChildThatFallsBehindKeepsHalfOfTheThreads() {
+        request(8, i -> "slow");
+        time.pass(Duration.ofSeconds(2));
+        network.accept("1");
+        time.pass(Duration.ofSeconds(2));
+
+        assertThat(sent()).containsExactly("1", "2", "3", "4", "5");
+        assertThat(refused()).containsExactly("6", "7", "8");
+    }
+
+    @Test
+    void onceCallsShareTheLimitWhileTheDatabaseFails() {
+        network.databaseFails = true;
+        for (int i = 0; i < 7; i++) {
+            channels.send("cart:" + i, onceCall());
+        }
+        request(1, i -> "worker");
+        network.accept("8");
+        time.pass(STALL);
+
+        assertThat(sent()).containsExactly("1", "2", "3", "4", "8");
+        assertThat(refused()).containsExactly("5", "6", "7");
     }
 
     @Test
@@ -160,9 +191,7 @@ class RequestLimitTest {
     @Test
     void callThatMayHaveBeenExecutedIsNeverRefused() {
         request(4, i -> "hangs");
-        Pending once = next(Blocks.REQUEST, TIMEOUT);
-        once.repeatable = new RepeatableCall(new OnceMethod(-1, 0, false, List.of()), UUID.randomUUID(), Map.of());
-        channels.send("cart", once);
+        channels.send("cart", onceCall());
         network.search = name -> completed(Found.delayedFor(120_000, "its node is lost"));
         network.reply("5", new Reply.Lost("killed"));
         time.pass(Duration.ofSeconds(20));
