@@ -37,6 +37,7 @@ final class InterruptedRunAdvisor {
         if (run == null) {
             return call.proceed();
         }
+        run.requireFinished(); // outer advice, such as @Retryable, may call the method again
         Object result;
         try {
             result = call.proceed();
