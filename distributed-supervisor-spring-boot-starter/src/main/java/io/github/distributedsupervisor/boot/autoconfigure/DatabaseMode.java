@@ -15,6 +15,7 @@ import io.github.distributedsupervisor.boot.internal.settings.RecordPlace;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties.InitializeSchema;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties.Store;
+import io.github.distributedsupervisor.boot.internal.store.ChildStoreSchema;
 import io.github.distributedsupervisor.boot.internal.store.ClusterSchema;
 import io.github.distributedsupervisor.boot.internal.store.DatabaseKind;
 import io.github.distributedsupervisor.boot.internal.store.ExistingRecords;
@@ -106,6 +107,12 @@ final class DatabaseMode implements CompatibleMembers, AutoCloseable {
         if (!kind().isForDevelopment() && !isNamed()) {
             throw ModeSettings.refusalOfName("not set, which only H2 allows", properties);
         }
+    }
+
+    /** Runs the script of the children's table ahead of its bean, if the properties ask for the script. */
+    void createChildTable() {
+        requireFittingDatabase();
+        new ChildStoreSchema(dataSource, store()).initializeDatabase();
     }
 
     StartSummary.Database found() {
