@@ -226,8 +226,12 @@ final class Entities {
         public void ofInterface() {}
     }
 
+    interface Prices {
+        int price(String sku);
+    }
+
     @SupervisedEntity("keyed")
-    static class Keyed extends Counting {
+    static class Keyed extends Counting implements Prices {
         public String cacheKey() {
             return id();
         }
@@ -236,6 +240,12 @@ final class Entities {
         @Cacheable(cacheNames = "counts", key = "target.cacheKey()")
         public int getAsInt() {
             return super.getAsInt() * id().length();
+        }
+
+        @Override
+        @Cacheable(cacheNames = "counts", key = "{target.cacheKey(), #sku}")
+        public int price(String sku) {
+            return id().length() * sku.length();
         }
 
         @Cacheable(cacheNames = "counts", keyGenerator = "byId")

@@ -87,6 +87,11 @@ class EntityChecksTest {
                     assertThat(call(context, "careful", "a")).isOne();
                     assertThat(Stream.of("a", "bcd", "a").map(id -> call(context, "keyed", id)))
                             .containsExactly(1, 3, 1);
+                    DistributedSupervisor supervisor = context.getBean(DistributedSupervisor.class);
+                    assertThat(Stream.of("a", "bcd")
+                                    .map(id -> supervisor.entity(Entities.Prices.class, id))
+                                    .flatMap(each -> Stream.of(each.price("apple"), each.price("pear"))))
+                            .containsExactly(5, 4, 15, 12);
                     assertThat(log).doesNotContain(Entities.class.getName());
                 });
     }

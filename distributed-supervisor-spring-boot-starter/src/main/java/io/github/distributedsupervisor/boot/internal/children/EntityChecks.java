@@ -73,8 +73,9 @@ public final class EntityChecks implements SmartInitializingSingleton, ChildFeat
             refuse(
                     "The methods " + methods + " of the entity " + type.getName() + " are cached without a key or key"
                             + " generator. The default key lacks the id, so one entity would get another's result.",
-                    "Remove the cache annotation, or name a key or key generator. For a key with the id, add a public"
-                            + " method cacheKey() that returns id(), and write key = \"target.cacheKey()\".");
+                    "Remove the cache annotation, or name a key or key generator. The key needs the id and each"
+                            + " argument. Add a public method cacheKey() that returns id(), and for an argument sku"
+                            + " write key = \"{target.cacheKey(), #sku}\".");
         }
     }
 
