@@ -77,14 +77,14 @@ public record BeanListener(
                     "must take one event and return void, because nobody would get a result",
                     "Let it finish its work before it returns, and publish further events itself.");
         }
+        if (MergedAnnotations.from(method).stream(EventListener.class).count() > 1) {
+            throw refusal("has another listener annotation too", "Keep only @DurableEventListener.");
+        }
         if (AnnotatedElementUtils.hasAnnotation(method, Async.class)
                 || AnnotatedElementUtils.hasAnnotation(beanClass, Async.class)) {
             throw refusal(
                     "has @Async, so its event would be deleted before it is handled",
                     "Remove @Async. The method runs on another thread anyway.");
-        }
-        if (MergedAnnotations.from(method).stream(EventListener.class).count() > 1) {
-            throw refusal("has another listener annotation too", "Keep only @DurableEventListener.");
         }
         for (String name : names()) {
             try {
