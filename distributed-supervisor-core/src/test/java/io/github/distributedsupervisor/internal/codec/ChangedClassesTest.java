@@ -121,6 +121,12 @@ class ChangedClassesTest {
                         "record A(long cents, int limit) { A(long cents) { this(cents, 50); } }",
                         "new A(500, 50)"),
                 arguments(
+                        "renamed component beside a new one with a default",
+                        "record A(String who) {}",
+                        "new A(\"ann\")",
+                        "record A(@FormerName(\"who\") String reader, int renewals) { A(String reader) { this(reader, 3); } }",
+                        "new A(\"ann\", 3)"),
+                arguments(
                         "numbers that fit",
                         "record A(int a, long b, Integer c, float d, long e) {}",
                         "new A(1, 2, 3, 0.5f, 5)",
