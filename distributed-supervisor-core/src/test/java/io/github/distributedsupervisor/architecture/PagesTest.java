@@ -18,12 +18,17 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The files, headings, tests, classes and messages to which the pages refer exist. */
+/** The files, headings, tests, classes and messages to which the pages refer exist, and their examples compile. */
 class PagesTest {
 
     private static final Path ROOT = Path.of("..");
+    private static final String TUTORIAL = "docs/guide/tutorial.md";
 
     private static final Pattern CODE_BLOCK = Pattern.compile("(?ms)^ *```.*?^ *```$");
+    private static final Pattern JAVA_BLOCK = Pattern.compile("(?ms)^ *```java$(.*?)^ *```$");
+    private static final Pattern COMMENT = Pattern.compile("(?m)(?<!\\S)(//.*|/\\*(?s:.*?)\\*/)");
+    private static final Pattern END_OF_LINE = Pattern.compile("(?m);? *$|[.]{3}");
+    private static final Pattern SPACE = Pattern.compile("\\s+");
     private static final Pattern LINK = Pattern.compile("(?:]\\(|src=\")(?!https?:)([^)\"]+)");
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)");
     private static final Pattern TEST = Pattern.compile("`([A-Z]\\w+(?:Test|IT))[`.]");
@@ -53,6 +58,35 @@ class PagesTest {
                         + " <img src=\"gone.png\">");
 
         assertThat(deadLinks(page)).containsExactly("#end", "other.md#comment", "gone.md", "gone.png");
+    }
+
+    /** The tutorial counts as a source, because {@code .ci/tutorial} runs it. */
+    @Test
+    void javaExamplesAreCompiled() throws IOException {
+        List<String> compiled = new ArrayList<>(List.of(compact(Files.readString(ROOT.resolve(TUTORIAL)))));
+        for (Path source : sources()) {
+            if (source.toString().endsWith(".java")) {
+                compiled.add(compact(Files.readString(source)));
+            }
+        }
+        List<String> examples = new ArrayList<>();
+        for (Path page : pages()) {
+            JAVA_BLOCK.matcher(Files.readString(page)).results().forEach(block -> examples.add(block.group(1)));
+        }
+
+        assertThat(examples)
+                .hasSizeGreaterThan(60)
+                .allMatch(example -> compiled.stream().anyMatch(source -> isPartOf(example, source)));
+    }
+
+    @Test
+    void anExampleMayOmitLinesButNotChangeThem() {
+        String source = compact("@Override void pay() { check(); book(1); log(); }");
+
+        assertThat(isPartOf("void pay() { // a remark\n    ...\n    book(1);\n}", source))
+                .isTrue();
+        assertThat(isPartOf("void pay() {\n    book(2);\n}", source)).isFalse();
+        assertThat(isPartOf("book(1);\ncheck();", source)).isFalse();
     }
 
     @Test
@@ -184,6 +218,24 @@ class PagesTest {
             }
         }
         return words;
+    }
+
+    /** Whether the compacted source has the example's lines in their order. */
+    private static boolean isPartOf(String example, String source) {
+        int position = 0;
+        for (String line : END_OF_LINE.split(COMMENT.matcher(example).replaceAll(""), -1)) {
+            String code = compact(line);
+            position = source.indexOf(code, position);
+            if (position < 0) {
+                return false;
+            }
+            position += code.length();
+        }
+        return true;
+    }
+
+    private static String compact(String code) {
+        return SPACE.matcher(COMMENT.matcher(code).replaceAll("")).replaceAll("");
     }
 
     private static List<String> deadLinks(Path page) throws IOException {

@@ -21,6 +21,7 @@ import org.springframework.boot.actuate.audit.listener.AuditApplicationEvent;
 import org.springframework.boot.actuate.endpoint.Access;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.core.annotation.Order;
 import org.springframework.http.HttpMethod;
 import org.springframework.mock.web.MockHttpSession;
 import org.springframework.mock.web.MockServletContext;
@@ -51,6 +52,7 @@ class ConsoleSecurityTest {
     static class Rules {
 
         @Bean
+        @Order(1)
         SecurityFilterChain console(HttpSecurity http) throws Exception {
             return http.securityMatcher("/supervisor/**")
                     .authorizeHttpRequests(requests -> requests.requestMatchers("/supervisor/data/state")

@@ -24,6 +24,7 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Profile;
+import org.springframework.stereotype.Component;
 
 /** Processes with different beans share a cluster. */
 @Tag("slow")
@@ -44,9 +45,14 @@ class TiersTest {
     @Profile("worker")
     static class Mailer {
         final List<OrderPlaced> sent = new CopyOnWriteArrayList<>();
+
+        void send(OrderPlaced event) {
+            sent.add(event);
+        }
     }
 
     /** The recipe of {@code docs/operations/clients.md}. */
+    @Component
     static class Confirmations {
         private final ObjectProvider<Mailer> mailer;
 
@@ -56,7 +62,7 @@ class TiersTest {
 
         @DurableEventListener("confirmation-mail")
         void send(OrderPlaced event) {
-            mailer.getObject().sent.add(event);
+            mailer.getObject().send(event);
         }
     }
 
