@@ -90,11 +90,7 @@ final class Layout {
                 String name = uniqueName(field.getName(), names);
                 Shape.Slot slot = Shape.Slot.of(name, field.getType(), field.getGenericType(), formerNames(field));
                 members.add(new Member(
-                        field,
-                        slot,
-                        FieldAccessor.createAccessor(field),
-                        Types.boxed(field.getType()),
-                        componentOf(field)));
+                        field, slot, RecordField.orOrdinary(field), Types.boxed(field.getType()), componentOf(field)));
             }
         }
         members.sort(Comparator.comparing((Member member) -> member.slot().isComposed())
