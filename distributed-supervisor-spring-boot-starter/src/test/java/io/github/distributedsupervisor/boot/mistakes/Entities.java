@@ -226,6 +226,21 @@ final class Entities {
         public void ofInterface() {}
     }
 
+    @SupervisedEntity("shared")
+    static class SharedKeys extends Counting {
+        @Cacheable(cacheNames = "counts", key = "#sku")
+        public void byName(String sku) {}
+
+        @Cacheable(cacheNames = "counts", key = "{#root.methodName, #target}")
+        public void byMethod(String target) {}
+
+        @Cacheable(cacheNames = "counts", key = "#root.target.toString() + #p0")
+        public void withTarget(String sku) {}
+
+        @CachePut(cacheNames = "products", key = "#sku")
+        public void put(String sku) {}
+    }
+
     interface Prices {
         int price(String sku);
     }

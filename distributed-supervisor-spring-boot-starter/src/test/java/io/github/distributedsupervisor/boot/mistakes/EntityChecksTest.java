@@ -112,6 +112,14 @@ class EntityChecksTest {
                                 "[composed, grouped, jcache, ofClass, ofInterface, plain, put] of the entity"));
     }
 
+    @Test
+    void aCacheKeyWithoutTheIdIsReported(CapturedOutput log) {
+        with("v0.6", Entities.SharedKeys.class).run(context -> {
+            assertThat(context).hasNotFailed();
+            assertThat(log).containsOnlyOnce("The cache keys of the methods [byMethod, byName] of the entity");
+        });
+    }
+
     @ParameterizedTest
     @CsvSource({
         "expireAfter, 6M, ambiguous",

@@ -31,6 +31,8 @@ import org.springframework.util.ReflectionUtils;
 public final class EntityChecks implements SmartInitializingSingleton, ChildFeature {
 
     private static final Logger LOGGER = LogText.logger(EntityChecks.class);
+    private static final String KEY_ADVICE = "The key needs the id and each argument. Add a public method cacheKey()"
+            + " that returns id(), and for an argument sku write key = \"{target.cacheKey(), #sku}\".";
 
     private final ConfigurableListableBeanFactory beanFactory;
     private final UnsavedFields fields = new UnsavedFields();
@@ -73,9 +75,17 @@ public final class EntityChecks implements SmartInitializingSingleton, ChildFeat
             refuse(
                     "The methods " + methods + " of the entity " + type.getName() + " are cached without a key or key"
                             + " generator. The default key lacks the id, so one entity would get another's result.",
-                    "Remove the cache annotation, or name a key or key generator. The key needs the id and each"
-                            + " argument. Add a public method cacheKey() that returns id(), and for an argument sku"
-                            + " write key = \"{target.cacheKey(), #sku}\".");
+                    "Remove the cache annotation, or name a key or key generator. " + KEY_ADVICE);
+        }
+        Set<String> shared =
+                namesOf(type, method -> sources.stream().anyMatch(source -> CacheKeys.omitsId(source, type, method)));
+        if (!shared.isEmpty()) {
+            LOGGER.warn(
+                    "The cache keys of the methods {} of the entity {} lack its id, so one entity gets another's"
+                            + " result. {} If all entities may share the result, move the method to a bean.",
+                    shared,
+                    type.getName(),
+                    KEY_ADVICE);
         }
     }
 
