@@ -12,6 +12,10 @@ public record ConnectionPool(int size, IntSupplier inUse) {
     /** For a pool that tells nothing. It has HikariCP's default size, and counts as half used. */
     public static final ConnectionPool UNKNOWN = new ConnectionPool(10, () -> 5);
 
+    boolean isKnown() {
+        return !equals(UNKNOWN);
+    }
+
     /** Whether at most a quarter of the pool is borrowed. */
     boolean isIdle() {
         return inUse.getAsInt() <= size / 4;

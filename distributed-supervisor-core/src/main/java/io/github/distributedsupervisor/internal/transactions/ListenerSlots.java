@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.Semaphore;
 
 /**
  * Bounds the attempts of all listeners of a node, because each may borrow a connection that a request needs. There is a
@@ -25,6 +26,7 @@ public final class ListenerSlots {
     private final Time time;
     private final Permits permits;
     private final Permits transactions;
+    private final Semaphore spareTransaction = new Semaphore(1);
 
     // guarded by this object
     private final Map<Slot, Long> heldSince = new LinkedHashMap<>();
@@ -49,7 +51,7 @@ public final class ListenerSlots {
 
     /** Bounds the transactions that one attempt begins through other beans. */
     public ServiceTransactions servicesOf(String listener) {
-        return new ServiceTransactions(transactions, listener, pool, SERVICE_WAIT_MILLIS);
+        return new ServiceTransactions(transactions, spareTransaction, listener, pool, SERVICE_WAIT_MILLIS);
     }
 
     /** Asks for a slot. If it is not granted at once, the timer runs the action when it is. */

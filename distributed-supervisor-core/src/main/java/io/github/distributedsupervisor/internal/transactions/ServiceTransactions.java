@@ -2,7 +2,9 @@ package io.github.distributedsupervisor.internal.transactions;
 
 import io.github.distributedsupervisor.exception.RetryLaterException;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,18 +14,21 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ServiceTransactions {
 
-    private static final int MAX_WAITS = 12;
+    private static final int WAITS_UNTIL_SPARE = 12;
 
     private final Permits permits;
     private final String listener;
     private final ConnectionPool pool;
+    private final Semaphore spare;
     private final long waitMillis;
+    private final AtomicBoolean holdsSpare = new AtomicBoolean();
 
     // null outside a transaction
     private @Nullable Object outermost;
     private volatile Permits.@Nullable Permit held;
 
-    ServiceTransactions(Permits permits, String listener, ConnectionPool pool, long waitMillis) {
+    ServiceTransactions(Permits permits, Semaphore spare, String listener, ConnectionPool pool, long waitMillis) {
+        this.spare = spare;
         this.pool = pool;
         this.waitMillis = waitMillis;
         this.permits = permits;
@@ -32,8 +37,9 @@ public final class ServiceTransactions {
 
     /**
      * Waits for a permit, unless this is an inner transaction, which would wait for its own outer one. It goes on
-     * without a permit after one wait if the pool has room, and otherwise after the last. A listener may catch an
-     * exception and so lose its event. Therefore it throws only after an interruption, which is retried in any case.
+     * without a permit after one wait if the pool has room. Otherwise the transactions that have waited long begin one
+     * at a time, because those with a permit may wait for them. A listener may catch an exception and so lose its
+     * event. Therefore it throws only after an interruption, which is retried in any case.
      */
     public void begins(Object transaction) {
         if (outermost != null) {
@@ -45,14 +51,22 @@ public final class ServiceTransactions {
         held = permit;
         try {
             boolean mayBegin = permit.acquire();
-            for (int i = 0; !mayBegin && i < MAX_WAITS; i++) {
-                mayBegin = granted.await(waitMillis, TimeUnit.MILLISECONDS) || pool.hasRoom();
+            for (int waits = 1; !mayBegin; waits++) {
+                mayBegin = granted.await(waitMillis, TimeUnit.MILLISECONDS)
+                        || (pool.isKnown() && pool.hasRoom())
+                        || (waits >= WAITS_UNTIL_SPARE && takeSpare());
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             release();
             throw new RetryLaterException("it was interrupted while its transaction waited for a connection");
         }
+    }
+
+    private boolean takeSpare() {
+        boolean taken = spare.tryAcquire();
+        holdsSpare.set(taken);
+        return taken;
     }
 
     public void ended(Object transaction) {
@@ -66,6 +80,9 @@ public final class ServiceTransactions {
         Permits.Permit permit = held;
         if (permit != null) {
             permit.release();
+        }
+        if (holdsSpare.getAndSet(false)) {
+            spare.release();
         }
     }
 
