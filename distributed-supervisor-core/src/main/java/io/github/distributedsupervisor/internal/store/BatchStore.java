@@ -44,6 +44,11 @@ public interface BatchStore extends ChildStore, Refusing {
         return CONCURRENT_WRITES;
     }
 
+    /** The same store, whose reads leave a connection to claims and saves. Does not block. */
+    default BatchStore inBackground() {
+        return this;
+    }
+
     /** Saves children with different names, unless their rows are newer. Returns the results in the same order. */
     List<WriteResult> saveAll(List<StoredChild> children);
 

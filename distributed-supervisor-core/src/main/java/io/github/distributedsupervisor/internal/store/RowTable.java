@@ -105,6 +105,11 @@ public interface RowTable {
     /** Whether several takes cost less than a call for each. Does not block. */
     boolean takesTogether();
 
+    /** The same table, whose reads leave a connection to claims and saves. Does not block. */
+    default RowTable inBackground() {
+        return this;
+    }
+
     /** The next rows in this phase that are due by this time, ordered by their due times and names. */
     List<Head> heads(Phase phase, Head after, long dueBy, int limit);
 

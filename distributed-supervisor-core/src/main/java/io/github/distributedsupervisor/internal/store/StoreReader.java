@@ -16,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -68,9 +69,14 @@ public final class StoreReader {
      * @throws RecordStoreException when the store does not answer
      */
     public Map<String, ChildRecord> load(List<String> names) {
+        return load(names, UnaryOperator.identity());
+    }
+
+    /** The same through a view of the store. */
+    public Map<String, ChildRecord> load(List<String> names, UnaryOperator<ChildStore> view) {
         Map<String, ChildRecord> records = new HashMap<>();
         try {
-            read(LOAD_MILLIS, store -> store.load(names))
+            read(LOAD_MILLIS, store -> view.apply(store).load(names))
                     .forEach((name, content) -> records.put(name, parse(name, content)));
         } catch (RecordStoreException e) {
             if (e.getCause() instanceof StoreBusyException) {
@@ -84,8 +90,8 @@ public final class StoreReader {
                 records.put(names.get(0), unreadable(names.get(0), e));
             } else {
                 int half = names.size() / 2;
-                records.putAll(load(names.subList(0, half)));
-                records.putAll(load(names.subList(half, names.size())));
+                records.putAll(load(names.subList(0, half), view));
+                records.putAll(load(names.subList(half, names.size()), view));
             }
         }
         return records;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.github.distributedsupervisor.internal.records.Phase;
+import io.github.distributedsupervisor.internal.store.BatchStore;
 import io.github.distributedsupervisor.internal.store.ClusterDatabase;
 import io.github.distributedsupervisor.internal.store.RowTable;
 import io.github.distributedsupervisor.internal.store.WriteResult;
@@ -24,12 +25,13 @@ import org.springframework.jdbc.datasource.DelegatingDataSource;
 class BackgroundReadsTest {
 
     private static final String BACKGROUND_QUERY =
-            ".* FROM supervised_message .*cluster_name.*|.SELECT child_name, incarnation, revision, due_at.*";
+            ".* FROM supervised_message .*cluster_name.*|.SELECT child_name, incarnation, revision, due_at.*"
+                    + "|.* child_name IN .[?], [?].*";
 
     private final CompletableFuture<Boolean> end = new CompletableFuture<>();
     private final AtomicInteger hanging = new AtomicInteger();
 
-    /** Lets each search for messages or due children hang until the end of the test. */
+    /** Lets each search for messages or due children, and each read of several rows, hang until the end of the test. */
     private DataSource withHangingReads(DataSource real) {
         return new DelegatingDataSource(real) {
             @Override
@@ -59,10 +61,14 @@ class BackgroundReadsTest {
 
     private void saveBesideReads(ClusterDatabase store) throws InterruptedException {
         MessageTable table = store.messages();
-        RowTable rows = store.rowsFor("unlisted").orElseThrow();
+        RowTable rows = store.rowsFor("unlisted").orElseThrow().inBackground();
+        BatchStore scanned = store.fencedFor("unlisted").inBackground();
         List<Thread> readers = List.of(
                 new Thread(() -> rows.heads(Phase.PASSIVE, RowTable.Head.before(0), 9, 9)),
                 new Thread(() -> rows.heads(Phase.REMOVED, RowTable.Head.before(0), 9, 9)),
+                new Thread(() -> rows.heads(Phase.RUNNING, RowTable.Head.before(0), 9, 9)),
+                new Thread(() -> scanned.load(List.of("c:1", "c:2"))),
+                new Thread(() -> scanned.versions(List.of("c:1", "c:2"))),
                 new Thread(() -> rows.sleepingHeads(List.of("c:1"))),
                 new Thread(() -> table.events().due("a:events", Set.of(), true, 9)),
                 new Thread(() -> table.events().due("b:events", Set.of(), false, 9)),

@@ -145,6 +145,7 @@ abstract class SetUpContract {
                         "spring.datasource.hikari.maximum-pool-size=1"));
 
         assertThat(log).doesNotContain(UNCHECKED, SHARES, "index", "primary key");
+        assertThat(log).containsOnlyOnce("share one connection with background work");
         assertThat(savedRevisions()).isEmpty();
     }
 

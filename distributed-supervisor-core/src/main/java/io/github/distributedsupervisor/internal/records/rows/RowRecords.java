@@ -97,7 +97,7 @@ public class RowRecords extends RecordsInMap {
         Chore.Setup chores =
                 new Chore.Setup(setup.chores(), timer, store.time(), () -> parts.isActive() && !writes.isUnavailable());
         this.repairOwn = new Chore("compare its records with the database", chores, 0, () -> {
-            restore(parts.ownPartitions(), Hosts.NONE);
+            repair.repairPartitions(List.copyOf(parts.ownPartitions()));
             return false;
         });
         this.frequent = List.of(
@@ -427,7 +427,7 @@ public class RowRecords extends RecordsInMap {
 
     @Override
     public int restore(Set<Object> partitionKeys, Hosts hosts) {
-        return repair.repairPartitions(List.copyOf(partitionKeys));
+        return repair.inForeground().repairPartitions(List.copyOf(partitionKeys));
     }
 
     @Override

@@ -39,14 +39,24 @@ final class RowRepair {
     private final RowParts parts;
     private final Registry map;
     private final Rows rows;
-    private final Map<String, Long> noted = new ConcurrentHashMap<>();
+    private final Map<String, Long> noted;
 
     private record Awake(Phase phase, long incarnation, long revision) {}
 
     RowRepair(RowParts parts) {
+        this(parts, parts.rows(), new ConcurrentHashMap<>());
+    }
+
+    private RowRepair(RowParts parts, Rows rows, Map<String, Long> noted) {
         this.parts = parts;
         this.map = parts.map();
-        this.rows = parts.rows();
+        this.rows = rows;
+        this.noted = noted;
+    }
+
+    /** The same repair for partitions that this node has taken over, whose claims wait for it. */
+    RowRepair inForeground() {
+        return new RowRepair(parts, rows.inForeground(), noted);
     }
 
     /** Has a name repaired soon. Not at once, because a late copy of an earlier record must still meet the entry. Does not block. */

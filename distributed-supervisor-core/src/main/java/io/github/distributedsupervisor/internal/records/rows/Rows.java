@@ -54,9 +54,13 @@ final class Rows {
     private final RowTable table;
     private final Timer timer;
     private final String node;
-    private final Set<String> unreadable = ConcurrentHashMap.newKeySet();
+    private final Set<String> unreadable;
     private final Batches<String, Optional<ChildRecord>> reads;
     private final Batches<RowTable.Take, RowTable.Taken> takes;
+
+    // what the blocking methods read
+    private final BatchStore scannedStore;
+    private final RowTable scannedTable;
 
     /** @param writeBack see {@link HostSaves} */
     Rows(StoreSetup setup, RowTable table, String node, Predicate<StoredChild> writeBack) {
@@ -64,6 +68,9 @@ final class Rows {
         this.table = table;
         this.timer = setup.timer();
         this.node = node;
+        this.unreadable = ConcurrentHashMap.newKeySet();
+        this.scannedStore = ((BatchStore) setup.store()).inBackground();
+        this.scannedTable = table.inBackground();
         this.writes = new StoreWrites(
                 new StoreSetup(store, setup.threads(), timer, setup.time(), setup.onWentBack()), null, node);
         this.reads = new Batches<>(timer, name -> Batches.FULL / READ_TOGETHER, names -> call(() -> readAll(names)));
@@ -72,6 +79,24 @@ final class Rows {
                 timer,
                 take -> Math.max(lightest, take.row().child().content().length),
                 all -> call(() -> table.take(all)));
+    }
+
+    private Rows(Rows shared) {
+        this.store = shared.store;
+        this.table = shared.table;
+        this.timer = shared.timer;
+        this.node = shared.node;
+        this.unreadable = shared.unreadable;
+        this.writes = shared.writes;
+        this.reads = shared.reads;
+        this.takes = shared.takes;
+        this.scannedStore = store;
+        this.scannedTable = table;
+    }
+
+    /** The same rows for reads that claims wait for. The blocking methods are otherwise background work. */
+    Rows inForeground() {
+        return new Rows(this);
     }
 
     /** An unreadable row gives a placeholder. */
@@ -188,7 +213,7 @@ final class Rows {
     // ---- these block, and fail with a RecordStoreException
 
     <T> T query(Function<RowTable, T> statement) {
-        return writes.reader().await(call(() -> statement.apply(table)));
+        return writes.reader().await(call(() -> statement.apply(scannedTable)));
     }
 
     void change(List<RowTable.Head> heads, BiConsumer<RowTable, List<RowTable.Head>> statement) {
@@ -201,7 +226,7 @@ final class Rows {
     }
 
     Map<String, Version> versions(Collection<String> names) {
-        return names.isEmpty() ? Map.of() : query(same -> store.versions(names));
+        return names.isEmpty() ? Map.of() : query(same -> scannedStore.versions(names));
     }
 
     /** Passes on the rows of a phase that are due in this period, page by page, while the receiver returns true. */
@@ -209,7 +234,7 @@ final class Rows {
         List<RowTable.Head> page = List.of(RowTable.Head.before(dueFrom));
         do {
             RowTable.Head after = page.get(page.size() - 1);
-            page = query(same -> table.heads(phase, after, dueBy, PAGE));
+            page = query(scanned -> scanned.heads(phase, after, dueBy, PAGE));
         } while (receiver.test(page) && page.size() == PAGE);
     }
 
@@ -218,7 +243,8 @@ final class Rows {
         StoreReader reader = writes.reader();
         Portions<String> portions = new Portions<>(names, TOGETHER);
         for (boolean wanted = true; wanted && portions.hasNext(); ) {
-            List<ChildRecord> records = List.copyOf(reader.load(portions.next()).values());
+            List<ChildRecord> records = List.copyOf(
+                    reader.load(portions.next(), same -> scannedStore).values());
             records.forEach(record -> portions.count(noted(record).bytes()));
             wanted = receiver.test(records);
         }

@@ -27,8 +27,15 @@ public class JdbcChildStore implements BatchStore {
     private final Owner owner;
     private final Fence fence;
     private final RowSaves saves;
+    private final Purpose reads;
 
     JdbcChildStore(Statements statements, String table, Owner owner, Fence fence, boolean upserts) {
+        this(statements, table, owner, fence, upserts, Purpose.READ);
+    }
+
+    private JdbcChildStore(
+            Statements statements, String table, Owner owner, Fence fence, boolean upserts, Purpose reads) {
+        this.reads = reads;
         this.statements = statements;
         this.table = table;
         this.owner = owner;
@@ -45,6 +52,11 @@ public class JdbcChildStore implements BatchStore {
         Fenced(JdbcChildStore rows, Fence fence) {
             super(rows.statements, rows.table, rows.owner, fence, rows.savesTogether());
         }
+    }
+
+    @Override
+    public BatchStore inBackground() {
+        return new JdbcChildStore(statements, table, owner, fence, savesTogether(), Purpose.SWEEP);
     }
 
     @Override
@@ -78,7 +90,7 @@ public class JdbcChildStore implements BatchStore {
         while (true) {
             String sql = VERSIONS + table + Owner.WHERE + (last.isEmpty() ? "" : " AND child_name > ?") + limit;
             List<Map.Entry<String, Version>> page =
-                    statements.of(Purpose.READ).query(sql, (row, number) -> versionIn(row), owner.key(), last);
+                    statements.of(reads).query(sql, (row, number) -> versionIn(row), owner.key(), last);
             versions.putAll(toMap(page));
             if (dialect == null || page.size() < PAGE) {
                 return versions;
@@ -89,7 +101,7 @@ public class JdbcChildStore implements BatchStore {
 
     @Override
     public Map<String, Version> versions(Collection<String> names) {
-        return versions(statements.of(Purpose.READ), table, owner, names);
+        return versions(statements.of(reads), table, owner, names);
     }
 
     static Map<String, Version> versions(
@@ -104,7 +116,7 @@ public class JdbcChildStore implements BatchStore {
     @Override
     public Map<String, byte[]> load(Collection<String> names) {
         return named(
-                statements.of(Purpose.READ),
+                statements.of(reads),
                 "SELECT child_name, content FROM " + table,
                 owner,
                 names,

@@ -41,8 +41,14 @@ final class JdbcRowTable implements RowTable {
     private final String table;
     private final Dialect dialect;
     private final boolean postgres;
+    private final Purpose reads;
 
     JdbcRowTable(OwnedRowWrites writes, Transactions transactions) {
+        this(writes, transactions, Purpose.READ);
+    }
+
+    private JdbcRowTable(OwnedRowWrites writes, Transactions transactions, Purpose reads) {
+        this.reads = reads;
         this.transactions = transactions;
         this.writes = writes;
         this.statements = writes.statements();
@@ -50,6 +56,11 @@ final class JdbcRowTable implements RowTable {
         this.table = writes.tables().child();
         this.dialect = Objects.requireNonNull(statements.dialect());
         this.postgres = dialect == Dialect.POSTGRESQL;
+    }
+
+    @Override
+    public RowTable inBackground() {
+        return new JdbcRowTable(writes, transactions, Purpose.SWEEP);
     }
 
     @Override
@@ -80,10 +91,8 @@ final class JdbcRowTable implements RowTable {
                         ? "due_at >= 0 AND (due_at, child_name) > (?, ?)"
                         : "due_at >= ? AND (due_at > ? OR child_name > ?)")
                 + " ORDER BY phase, cluster_name, supervisor_name, due_at, child_name" + dialect.limit(limit);
-        // a failover reads the other phases before it claims any child
-        boolean rests = phase == Phase.PASSIVE || phase == Phase.REMOVED;
         return statements
-                .of(rests ? Purpose.SWEEP : Purpose.READ)
+                .of(reads)
                 .query(
                         sql,
                         HEAD,
@@ -98,7 +107,7 @@ final class JdbcRowTable implements RowTable {
     public List<Head> sleepingHeads(List<String> names) {
         // with a condition on the phase, the database might use the index that has all sleeping children
         Map<String, Optional<Head>> found = JdbcChildStore.named(
-                statements.of(Purpose.SWEEP),
+                statements.of(reads),
                 "SELECT child_name, incarnation, revision, due_at, phase FROM " + table,
                 owner,
                 names,
@@ -152,7 +161,7 @@ final class JdbcRowTable implements RowTable {
     public boolean continues(Group list) {
         String sql =
                 "SELECT 1 FROM " + writes.tables().group() + Owner.WHERE + " AND term = ? AND nodes = ? AND beat >= ?";
-        return statements.of(Purpose.READ).exists(sql, owner.key(), list.term(), list.list(), list.beat());
+        return statements.of(reads).exists(sql, owner.key(), list.term(), list.list(), list.beat());
     }
 
     @Override

@@ -8,7 +8,7 @@ enum Purpose {
     MEMBERSHIP(1, 1),
     READ(2, 9),
     WRITE(3, 9),
-    /** Searches for due children. They are background work, but do not queue behind all reads of a backlog. */
+    /** The regular searches and repairs in the table of children. They are background work, but do not queue behind all reads of a backlog. */
     SWEEP(2, 9),
     /** Reads of deliveries and operators. Their number and duration can grow with a backlog. */
     BACKGROUND_READ(2, 9),

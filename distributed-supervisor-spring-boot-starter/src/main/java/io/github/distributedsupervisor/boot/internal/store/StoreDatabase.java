@@ -1,8 +1,10 @@
 package io.github.distributedsupervisor.boot.internal.store;
 
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
+import io.github.distributedsupervisor.internal.support.LogText;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /** The database of the store. Does not connect until its statements are asked for. */
@@ -10,6 +12,8 @@ public final class StoreDatabase implements AutoCloseable {
 
     /** The name of the bean with which an application gives the store a data source of its own. */
     public static final String DATA_SOURCE_BEAN = "supervisorStoreDataSource";
+
+    private static final Logger LOGGER = LogText.logger(StoreDatabase.class);
 
     private final DataSource dataSource;
     private final boolean onlyForStore;
@@ -35,10 +39,21 @@ public final class StoreDatabase implements AutoCloseable {
             String flush = dialect == null ? null : Durability.prepare(dataSource, dialect, settings.table());
             String emptyText = dialect == Dialect.H2 && takesEmptyTextForNull() ? " " : "";
             Connector connector = new Connector(dataSource, onlyForStore, dialect);
+            warnOfSharedConnection();
             StoreConnections connections = new StoreConnections(connector, settings.maxConnections());
             parts = new Parts(connector, connections, new Statements(connections, dialect, flush, emptyText));
         }
         return parts;
+    }
+
+    private void warnOfSharedConnection() {
+        if (Purpose.READ.shareOf(settings.maxConnections()) == 1) {
+            LOGGER.warn(
+                    "With distributed-supervisor.store.max-connections={}, the loads and saves of children share one"
+                            + " connection with background work, so a backlog of messages can make calls fail. Allow"
+                            + " five connections if the database has room for them.",
+                    settings.maxConnections());
+        }
     }
 
     /** H2 does so in its mode for Oracle. A space can stand in, because it too comes before all names. */
