@@ -100,7 +100,10 @@ public record ExceptionWriter(ExceptionClasses classes, MessageCodec codec, Size
                     values.put(field.getName(), codec.encode(sent));
                 }
             } catch (IllegalAccessException e) {
-                return new Thrown.Layer(type.getName(), values, problem + "read");
+                // NullPointerException caches its message in such fields
+                if (!Modifier.isTransient(field.getModifiers())) {
+                    return new Thrown.Layer(type.getName(), values, problem + "read");
+                }
             } catch (InvalidMessageException e) {
                 if (!Modifier.isTransient(field.getModifiers())) {
                     return new Thrown.Layer(type.getName(), values, problem + "sent: " + e.getMessage());
