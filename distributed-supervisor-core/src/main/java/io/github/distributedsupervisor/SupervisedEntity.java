@@ -32,7 +32,7 @@ import java.lang.annotation.Target;
  * entity or a new one. To run code at the end, set a reminder that terminates the entity.
  *
  * <p>Use a {@code transient} field only for what can be derived again. From {@code Defaults.V0_6} on, each rollback of
- * an entity with such a field starts a new instance. With earlier defaults, the field may keep its changed value.
+ * an entity or state with such a field starts a new instance. With earlier defaults, the field may keep its changed value.
  *
  * <p>From {@code Defaults.V0_6} on, a result that cannot be copied rolls the call
  * back, and so does a change in a {@code readOnly} method, because JPA would discard its other changes.

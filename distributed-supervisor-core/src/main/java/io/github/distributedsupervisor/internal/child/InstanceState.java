@@ -14,6 +14,7 @@ import io.github.distributedsupervisor.internal.support.LogText;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
@@ -77,6 +78,16 @@ final class InstanceState {
     /** What {@link #collect} gives while nothing has changed since the restore. */
     ChildChange asRestored(byte[] saved) {
         return ChildChange.ofState(Receipts.stateIn(saved), onlyReceipts());
+    }
+
+    /** Whether the state holds a value that no capture shows. True when that is not known. */
+    boolean hasTransientValue() {
+        try {
+            return child.get() instanceof Stateful<?> stateful
+                    && Stream.ofNullable(stateful.captureState()).anyMatch(StateCopies::hasTransientValue);
+        } catch (RuntimeException e) {
+            return true;
+        }
     }
 
     Receipts receipts() {

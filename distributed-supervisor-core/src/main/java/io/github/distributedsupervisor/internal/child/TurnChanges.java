@@ -92,17 +92,21 @@ final class TurnChanges {
                 || !Arrays.equals(before, state.current());
     }
 
-    /** An entity may cache a row in a transient field, from which a later call would commit the rolled-back change. */
+    /**
+     * An entity or its state may cache a row in a transient field, from which a later call would commit the rolled-back
+     * change.
+     */
     private boolean mayHaveChangedCache() {
         Class<?> type = parts.child().classOf(parts.child().get());
         if (!ChildClass.of(type).entity()
                 || !parts.services().calls().defaults().includes(Defaults.V0_6)) {
             return false;
         }
-        return Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass)
-                .flatMap(each -> Stream.of(each.getDeclaredFields()))
-                .anyMatch(field ->
-                        Modifier.isTransient(field.getModifiers()) && !Modifier.isStatic(field.getModifiers()));
+        return state.hasTransientValue()
+                || Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass)
+                        .flatMap(each -> Stream.of(each.getDeclaredFields()))
+                        .anyMatch(field ->
+                                Modifier.isTransient(field.getModifiers()) && !Modifier.isStatic(field.getModifiers()));
     }
 
     /** Whether the turn has certainly changed the state. */

@@ -30,7 +30,7 @@ package io.github.distributedsupervisor.internal.child;
  * The old instance gets {@code onStop(CRASHED)}, and its timers, streams and other fields end with it. To keep them,
  * throw the exception before you change anything. A child counts as <em>changed</em> if the turn has touched its state,
  * its reminders or a stream, or if it is not {@code Stateful}. From {@code v0.6} on, so does an entity with a
- * {@code transient} field.
+ * {@code transient} field, also inside its state.
  */
 public final class TurnRules {
 

@@ -135,7 +135,7 @@ public final class StateCopies {
     }
 
     /** Whether a transient field somewhere in a value is neither null nor zero. */
-    static boolean hasTransientValue(Object value) {
+    public static boolean hasTransientValue(Object value) {
         return hasTransientValue(value, Collections.newSetFromMap(new IdentityHashMap<>()), 0);
     }
 

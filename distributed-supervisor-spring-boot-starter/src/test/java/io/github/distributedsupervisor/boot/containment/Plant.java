@@ -13,6 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
 import java.util.function.IntUnaryOperator;
+import java.util.function.LongUnaryOperator;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.springframework.aop.Advisor;
 import org.springframework.aop.support.NameMatchMethodPointcutAdvisor;
@@ -209,6 +210,28 @@ class Plant {
             cached += amount;
             Assert.isTrue(cached < 100, "above the limit");
             return cached;
+        }
+    }
+
+    /** The same with a cached value inside the state. */
+    @SupervisedEntity("limit")
+    static class Limit extends EntityChild<List<Limit.Line>> implements LongUnaryOperator {
+
+        static class Line {
+            transient long cached;
+        }
+
+        Limit() {
+            super(List.of(new Line()));
+        }
+
+        @Override
+        @Transactional
+        public long applyAsLong(long amount) {
+            Line line = state().get(0);
+            line.cached += amount;
+            Assert.isTrue(line.cached < 100, "above the limit");
+            return line.cached;
         }
     }
 
