@@ -208,7 +208,7 @@ public final class ChildProcess implements RunningChild, ChildThread.Steps {
             return endIfRequested();
         }
         // without the permit, this process may have been paused, and the child may now run on another node
-        return permitted && !turns.transactions().waits() && takeTurn() && endIfRequested();
+        return permitted && (!turns.transactions().waits() || turns.overtake()) && takeTurn() && endIfRequested();
     }
 
     private void obey(Runnable order, boolean permitted) {
@@ -268,7 +268,7 @@ public final class ChildProcess implements RunningChild, ChildThread.Steps {
     @Override
     public boolean anyLeft() {
         boolean waiting = isOpen()
-                && !turns.transactions().waits()
+                && (!turns.transactions().waits() || turns.canOvertake())
                 && (mustWait()
                         ? instance.background.hasNext(holdsOtherWork())
                         : (mailbox.hasNext() && !turns.holdTooMuch())

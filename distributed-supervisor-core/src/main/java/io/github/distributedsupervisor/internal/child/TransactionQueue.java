@@ -19,11 +19,22 @@ final class TransactionQueue {
     private static final long PAUSE_MILLIS = 500;
     private static final long FINISH_MILLIS = 2_000;
 
+    /** Keeps an endless series of calls from starving a message or run. */
+    private static final int MAX_CALLS_IN_A_ROW = 100;
+
     private final InstanceParts parts;
     private volatile boolean waits;
 
     /** Null when the child has none. */
     private Permits.@Nullable Permit held;
+
+    /** The request with which a message or run waits, if a call may overtake it. */
+    private volatile Permits.@Nullable Permit overtakable;
+
+    /** The request that a call has overtaken. Its work asks with it again, and so keeps its place in the queue. */
+    private Permits.@Nullable Permit overtaken;
+
+    private int callsInARow;
 
     TransactionQueue(InstanceParts parts) {
         this.parts = parts;
@@ -48,11 +59,40 @@ final class TransactionQueue {
             waits = true; // for ever if the instance was replaced
             var unused = written.thenRunAsync(() -> goOn(null), Runnable::run);
         } else if (held == null) {
-            Permits.Permit permit = needed.permit(group, this::goOn);
-            waits = !permit.acquire();
-            held = waits ? null : permit;
+            acquire(needed, group);
         }
         return !waits;
+    }
+
+    private void acquire(Permits needed, String group) {
+        Permits.Permit earlier = overtaken;
+        Permits.Permit permit =
+                earlier != null && earlier.isFor(needed, group) ? earlier : needed.permit(group, this::goOn);
+        waits = !permit.acquire();
+        held = waits ? null : permit;
+        if (!group.equals(Permits.CALLS)) {
+            callsInARow = permit.equals(earlier) && parts.mailbox().hasNext() ? callsInARow + 1 : 0;
+            overtakable = waits && callsInARow < MAX_CALLS_IN_A_ROW ? permit : null;
+            overtaken = null;
+        }
+    }
+
+    /** Whether a message or run waits for a connection, and would let a call go first. Can be called on any thread. */
+    boolean canGiveWay() {
+        Permits.Permit request = overtakable;
+        return request != null && !request.isGranted();
+    }
+
+    /** Ends such a wait. Returns false if there is none. */
+    boolean giveWay() {
+        Permits.Permit request = overtakable;
+        if (request == null || !request.withdraw()) {
+            return false;
+        }
+        overtaken = request;
+        overtakable = null;
+        waits = false;
+        return true;
     }
 
     /**
@@ -83,6 +123,7 @@ final class TransactionQueue {
     private void goOn(Permits.@Nullable Permit granted) {
         parts.thread().order(() -> {
             held = granted;
+            overtakable = null;
             waits = false;
         });
     }

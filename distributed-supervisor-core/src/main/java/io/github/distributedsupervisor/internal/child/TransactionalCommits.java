@@ -90,6 +90,16 @@ final class TransactionalCommits implements TurnTransactions {
     }
 
     @Override
+    public boolean canGiveWay() {
+        return queue.canGiveWay();
+    }
+
+    @Override
+    public boolean giveWay() {
+        return queue.giveWay();
+    }
+
+    @Override
     public void pause() {
         queue.pause();
     }

@@ -22,6 +22,16 @@ interface TurnTransactions {
         return false;
     }
 
+    /** Whether the waiting turn is a message or run that would let a call go first. Can be called on any thread. */
+    default boolean canGiveWay() {
+        return false;
+    }
+
+    /** Ends such a wait, so that the child can take a call. Returns false if there is none. */
+    default boolean giveWay() {
+        return false;
+    }
+
     /** Keeps work that was put back from being tried again at once. */
     default void pause() {}
 

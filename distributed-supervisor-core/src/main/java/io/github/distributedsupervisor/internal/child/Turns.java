@@ -114,6 +114,20 @@ final class Turns {
         }
     }
 
+    /** Whether a call is next, although a message or run waits for a connection. Can be called on any thread. */
+    boolean canOvertake() {
+        return transactions.canGiveWay() && mailbox.hasNext() && !holdTooMuch();
+    }
+
+    /** Ends the wait of that message or run. Returns false if the wait goes on. */
+    boolean overtake() {
+        if (!canOvertake() || !transactions.giveWay()) {
+            return false;
+        }
+        waiting = Waiting.MESSAGE;
+        return true;
+    }
+
     private CurrentChild enter(Work work) {
         Delivery delivery = work.delivery();
         return CurrentChild.enter(

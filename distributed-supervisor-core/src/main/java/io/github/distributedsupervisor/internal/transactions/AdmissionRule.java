@@ -1,13 +1,14 @@
 package io.github.distributedsupervisor.internal.transactions;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +40,7 @@ public final class AdmissionRule<T> {
     }
 
     private final Limits limits;
+    private final Comparator<T> seniority;
 
     /** The group that was admitted last comes last. */
     private final Map<String, Group> groups = new LinkedHashMap<>();
@@ -48,7 +50,7 @@ public final class AdmissionRule<T> {
     private final class Group {
         final String name;
         final int limit;
-        final Set<T> waiting = new LinkedHashSet<>();
+        final Set<T> waiting = new TreeSet<>(seniority);
         final Set<T> admitted = new HashSet<>();
 
         Group(String name) {
@@ -79,7 +81,9 @@ public final class AdmissionRule<T> {
         }
     }
 
-    public AdmissionRule(Limits limits) {
+    /** Within a group, admits the waiting work in the given order. */
+    public AdmissionRule(Limits limits, Comparator<T> seniority) {
+        this.seniority = seniority;
         this.limits = limits;
     }
 

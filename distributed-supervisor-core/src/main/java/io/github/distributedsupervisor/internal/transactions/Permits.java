@@ -1,7 +1,9 @@
 package io.github.distributedsupervisor.internal.transactions;
 
 import io.github.distributedsupervisor.internal.support.Settings;
+import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -15,9 +17,10 @@ public final class Permits {
     public static final String FINISHING = "~finishing";
 
     private final AdmissionRule<Permit> rule;
+    private final AtomicLong numbers = new AtomicLong();
 
     public Permits(AdmissionRule.Limits limits) {
-        this.rule = new AdmissionRule<>(limits);
+        this.rule = new AdmissionRule<>(limits, Comparator.comparingLong(permit -> permit.number));
     }
 
     /** Without a reserve. */
@@ -62,6 +65,7 @@ public final class Permits {
 
     /** One request for a place. */
     public final class Permit {
+        private final long number = numbers.incrementAndGet();
         private final String group;
         private final Consumer<Permit> listener;
         private volatile boolean granted;
@@ -81,6 +85,21 @@ public final class Permits {
 
         public boolean isGranted() {
             return granted;
+        }
+
+        /** Ends its wait unless it is granted. If it is acquired again, it is still ahead of later requests. */
+        public boolean withdraw() {
+            synchronized (Permits.this) {
+                if (granted) {
+                    return false;
+                }
+                rule.remove(group, this); // frees no place
+                return true;
+            }
+        }
+
+        public boolean isFor(Permits permits, String other) {
+            return Permits.this.equals(permits) && other.equals(group);
         }
 
         /** A slow message must not inherit what is reserved for calls. */

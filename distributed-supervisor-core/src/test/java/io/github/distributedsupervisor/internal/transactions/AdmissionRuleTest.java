@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.internal.transactions;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -14,11 +15,15 @@ import org.junit.jupiter.api.Test;
 
 class AdmissionRuleTest {
 
+    private static final Comparator<String> BY_NUMBER =
+            Comparator.comparingInt(work -> Integer.parseInt(work.replaceAll("\\D", "")));
+
     private static final Map<String, Integer> LIMITS = Map.of("a", 1, "b", 3, "c", 9, "d", 9);
 
     @Test
     void equalGroupsTakeTurns() {
-        AdmissionRule<String> rule = new AdmissionRule<>(new AdmissionRule.Limits(1, group -> 1, group -> 0));
+        AdmissionRule<String> rule =
+                new AdmissionRule<>(new AdmissionRule.Limits(1, group -> 1, group -> 0), BY_NUMBER);
         Stream.of("a1", "a2", "a3", "a4", "b1", "b2", "c1").forEach(work -> rule.add(work.substring(0, 1), work));
 
         List<String> order = new ArrayList<>(List.of("a1"));
@@ -32,7 +37,8 @@ class AdmissionRuleTest {
     @Test
     void noLimitIsExceededAndNothingWaitsBesideAFreePlace() {
         SplittableRandom random = new SplittableRandom(1);
-        AdmissionRule<String> rule = new AdmissionRule<>(new AdmissionRule.Limits(6, LIMITS::get, group -> 2));
+        AdmissionRule<String> rule =
+                new AdmissionRule<>(new AdmissionRule.Limits(6, LIMITS::get, group -> 2), BY_NUMBER);
         List<String> all = new ArrayList<>();
         Set<String> admitted = new HashSet<>();
         for (int step = 0; step < 5_000; step++) {
@@ -83,6 +89,20 @@ class AdmissionRuleTest {
         calls.get(0).release();
 
         assertThat(other).allMatch(Permits.Permit::isGranted);
+    }
+
+    @Test
+    void aWithdrawnRequestIsPassedOverAndThenKeepsItsPlace() {
+        List<Permits.Permit> requests = request(new Permits(1), "type", 4);
+        assertThat(requests.get(0).withdraw()).isFalse();
+
+        assertThat(requests.get(1).withdraw()).isTrue();
+        requests.get(0).release();
+        assertThat(requests).filteredOn(Permits.Permit::isGranted).containsExactly(requests.get(2));
+
+        assertThat(requests.get(1).acquire()).isFalse();
+        requests.get(2).release();
+        assertThat(requests).filteredOn(Permits.Permit::isGranted).containsExactly(requests.get(1));
     }
 
     private static List<Permits.Permit> request(Permits permits, String group, int count) {

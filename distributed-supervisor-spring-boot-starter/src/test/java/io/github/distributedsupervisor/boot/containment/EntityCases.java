@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.boot.containment;
 import static io.github.distributedsupervisor.boot.Clusters.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchNullPointerException;
 
 import io.github.distributedsupervisor.exception.ChildInvocationException;
 import io.github.distributedsupervisor.exception.InvalidMessageException;
@@ -14,12 +15,14 @@ import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntSupplier;
 import java.util.function.IntUnaryOperator;
+import java.util.function.LongUnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -41,6 +44,9 @@ abstract class EntityCases extends RunningPlant {
         return Stream.of(
                 new IllegalArgumentException("a negative amount"),
                 new Plant.SoldOut(),
+                new NullPointerException(),
+                catchNullPointerException(
+                        () -> Map.<String, String>of().get("missing").length()),
                 new EmptyResultDataAccessException(1),
                 new DuplicateKeyException("taken", new SQLException("taken", "23505")),
                 new ResponseStatusException(HttpStatus.BAD_GATEWAY));
@@ -81,6 +87,45 @@ abstract class EntityCases extends RunningPlant {
         assertThatThrownBy(() -> credit.applyAsInt(500)).isInstanceOf(IllegalArgumentException.class);
 
         assertThat(credit.applyAsInt(1)).isOne();
+    }
+
+    @Test
+    void aRollbackDiscardsWhatATransientFieldOfTheStateHasCached() {
+        LongUnaryOperator limit = cluster.supervisor(0).entity(LongUnaryOperator.class, id);
+
+        assertThatThrownBy(() -> limit.applyAsLong(500)).isInstanceOf(IllegalArgumentException.class);
+
+        assertThat(limit.applyAsLong(1)).isOne();
+    }
+
+    @Test
+    void slowRemindersAndMessagesThatWaitForAConnectionLetTheCallsOfTheirEntityPass() throws Exception {
+        CompletableFuture<Boolean> provider = new CompletableFuture<>();
+        AtomicInteger begun = new AtomicInteger();
+        String slow = step(() -> {
+            begun.incrementAndGet();
+            assertThat(provider.get()).isTrue();
+        });
+        int sharedConnections = 5;
+        IntStream.range(0, sharedConnections).forEach(i -> machine(id + i).remind(slow));
+        try {
+            await().until(() -> begun.get() == sharedConnections);
+            messagesTo(id + "-reserve").transactional(slow);
+            await().until(() -> begun.get() == sharedConnections + 1);
+            Plant.Machine reminded = machine(id + "-reminded");
+            Plant.Machine receiver = machine(id + "-receiver");
+            reminded.remind(slow);
+            messagesTo(id + "-receiver").transactional(slow);
+
+            await().during(Duration.ofSeconds(1))
+                    .until(() -> List.of(reminded.count(), receiver.count()), List.of(0, 0)::equals);
+        } finally {
+            provider.complete(true);
+        }
+
+        await().until(() -> machine(id + "-reminded").count() == 1);
+        await().until(() -> machine(id + "-receiver").count() == 1);
+        assertThat(begun).hasValue(sharedConnections + 3);
     }
 
     @Test
