@@ -269,7 +269,9 @@ class PagesTest {
         try (Stream<Path> top = Files.list(ROOT);
                 Stream<Path> examples = Files.list(ROOT.resolve("examples"));
                 Stream<Path> docs = Files.walk(ROOT.resolve("docs"))) {
-            List<Path> pages = Stream.of(top, docs, examples.map(example -> example.resolve("README.md")))
+            Stream<Path> ofModules =
+                    Stream.of("benchmarks", "tests/multi-jvm-tests").map(module -> ROOT.resolve(module + "/README.md"));
+            List<Path> pages = Stream.of(top, docs, examples.map(example -> example.resolve("README.md")), ofModules)
                     .flatMap(files -> files)
                     .filter(file -> file.toString().endsWith(".md"))
                     .toList();
