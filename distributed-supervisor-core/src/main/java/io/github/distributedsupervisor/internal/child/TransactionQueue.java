@@ -2,6 +2,8 @@ package io.github.distributedsupervisor.internal.child;
 
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.transactions.Permits;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -19,8 +21,8 @@ final class TransactionQueue {
     private static final long PAUSE_MILLIS = 500;
     private static final long FINISH_MILLIS = 2_000;
 
-    /** Keeps an endless series of calls from starving a message or run. */
-    private static final int MAX_CALLS_IN_A_ROW = 100;
+    /** After so many calls, a message or run that is next in its queue stays there, so that calls cannot starve it. */
+    private static final int MAX_OVERTAKES = 100;
 
     private final InstanceParts parts;
     private volatile boolean waits;
@@ -31,10 +33,8 @@ final class TransactionQueue {
     /** The request with which a message or run waits, if a call may overtake it. */
     private volatile Permits.@Nullable Permit overtakable;
 
-    /** The request that a call has overtaken. Its work asks with it again, and so keeps its place in the queue. */
-    private Permits.@Nullable Permit overtaken;
-
-    private int callsInARow;
+    /** The request of each group that a call has overtaken. Its work asks with it again, and so keeps its place. */
+    private final List<Permits.Permit> overtaken = new ArrayList<>();
 
     TransactionQueue(InstanceParts parts) {
         this.parts = parts;
@@ -65,16 +65,22 @@ final class TransactionQueue {
     }
 
     private void acquire(Permits needed, String group) {
-        Permits.Permit earlier = overtaken;
-        Permits.Permit permit =
-                earlier != null && earlier.isFor(needed, group) ? earlier : needed.permit(group, this::goOn);
+        Permits.Permit earlier = takeOvertaken(needed, group);
+        Permits.Permit permit = earlier != null ? earlier : needed.permit(group, this::goOn);
         waits = !permit.acquire();
         held = waits ? null : permit;
-        if (!group.equals(Permits.CALLS)) {
-            callsInARow = permit.equals(earlier) && parts.mailbox().hasNext() ? callsInARow + 1 : 0;
-            overtakable = waits && callsInARow < MAX_CALLS_IN_A_ROW ? permit : null;
-            overtaken = null;
+        if (waits && !group.equals(Permits.CALLS)) {
+            overtakable = permit.withdrawals() >= MAX_OVERTAKES && permit.isNext() ? null : permit;
         }
+    }
+
+    private Permits.@Nullable Permit takeOvertaken(Permits needed, String group) {
+        for (int i = 0; i < overtaken.size(); i++) {
+            if (overtaken.get(i).isFor(needed, group)) {
+                return overtaken.remove(i);
+            }
+        }
+        return null;
     }
 
     /** Whether a message or run waits for a connection, and would let a call go first. Can be called on any thread. */
@@ -89,7 +95,7 @@ final class TransactionQueue {
         if (request == null || !request.withdraw()) {
             return false;
         }
-        overtaken = request;
+        overtaken.add(request);
         overtakable = null;
         waits = false;
         return true;

@@ -132,6 +132,11 @@ public final class AdmissionRule<T> {
         return next;
     }
 
+    boolean isNext(String name, T work) {
+        Group group = groups.get(name);
+        return group != null && group.waiting.stream().limit(1).anyMatch(work::equals);
+    }
+
     public int waiting(String name) {
         Group group = groups.get(name);
         return group == null ? 0 : group.waiting.size();

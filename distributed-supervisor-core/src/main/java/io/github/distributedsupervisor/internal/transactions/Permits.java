@@ -69,6 +69,7 @@ public final class Permits {
         private final String group;
         private final Consumer<Permit> listener;
         private volatile boolean granted;
+        private int withdrawals;
 
         private Permit(String group, Consumer<Permit> listener) {
             this.group = group;
@@ -94,7 +95,21 @@ public final class Permits {
                     return false;
                 }
                 rule.remove(group, this); // frees no place
+                withdrawals++;
                 return true;
+            }
+        }
+
+        public int withdrawals() {
+            synchronized (Permits.this) {
+                return withdrawals;
+            }
+        }
+
+        /** Whether it waits, and gets the next place of its group. */
+        public boolean isNext() {
+            synchronized (Permits.this) {
+                return rule.isNext(group, this);
             }
         }
 

@@ -101,6 +101,7 @@ class AdmissionRuleTest {
         assertThat(requests).filteredOn(Permits.Permit::isGranted).containsExactly(requests.get(2));
 
         assertThat(requests.get(1).acquire()).isFalse();
+        assertThat(requests).filteredOn(Permits.Permit::isNext).containsExactly(requests.get(1));
         requests.get(2).release();
         assertThat(requests).filteredOn(Permits.Permit::isGranted).containsExactly(requests.get(1));
     }

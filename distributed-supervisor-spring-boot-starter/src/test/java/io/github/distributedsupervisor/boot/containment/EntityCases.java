@@ -118,6 +118,7 @@ abstract class EntityCases extends RunningPlant {
             messagesTo(id + "-receiver").transactional(slow);
 
             await().during(Duration.ofSeconds(1))
+                    .pollInterval(Duration.ofMillis(50))
                     .until(() -> List.of(reminded.count(), receiver.count()), List.of(0, 0)::equals);
         } finally {
             provider.complete(true);
