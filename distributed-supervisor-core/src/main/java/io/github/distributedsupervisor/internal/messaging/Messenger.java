@@ -180,6 +180,10 @@ public final class Messenger {
         send(call, blocks, waiting, answer, answer, (reply, step) -> completion.complete(step));
         try {
             ElasticExecutor.await(completion).run();
+            if (answer.isCompletedExceptionally()) { // get() would replace a CompletionException with its cause
+                throw rethrowable(answer.handleAsync((value, failure) -> failure, Runnable::run)
+                        .get());
+            }
             return answer.get();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

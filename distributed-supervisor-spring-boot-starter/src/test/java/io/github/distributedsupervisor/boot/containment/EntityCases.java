@@ -16,8 +16,11 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntSupplier;
@@ -45,6 +48,8 @@ abstract class EntityCases extends RunningPlant {
                 new IllegalArgumentException("a negative amount"),
                 new Plant.SoldOut(),
                 new NullPointerException(),
+                new CompletionException(new TimeoutException("the provider is slow")),
+                new CancellationException("given up"),
                 catchNullPointerException(
                         () -> Map.<String, String>of().get("missing").length()),
                 new EmptyResultDataAccessException(1),
