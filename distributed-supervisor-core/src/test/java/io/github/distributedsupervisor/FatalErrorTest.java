@@ -74,6 +74,29 @@ class FatalErrorTest {
     }
 
     @Test
+    void theNodeTakesChildrenAgainWhenTheOtherIsGone() {
+        cluster.add();
+        cluster.add();
+        DistributedSupervisor supervisor = cluster.first();
+        await().until(cluster::settledWherePlaced);
+        String name = TestCluster.nameWhere("poison-", supervisor::isMine);
+        String other = TestCluster.nameWhere("other-", each -> !supervisor.isMine(each));
+        ChildRef poison =
+                supervisor.startChild(ChildSpec.of(MischievousChild.class).name(name));
+        ChildRef healthy =
+                supervisor.startChild(ChildSpec.of(MischievousChild.class).name(other));
+        outOfMemory(poison);
+        await().ignoreExceptions()
+                .until(
+                        () -> supervisor.whereis(name).orElseThrow().node().id(),
+                        cluster.nodes.get(1).id()::equals);
+
+        cluster.nodes.get(1).crash();
+
+        await().ignoreExceptions().until(() -> healthy.<String>call("hello"), "done"::equals);
+    }
+
+    @Test
     void onlyNodeKeepsRunningAfterOutOfMemory() {
         cluster.add();
         ChildRef ref =

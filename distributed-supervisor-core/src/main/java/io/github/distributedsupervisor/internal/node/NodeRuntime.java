@@ -50,6 +50,7 @@ final class NodeRuntime implements LocalNode {
     /** An application without open requests drains its node before the first save. */
     private static final long FIRST_SAVE_MILLIS = 100;
 
+    private static final long LOOK_MILLIS = 500;
     private static final long SAVE_MILLIS = 1_000;
     /** By how much a drain can exceed its timeout. */
     private static final long FAREWELL_MILLIS = 10_000;
@@ -283,7 +284,7 @@ final class NodeRuntime implements LocalNode {
     }
 
     /**
-     * Drains this node after a fatal error of the JVM, unless no other node could take its children. Also calls the
+     * Drains this node after a fatal error of the JVM, for as long as another node can take its children. Also calls the
      * uncaught-exception handler, in which an application can end the process.
      */
     void withdraw(VirtualMachineError error) {
@@ -296,9 +297,23 @@ final class NodeRuntime implements LocalNode {
                 error);
         if (!alone && !drained) {
             inBackground(this::rest);
+            inBackground(this::restUntilAlone);
         }
         Thread current = Thread.currentThread();
         current.getUncaughtExceptionHandler().uncaughtException(current, error);
+    }
+
+    /** Takes children again when the other nodes are gone, because nothing would run until a restart. */
+    private void restUntilAlone() {
+        if (!isResting() || closed.get() || shutdownBegun.get()) {
+            return;
+        }
+        if (isAlone()) {
+            LOG.warn("this node takes children again despite its fatal error, because no other node can");
+            undrain();
+        } else {
+            context.threads().timer().after(LOOK_MILLIS, () -> inBackground(this::restUntilAlone));
+        }
     }
 
     @Override
