@@ -30,8 +30,7 @@ final class WaitsAndQueues {
             "NodeRuntime",
             "Registry", // clearing or measuring the map, on a thread for the store or for reads: Hazelcast's call
             // timeout
-            "ServiceTransactions", // a minute for a permit, and then for one transaction at a time; ends with an
-            // interruption
+            "ServiceTransactions", // a minute for a permit, and then for one transaction at a time
             "EventDelivery", // a minute for a permit
             "EventQueue", // in onStop, whose limit interrupts the methods and then abandons the child
             "TransactionQueue", // a permit for the transaction after a method: 2 s

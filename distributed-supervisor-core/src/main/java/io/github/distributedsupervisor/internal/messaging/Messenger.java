@@ -182,7 +182,7 @@ public final class Messenger {
             ElasticExecutor.await(completion).run();
             if (answer.isCompletedExceptionally()) { // get() would replace a CompletionException with its cause
                 throw rethrowable(answer.handleAsync((value, failure) -> failure, Runnable::run)
-                        .get());
+                        .getNow(null));
             }
             return answer.get();
         } catch (InterruptedException e) {
