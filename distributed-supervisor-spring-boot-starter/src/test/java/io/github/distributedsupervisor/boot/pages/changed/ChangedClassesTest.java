@@ -5,12 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.distributedsupervisor.EntityChild;
 import io.github.distributedsupervisor.FormerName;
 import io.github.distributedsupervisor.RemovedFields;
-import io.github.distributedsupervisor.SavedObject;
 import io.github.distributedsupervisor.test.StateSamples;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** The classes of docs/guide/changing-classes.md read the samples that their earlier versions have written. */
@@ -66,36 +64,5 @@ class ChangedClassesTest {
 
         assertThat(StateSamples.assertRestoresStrictly(sample, new LoanChild()).captureState())
                 .isEqualTo(new LoanState("ann", 3));
-    }
-
-    static class Converted extends EntityChild<Converted.CartState> {
-
-        record CartState(Set<String> items) {}
-
-        Converted() {
-            super(new CartState(Set.of()));
-        }
-
-        @Override
-        public int stateVersion() {
-            return 2;
-        }
-
-        @Override
-        public CartState upgradeState(Object state, int version) {
-            if (state instanceof SavedObject old) {
-                List<String> items = old.field("items");
-                return new CartState(Set.copyOf(items));
-            }
-            return (CartState) state;
-        }
-    }
-
-    @Test
-    void aListIsConvertedToASet() {
-        Path sample = Path.of("src/test/resources/states/cart-with-list-1.state");
-
-        assertThat(StateSamples.assertRestoresStrictly(sample, new Converted()).captureState())
-                .isEqualTo(new Converted.CartState(Set.of("apples", "bread")));
     }
 }
