@@ -20,6 +20,7 @@ import io.github.distributedsupervisor.spi.ChildFactory;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
@@ -72,9 +73,23 @@ final class ChildInstance {
         this.context = new ProcessContext(parts, timers, reminders, turns, background, waits);
     }
 
-    /** Creates the child, restores its state and runs {@code onStart}. Returns the exception, or null on success. */
-    @Nullable
-    Throwable start(byte @Nullable [] saved) {
+    /** How a start has ended. */
+    sealed interface Start {
+
+        record Done() implements Start {}
+
+        /** {@code onStart} has not run, and the object is disposed of. */
+        record Postponed() implements Start {}
+
+        record Failed(Throwable failure) implements Start {}
+    }
+
+    /**
+     * Creates the child, restores its state and runs {@code onStart}.
+     *
+     * @param mayRun is asked just before {@code onStart}, because the lease can end during the steps before it
+     */
+    Start start(byte @Nullable [] saved, BooleanSupplier mayRun) {
         CurrentChild current = CurrentChild.enter(child.name, List.of());
         Runnable leaveContext = () -> {};
         Runnable endOfReads = () -> {};
@@ -94,6 +109,10 @@ final class ChildInstance {
                 durable.beginsWith(state.asRestored(saved));
             }
             parts.owner().answersAfterWrites(child.failsOverFast());
+            if (!mayRun.getAsBoolean()) {
+                child.dispose();
+                return new Start.Postponed();
+            }
 
             attach();
             if (transactional == null) {
@@ -109,14 +128,14 @@ final class ChildInstance {
             activate();
             needsCapture = !child.isDurable() && child.get() instanceof Stateful;
             commitReminders();
-            return null;
+            return new Start.Done();
         } catch (Throwable e) {
             ending.reportIfFatal(e);
             if (e instanceof NotCommittedException) {
                 ending.end(e, ends.ofTransientStart());
             }
             child.dispose();
-            return e;
+            return new Start.Failed(e);
         } finally {
             endOfReads.run();
             leaveContext.run();

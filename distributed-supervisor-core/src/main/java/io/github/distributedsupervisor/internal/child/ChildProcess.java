@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.internal.child;
 import io.github.distributedsupervisor.Shutdown;
 import io.github.distributedsupervisor.StopReason;
 import io.github.distributedsupervisor.exception.SupervisorException;
+import io.github.distributedsupervisor.internal.child.ChildInstance.Start;
 import io.github.distributedsupervisor.internal.protocol.Reply;
 import io.github.distributedsupervisor.internal.transactions.DurableListener;
 import java.time.Duration;
@@ -122,25 +123,32 @@ public final class ChildProcess implements RunningChild, ChildThread.Steps {
         shutdown = newShutdown;
         owner.connect(newOwner);
         mailbox.setConsumer(thread::wake);
-        Runnable order = () -> {
-            if (isOver() || starting.isOver()) {
-                return; // abandoned before it began
-            }
-            Throwable failure = instance.start(state);
-            if (!starting.end() || isOver()) {
-                Thread.interrupted(); // the interruption was for onStart, not for onStop
-                instance.stop(StopReason.SUPERSEDED, failure == null);
-            } else if (failure == null) {
-                attempts = child.get() instanceof QueueOwner queue ? queue.attempts() : null;
-                newOwner.started(this);
-            } else {
-                finish();
-                newOwner.failedToStart(this, failure);
-            }
-        };
+        Runnable order = () -> runStart(state);
         start = order;
         thread.order(order);
         newOwner.busy(this);
+    }
+
+    private void runStart(byte @Nullable [] state) {
+        if (isOver() || starting.isOver()) {
+            return; // abandoned before it began
+        }
+        Start result =
+                instance.start(state, () -> !isOver() && services.permit().getAsBoolean());
+        if (result instanceof Start.Postponed) {
+            Runnable again = () -> runStart(state);
+            start = again;
+            thread.orders().addFirst(again); // it waits for the lease, or a stop ends it
+        } else if (!starting.end() || isOver()) {
+            Thread.interrupted(); // the interruption was for onStart, not for onStop
+            instance.stop(StopReason.SUPERSEDED, result instanceof Start.Done);
+        } else if (result instanceof Start.Failed failed) {
+            finish();
+            owner.owner().failedToStart(this, failed.failure());
+        } else {
+            attempts = child.get() instanceof QueueOwner queue ? queue.attempts() : null;
+            owner.owner().started(this);
+        }
     }
 
     @Override

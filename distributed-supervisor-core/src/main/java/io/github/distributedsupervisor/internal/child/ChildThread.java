@@ -1,7 +1,7 @@
 package io.github.distributedsupervisor.internal.child;
 
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.Deque;
+import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicIntegerFieldUpdater;
@@ -33,7 +33,7 @@ final class ChildThread {
 
     private final ChildThreads threads;
     private final Steps work;
-    private final Queue<Runnable> orders = new ConcurrentLinkedQueue<>();
+    private final Deque<Runnable> orders = new ConcurrentLinkedDeque<>();
     private final AtomicReference<Use> use = new AtomicReference<>(Use.NONE);
     final ThreadSlot slot = new ThreadSlot();
 
@@ -55,7 +55,7 @@ final class ChildThread {
         return threads.usual();
     }
 
-    Queue<Runnable> orders() {
+    Deque<Runnable> orders() {
         return orders;
     }
 

@@ -198,6 +198,7 @@ class ChildProcessTest {
         volatile boolean stopHangs;
         volatile boolean stopWaits;
         volatile String state = "state";
+        volatile Runnable whileRestoring = () -> {};
 
         @Override
         public void onStart(ChildContext newContext) {
@@ -282,6 +283,7 @@ class ChildProcessTest {
                 throw new IllegalArgumentException("as told");
             }
             log.add("restore " + newState);
+            whileRestoring.run();
         }
 
         @Override
@@ -409,6 +411,49 @@ class ChildProcessTest {
         permit = () -> true;
         process.wake();
         assertThat(owner.started.await(10, TimeUnit.SECONDS)).isTrue();
+    }
+
+    @Test
+    void onStartWaitsIfTheLeaseEndsDuringTheRestore() throws Exception {
+        child.whileRestoring = () -> permit = () -> false;
+        process.start(captured(1, "old"), SHUTDOWN, owner);
+        await().atMost(SOON).until(() -> child.log.size() > 1);
+        assertThat(child.log).containsExactly("restore old", "disposed");
+
+        child.whileRestoring = () -> {};
+        permit = () -> true;
+        process.wake();
+        assertThat(owner.started.await(10, TimeUnit.SECONDS)).isTrue();
+        assertThat(child.log).containsExactly("restore old", "disposed", "restore old", "start");
+    }
+
+    @Test
+    void childThatIsFencedDuringTheRestoreNeverStarts() throws Exception {
+        CompletableFuture<Stopped> stopped = new CompletableFuture<>();
+        child.whileRestoring = () -> {
+            permit = () -> false;
+            var unused = process.stop(StopReason.FENCED, true, Shutdown.infinity(), null)
+                    .thenAccept(stopped::complete);
+        };
+        process.start(captured(1, "old"), SHUTDOWN, owner);
+
+        assertThat(stopped.get(10, TimeUnit.SECONDS).state()).isNull();
+        assertThat(child.log).containsExactly("restore old", "disposed");
+        child.log.clear();
+        assertThatItDoesNothingWhenItMay();
+    }
+
+    @Test
+    void childThatIsAbandonedDuringTheRestoreNeverStarts() throws Exception {
+        child.whileRestoring = child::ignoreInterruption;
+        process.start(captured(1, "old"), SHUTDOWN, owner);
+        child.entered.await();
+        Stopped stopped = process.stop(StopReason.FENCED, true, SHUTDOWN, null).get(10, TimeUnit.SECONDS);
+        assertThat(stopped.end()).isEqualTo(Stopped.End.ABANDONED);
+
+        child.stubborn = false;
+        await().atMost(SOON).until(() -> child.log.contains("disposed"));
+        assertThat(child.log).containsExactly("restore old", "disposed");
     }
 
     private static final class Run implements RunningChild.DueRun {

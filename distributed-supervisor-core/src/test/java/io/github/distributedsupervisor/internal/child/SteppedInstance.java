@@ -46,7 +46,9 @@ public final class SteppedInstance implements ChildThread.Steps {
         mailbox.setConsumer(onTurn);
         wake = onTurn;
         Throwable[] failure = new Throwable[1];
-        step(() -> failure[0] = instance.start(state));
+        step(() -> failure[0] = instance.start(state, () -> true) instanceof ChildInstance.Start.Failed failed
+                ? failed.failure()
+                : null);
         if (failure[0] != null && !ending.kind().isRollback()) {
             throw new IllegalStateException("the instance did not start", failure[0]);
         }
