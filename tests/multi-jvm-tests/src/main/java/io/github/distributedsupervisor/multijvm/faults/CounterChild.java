@@ -118,6 +118,7 @@ public final class CounterChild implements Child, Stateful<CounterChild.Count> {
 
     @Override
     public void restoreState(Count state) {
+        services.points().reach(FaultPoint.RESTORING, FaultPoints.ANY_CHILD);
         count = state.value();
     }
 

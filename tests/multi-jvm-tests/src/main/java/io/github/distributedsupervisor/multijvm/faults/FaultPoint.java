@@ -12,6 +12,8 @@ public enum FaultPoint {
     SAVING_RELEASED,
     /** On the node that saves the record in the store: the record names the new node. */
     SAVING_STARTING,
+    /** On the new node, in {@code restoreState} of any child. */
+    RESTORING,
     /** On the new node, at the beginning of {@code onStart}. The state is already restored. */
     STARTING,
     /** On the new node, at the end of {@code onStart}. */

@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.multijvm.faults;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
@@ -17,6 +18,8 @@ public final class FaultPoints {
     public static final String ARMED = "armed-point";
     /** Created by the process that waits. */
     public static final String REACHED = "reached-point";
+    /** The name at a point where a child does not know its own. */
+    public static final String ANY_CHILD = "*";
 
     private static final long POLL_MILLIS = 5;
     private static final long LONGEST_SECONDS = 20;
@@ -45,6 +48,8 @@ public final class FaultPoints {
                 Files.createFile(reached);
                 awaitGo();
             }
+        } catch (FileAlreadyExistsException e) {
+            // another child has come first
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (InterruptedException e) {

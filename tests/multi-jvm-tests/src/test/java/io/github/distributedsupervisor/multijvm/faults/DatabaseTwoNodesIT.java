@@ -1,17 +1,21 @@
 package io.github.distributedsupervisor.multijvm.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.TimeLimits;
 import io.github.distributedsupervisor.operations.NodeRole.Kind;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** Two nodes and a database outlast the loss of either node, a split, a pause, and a node without the database. */
+/** Two nodes and a database outlast the loss of either node, a split, a pause during a start, and a node without the database. */
 class DatabaseTwoNodesIT {
 
     private static final int ROUNDS = Scenario.rounds(1);
@@ -80,14 +84,41 @@ class DatabaseTwoNodesIT {
 
     private static void pause(DatabaseCluster cluster, int victim) throws Exception {
         cluster.awaitSpreadOver(0, 1);
+        Path armed = holdInRestore(cluster, victim);
         long began = System.nanoTime();
         cluster.processes.pause(victim);
+        Files.delete(armed);
         cluster.awaitAllRunningOn(1 - victim);
         cluster.awaySince(began, "pause");
         cluster.assertStay(Kind.ACTIVE, PAUSE.minusNanos(System.nanoTime() - began), 1 - victim);
         long resumed = System.nanoTime();
         cluster.processes.resume(victim);
         awaitWhole(cluster, resumed, "merge after the pause");
+    }
+
+    /** Moves a child to the victim, where one then waits in {@code restoreState} until the returned file is deleted. */
+    private static Path holdInRestore(DatabaseCluster cluster, int victim) throws Exception {
+        Path directory = cluster.processes.directory();
+        Path reached = directory.resolve(FaultPoints.REACHED);
+        Files.deleteIfExists(reached);
+        String child = childOn(cluster, 1 - victim);
+        Path armed = Files.move(
+                Files.writeString(directory.resolve("draft"), FaultPoint.RESTORING + " " + FaultPoints.ANY_CHILD),
+                directory.resolve(FaultPoints.ARMED));
+        cluster.node(victim).ask("watch");
+        cluster.node(1 - victim).ask("move " + child + " node-" + victim);
+        await("the restore of " + child).atMost(Duration.ofSeconds(30)).until(() -> Files.exists(reached));
+        return armed;
+    }
+
+    private static String childOn(DatabaseCluster cluster, int host) throws InterruptedException {
+        for (String name : cluster.processes.names()) {
+            Map<String, Long> where = cluster.node(host).ask("where " + name);
+            if (where.get("host") == host && where.get("running") == 1) {
+                return name;
+            }
+        }
+        throw new AssertionError("node " + host + " runs no child");
     }
 
     private static void awaitWhole(DatabaseCluster cluster, long since, String what) throws Exception {

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -52,7 +53,7 @@ class HandoffKillIT {
     @Test
     void killDuringMoveKeepsOneInstanceAndState() throws Exception {
         List<Blow> blows = new ArrayList<>();
-        for (FaultPoint point : FaultPoint.values()) {
+        for (FaultPoint point : EnumSet.complementOf(EnumSet.of(FaultPoint.RESTORING))) {
             for (Victim victim : Victim.values()) {
                 blows.add(new Blow(point, victim));
             }
