@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.internal.transactions;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.distributedsupervisor.Defaults;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -12,6 +13,8 @@ import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class AdmissionRuleTest {
 
@@ -66,7 +69,7 @@ class AdmissionRuleTest {
 
     @Test
     void slowTypesLeaveAConnectionForCalls() {
-        Permits permits = Permits.ofConnections(10);
+        Permits permits = Permits.ofConnections(10, Defaults.V0_5);
 
         assertThat(IntStream.range(0, 50)
                         .filter(i ->
@@ -75,9 +78,20 @@ class AdmissionRuleTest {
         assertThat(permits.permit(Permits.CALLS, granted -> {}).acquire()).isTrue();
     }
 
+    @ParameterizedTest
+    @CsvSource({"1, 1", "2, 1", "4, 3", "6, 4", "8, 6", "9, 7", "10, 8", "11, 8", "12, 9", "20, 15"})
+    void theApplicationKeepsAPartOfEachPool(int poolSize, int mostTurns) {
+        Permits permits = Permits.ofConnections(poolSize, Defaults.V0_6);
+
+        assertThat(IntStream.rangeClosed(0, 20)
+                        .mapToObj(i -> i < 20 ? "type" + i : Permits.CALLS)
+                        .filter(group -> permits.permit(group, granted -> {}).acquire()))
+                .hasSize(mostTurns);
+    }
+
     @Test
     void callsBesideASlowListenerUseTheReserveAndStillLetAnotherTypeIn() {
-        Permits permits = Permits.ofConnections(10);
+        Permits permits = Permits.ofConnections(10, Defaults.V0_5);
         List<Permits.Permit> listener = request(permits, "slow", 4);
         List<Permits.Permit> calls = request(permits, Permits.CALLS, 9);
         List<Permits.Permit> other = request(permits, "other", 1);

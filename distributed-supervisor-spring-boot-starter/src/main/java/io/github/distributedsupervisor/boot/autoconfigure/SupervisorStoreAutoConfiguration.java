@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
 import com.hazelcast.core.HazelcastInstance;
+import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.boot.internal.events.DurableListeners;
 import io.github.distributedsupervisor.boot.internal.pool.PoolProblem;
@@ -109,7 +110,7 @@ class SupervisorStoreAutoConfiguration {
         return new TransactionalMethods(
                 beanFactory,
                 new TransactionManagers(
-                        beanFactory, dataSource, properties.store().table()));
+                        beanFactory, dataSource, properties.store().table(), Defaults.parse(properties.defaults())));
     }
 
     @Bean

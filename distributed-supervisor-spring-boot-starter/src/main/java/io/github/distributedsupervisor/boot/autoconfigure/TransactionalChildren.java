@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
+import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.boot.internal.children.ChildTypes;
 import io.github.distributedsupervisor.boot.internal.events.DurableListeners;
 import io.github.distributedsupervisor.boot.internal.settings.ClusterType;
@@ -87,7 +88,8 @@ final class TransactionalChildren {
                 : beanFactory.getBean(DataSource.class);
         return new TransactionalMethods(
                 beanFactory,
-                new TransactionManagers(beanFactory, ofStore, properties.store().table()));
+                new TransactionManagers(
+                        beanFactory, ofStore, properties.store().table(), Defaults.parse(properties.defaults())));
     }
 
     private static void requireRows(

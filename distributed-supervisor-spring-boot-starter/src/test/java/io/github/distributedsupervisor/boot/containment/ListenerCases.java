@@ -127,6 +127,29 @@ abstract class ListenerCases extends EntityCases {
     }
 
     @Test
+    void listenersThatHangInTheirTransactionsLeaveConnectionsToMessagesRemindersAndRequests() throws Exception {
+        CompletableFuture<Boolean> provider = new CompletableFuture<>();
+        String hangs = step(provider::join);
+        try {
+            IntStream.range(0, 4).forEach(i -> publish("required", hangs));
+            await().until(() -> provider.getNumberOfDependents() == 4);
+            IntStream.range(0, 4).forEach(i -> publish("converted", hangs));
+            await().until(() -> provider.getNumberOfDependents() == 5);
+            IntStream.range(0, 4).forEach(i -> publish("third", hangs));
+            await().until(() -> provider.getNumberOfDependents() == 6);
+
+            messagesTo(id + 0).transactional(step(this::insert));
+            machine(id + 1).remind(step(this::insert));
+            machine.transactional(step(this::insert));
+
+            await().until(() -> rows() == 3);
+        } finally {
+            provider.complete(true);
+        }
+        cluster.awaitMessages();
+    }
+
+    @Test
     void theBoundOfTheNodeLowersNoChosenConcurrency() {
         TransactionTemplate transaction = bean(TransactionTemplate.class);
         CompletableFuture<Boolean> answer = new CompletableFuture<>();

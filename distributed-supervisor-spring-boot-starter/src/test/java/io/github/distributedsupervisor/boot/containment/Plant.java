@@ -250,6 +250,12 @@ class Plant {
             run(task.step());
         }
 
+        @Transactional
+        @DurableEventListener(value = "third", condition = "#a0.listener == 'third'")
+        void third(Task task) throws Exception {
+            run(task.step());
+        }
+
         @DurableEventListener(value = "wide", concurrency = 9, condition = "#a0.listener == 'wide'")
         void wide(Task task) throws Exception {
             run(task.step());

@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.boot.internal.transactions;
 
+import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.boot.internal.pool.PoolProblem;
 import io.github.distributedsupervisor.boot.internal.pool.ReadOnlyConnections;
 import io.github.distributedsupervisor.boot.internal.pool.SilentConnections;
@@ -55,6 +56,7 @@ public final class TransactionManagers {
     private final Set<DataSource> safe = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean warned = new AtomicBoolean();
     private final String table;
+    private final Defaults defaults;
     private final SingletonSupplier<Optional<SilentConnections>> silent;
     private final IdentityHashMap<DataSource, Permits> permits = new IdentityHashMap<>();
 
@@ -69,7 +71,7 @@ public final class TransactionManagers {
             AtomicBoolean warned,
             AtomicBoolean queriesFirst) {
 
-        /** Turns leave half of the pool free, so a long wait means that the application holds the rest. */
+        /** Turns leave a part of the pool free, so a long wait means that the application holds the rest. */
         void noteWait(String child, Duration waited) {
             if (waited.compareTo(LONG_WAIT) > 0 && !warned.getAndSet(true)) {
                 LOGGER.warn(
@@ -82,10 +84,12 @@ public final class TransactionManagers {
         }
     }
 
-    public TransactionManagers(ConfigurableListableBeanFactory beanFactory, DataSource ofStore, String table) {
+    public TransactionManagers(
+            ConfigurableListableBeanFactory beanFactory, DataSource ofStore, String table, Defaults defaults) {
         this.beanFactory = beanFactory;
         this.ofStore = ofStore;
         this.table = table;
+        this.defaults = defaults;
         this.silent = SingletonSupplier.of(() -> Optional.ofNullable(
                 beanFactory.getBeanProvider(SilentConnections.class).getIfAvailable()));
     }
@@ -120,7 +124,7 @@ public final class TransactionManagers {
 
     private Permits permitsOf(DataSource dataSource) {
         return permits.computeIfAbsent(
-                dataSource, any -> Permits.ofConnections(poolOf(dataSource).size()));
+                dataSource, any -> Permits.ofConnections(poolOf(dataSource).size(), defaults));
     }
 
     private synchronized Manager checked(String who, TransactionManager found) {
