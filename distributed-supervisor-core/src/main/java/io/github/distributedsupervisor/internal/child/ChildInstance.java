@@ -20,7 +20,7 @@ import io.github.distributedsupervisor.spi.ChildFactory;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
@@ -73,74 +73,82 @@ final class ChildInstance {
         this.context = new ProcessContext(parts, timers, reminders, turns, background, waits);
     }
 
-    /** How a start has ended. */
-    sealed interface Start {
-
-        record Done() implements Start {}
-
-        /** {@code onStart} has not run, and the object is disposed of. */
-        record Postponed() implements Start {}
-
-        record Failed(Throwable failure) implements Start {}
-    }
-
-    /**
-     * Creates the child, restores its state and runs {@code onStart}.
-     *
-     * @param mayRun is asked just before {@code onStart}, because the lease can end during the steps before it
-     */
-    Start start(byte @Nullable [] saved, BooleanSupplier mayRun) {
-        CurrentChild current = CurrentChild.enter(child.name, List.of());
-        Runnable leaveContext = () -> {};
-        Runnable endOfReads = () -> {};
-        try {
-            leaveContext = child.deriveContexts(parts.services().calls().contexts());
-            current.starts(context);
+    /** Creates the child and restores its state. Returns the exception, or null on success. */
+    @Nullable
+    Throwable create(byte @Nullable [] saved) {
+        return starting(() -> child.deriveContexts(parts.services().calls().contexts()), () -> {
             state.makeChild();
             CommitPolicy.Durable durable = new CommitPolicy.Durable(parts.owner());
-            TransactionalCommits transactional =
-                    child.isTransactional() ? new TransactionalCommits(parts, durable) : null;
             if (child.isDurable()) {
-                turns.commitBy(durable, transactional != null ? transactional : TurnTransactions.NONE);
+                turns.commitBy(
+                        durable,
+                        child.isTransactional() ? new TransactionalCommits(parts, durable) : TurnTransactions.NONE);
             }
-            endOfReads = transactional == null ? endOfReads : transactional.readLatest();
-            state.continueFrom(saved);
+            readingLatest(() -> state.continueFrom(saved));
             if (child.isDurable() && saved != null && parts.owner().startsFromStore()) {
                 durable.beginsWith(state.asRestored(saved));
             }
             parts.owner().answersAfterWrites(child.failsOverFast());
-            if (!mayRun.getAsBoolean()) {
-                child.dispose();
-                return new Start.Postponed();
-            }
+        });
+    }
 
-            attach();
-            if (transactional == null) {
-                context.callOnStart();
-            } else {
-                startTransactional(transactional);
-            }
-            if (ending.terminates()) { // otherwise each waiting message would start the next child
-                stop(StopReason.TERMINATED, true);
-                throw new ChildDeclinedException("it has terminated itself in onStart");
-            }
-            state.inspect();
-            activate();
-            needsCapture = !child.isDurable() && child.get() instanceof Stateful;
-            commitReminders();
-            return new Start.Done();
+    /** Runs {@code onStart} of the created child. Returns the exception, or null on success. */
+    @Nullable
+    Throwable start() {
+        return starting(child.contexts()::enterDerived, () -> readingLatest(this::callOnStart));
+    }
+
+    private interface StartStep {
+        void run() throws Exception;
+    }
+
+    private @Nullable Throwable starting(Supplier<Runnable> enterContext, StartStep step) {
+        CurrentChild current = CurrentChild.enter(child.name, List.of());
+        Runnable leaveContext = () -> {};
+        try {
+            leaveContext = enterContext.get();
+            current.starts(context);
+            step.run();
+            return null;
         } catch (Throwable e) {
             ending.reportIfFatal(e);
             if (e instanceof NotCommittedException) {
                 ending.end(e, ends.ofTransientStart());
             }
             child.dispose();
-            return new Start.Failed(e);
+            return e;
         } finally {
-            endOfReads.run();
             leaveContext.run();
             current.leave();
         }
+    }
+
+    private void readingLatest(StartStep step) throws Exception {
+        Runnable endOfReads = turns.transactions() instanceof TransactionalCommits transactional
+                ? transactional.readLatest()
+                : () -> {};
+        try {
+            step.run();
+        } finally {
+            endOfReads.run();
+        }
+    }
+
+    private void callOnStart() throws Exception {
+        attach();
+        if (turns.transactions() instanceof TransactionalCommits transactional) {
+            startTransactional(transactional);
+        } else {
+            context.callOnStart();
+        }
+        if (ending.terminates()) { // otherwise each waiting message would start the next child
+            stop(StopReason.TERMINATED, true);
+            throw new ChildDeclinedException("it has terminated itself in onStart");
+        }
+        state.inspect();
+        activate();
+        needsCapture = !child.isDurable() && child.get() instanceof Stateful;
+        commitReminders();
     }
 
     /** Such a child loads its rows here. So an exception can be an answer, or come from an outage. */

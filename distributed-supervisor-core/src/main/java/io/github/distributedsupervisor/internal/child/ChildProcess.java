@@ -3,7 +3,6 @@ package io.github.distributedsupervisor.internal.child;
 import io.github.distributedsupervisor.Shutdown;
 import io.github.distributedsupervisor.StopReason;
 import io.github.distributedsupervisor.exception.SupervisorException;
-import io.github.distributedsupervisor.internal.child.ChildInstance.Start;
 import io.github.distributedsupervisor.internal.protocol.Reply;
 import io.github.distributedsupervisor.internal.transactions.DurableListener;
 import java.time.Duration;
@@ -60,8 +59,10 @@ public final class ChildProcess implements RunningChild, ChildThread.Steps {
     private final AtomicReference<Stage> stage = new AtomicReference<>(Stage.STARTING);
     private volatile Shutdown shutdown = Shutdown.infinity();
 
-    /** The order to start, until it runs. */
+    /** The next step of the start, until it runs. */
     private volatile @Nullable Runnable start;
+
+    private volatile boolean stopIsOrdered;
 
     private final LimitedMethod starting;
     private final AtomicBoolean startLimited = new AtomicBoolean();
@@ -123,31 +124,45 @@ public final class ChildProcess implements RunningChild, ChildThread.Steps {
         shutdown = newShutdown;
         owner.connect(newOwner);
         mailbox.setConsumer(thread::wake);
-        Runnable order = () -> runStart(state);
+        Runnable order = () -> create(state);
         start = order;
         thread.order(order);
         newOwner.busy(this);
     }
 
-    private void runStart(byte @Nullable [] state) {
+    /** Leaves {@code onStart} to a step of its own, because the lease can end during this one. */
+    private void create(byte @Nullable [] state) {
         if (isOver() || starting.isOver()) {
             return; // abandoned before it began
         }
-        Start result =
-                instance.start(state, () -> !isOver() && services.permit().getAsBoolean());
-        if (result instanceof Start.Postponed) {
-            Runnable again = () -> runStart(state);
-            start = again;
-            thread.orders().addFirst(again); // it waits for the lease, or a stop ends it
-        } else if (!starting.end() || isOver()) {
-            Thread.interrupted(); // the interruption was for onStart, not for onStop
-            instance.stop(StopReason.SUPERSEDED, result instanceof Start.Done);
-        } else if (result instanceof Start.Failed failed) {
-            finish();
-            owner.owner().failedToStart(this, failed.failure());
+        Throwable failure = instance.create(state);
+        if (failure == null) {
+            Runnable next = this::callOnStart;
+            start = next;
+            thread.orders().addFirst(next);
         } else {
+            endStart(failure);
+        }
+    }
+
+    private void callOnStart() {
+        if (isOver() || starting.isOver()) {
+            child.dispose();
+        } else {
+            endStart(instance.start());
+        }
+    }
+
+    private void endStart(@Nullable Throwable failure) {
+        if (!starting.end() || isOver()) {
+            Thread.interrupted(); // the interruption was for onStart, not for onStop
+            instance.stop(StopReason.SUPERSEDED, failure == null);
+        } else if (failure == null) {
             attempts = child.get() instanceof QueueOwner queue ? queue.attempts() : null;
             owner.owner().started(this);
+        } else {
+            finish();
+            owner.owner().failedToStart(this, failure);
         }
     }
 
@@ -156,6 +171,7 @@ public final class ChildProcess implements RunningChild, ChildThread.Steps {
         if (owner.isConnected() && !starting.isOver() && startLimited.compareAndSet(false, true)) {
             starting.limit(shutdown, () -> {
                 finish();
+                thread.wake(); // a start that waits for the lease disposes of its object
                 owner.owner().abandoned(this);
                 owner.owner()
                         .failedToStart(
@@ -226,10 +242,9 @@ public final class ChildProcess implements RunningChild, ChildThread.Steps {
         boolean starts = order.equals(start);
         start = starts ? null : start;
         if (starts && !permitted) {
-            finish(); // a stop arrived before the start could begin
-        } else {
-            order.run();
+            finish(); // a stop arrived before the start could go on
         }
+        order.run();
         continueStops();
     }
 
@@ -290,13 +305,10 @@ public final class ChildProcess implements RunningChild, ChildThread.Steps {
         return (waiting && permitted) || (!thread.orders().isEmpty() && !startMustWait(permitted));
     }
 
-    /** Whether the only order is the start and this node may not run children now. */
+    /** Whether the start is next, nothing has ended it, and this node may not run children now. */
     private boolean startMustWait(boolean permitted) {
         Runnable first = start;
-        return first != null
-                && !permitted
-                && first.equals(thread.orders().peek())
-                && thread.orders().size() == 1;
+        return first != null && !permitted && first.equals(thread.orders().peek()) && !stopIsOrdered && !isOver();
     }
 
     /** Whether messages and timers must wait until the open turns are complete. */
@@ -386,6 +398,7 @@ public final class ChildProcess implements RunningChild, ChildThread.Steps {
     public CompletableFuture<Stopped> stop(
             StopReason reason, boolean capture, Shutdown stopLimits, @Nullable Duration giveUpAfter) {
         StopOrder stop = new StopOrder(reason, capture, stopLimits);
+        stopIsOrdered = true;
         Runnable order = () -> {
             thread.order(() -> stop(stop));
             thread.wakeOnReserve();

@@ -417,14 +417,26 @@ class ChildProcessTest {
     void onStartWaitsIfTheLeaseEndsDuringTheRestore() throws Exception {
         child.whileRestoring = () -> permit = () -> false;
         process.start(captured(1, "old"), SHUTDOWN, owner);
-        await().atMost(SOON).until(() -> child.log.size() > 1);
-        assertThat(child.log).containsExactly("restore old", "disposed");
+        await().atMost(SOON).until(() -> !child.log.isEmpty());
+        process.mergeState(captured(1, "other"), null); // an order that is no stop
+        await().during(Duration.ofMillis(100)).atMost(SOON).until(() -> child.log.size() == 1);
 
-        child.whileRestoring = () -> {};
         permit = () -> true;
         process.wake();
         assertThat(owner.started.await(10, TimeUnit.SECONDS)).isTrue();
-        assertThat(child.log).containsExactly("restore old", "disposed", "restore old", "start");
+        assertThat(child.log).containsExactly("restore old", "start");
+    }
+
+    @Test
+    void childWhoseStartIsGivenUpWithoutALeaseIsDisposedOf() throws Exception {
+        child.whileRestoring = () -> permit = () -> false;
+        process.start(captured(1, "old"), SHUTDOWN, owner);
+        await().atMost(SOON).until(() -> !child.log.isEmpty());
+        process.limitStart();
+        owner.failedToStart.get(10, TimeUnit.SECONDS);
+
+        await().atMost(SOON).until(() -> child.log.contains("disposed"));
+        assertThat(child.log).containsExactly("restore old", "disposed");
     }
 
     @Test

@@ -46,9 +46,10 @@ public final class SteppedInstance implements ChildThread.Steps {
         mailbox.setConsumer(onTurn);
         wake = onTurn;
         Throwable[] failure = new Throwable[1];
-        step(() -> failure[0] = instance.start(state, () -> true) instanceof ChildInstance.Start.Failed failed
-                ? failed.failure()
-                : null);
+        step(() -> failure[0] = instance.create(state));
+        if (failure[0] == null) {
+            step(() -> failure[0] = instance.start());
+        }
         if (failure[0] != null && !ending.kind().isRollback()) {
             throw new IllegalStateException("the instance did not start", failure[0]);
         }
