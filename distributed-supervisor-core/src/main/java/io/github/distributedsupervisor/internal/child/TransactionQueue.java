@@ -24,6 +24,9 @@ final class TransactionQueue {
     /** After so many calls, a message or run that is next in its queue stays there, so that calls cannot starve it. */
     private static final int MAX_OVERTAKES = 100;
 
+    /** Then calls overtake it again, because the work that has the connections may hang. */
+    private static final long AHEAD_MILLIS = 1_000;
+
     private final InstanceParts parts;
     private volatile boolean waits;
 
@@ -32,6 +35,9 @@ final class TransactionQueue {
 
     /** The request with which a message or run waits, if a call may overtake it. */
     private volatile Permits.@Nullable Permit overtakable;
+
+    /** The same while no call may overtake it. */
+    private Permits.@Nullable Permit ahead;
 
     /** The request of each group that a call has overtaken. Its work asks with it again, and so keeps its place. */
     private final List<Permits.Permit> overtaken = new ArrayList<>();
@@ -69,8 +75,22 @@ final class TransactionQueue {
         Permits.Permit permit = earlier != null ? earlier : needed.permit(group, this::goOn);
         waits = !permit.acquire();
         held = waits ? null : permit;
-        if (waits && !group.equals(Permits.CALLS)) {
-            overtakable = permit.withdrawals() >= MAX_OVERTAKES && permit.isNext() ? null : permit;
+        if (!waits || group.equals(Permits.CALLS)) {
+            return;
+        }
+        if (permit.withdrawals() >= MAX_OVERTAKES && permit.isNext()) {
+            ahead = permit;
+            parts.services().timer().after(AHEAD_MILLIS, () -> parts.thread().order(() -> endLead(permit)));
+        } else {
+            overtakable = permit;
+        }
+    }
+
+    private void endLead(Permits.Permit permit) {
+        if (permit.equals(ahead)) {
+            permit.forgetWithdrawals();
+            ahead = null;
+            overtakable = permit;
         }
     }
 
@@ -129,6 +149,7 @@ final class TransactionQueue {
     private void goOn(Permits.@Nullable Permit granted) {
         parts.thread().order(() -> {
             held = granted;
+            ahead = null;
             overtakable = null;
             waits = false;
         });

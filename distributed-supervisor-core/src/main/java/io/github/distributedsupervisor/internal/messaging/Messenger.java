@@ -178,13 +178,12 @@ public final class Messenger {
                 ? Pending.Blocks.REQUEST
                 : Pending.Blocks.THREAD;
         send(call, blocks, waiting, answer, answer, (reply, step) -> completion.complete(step));
+        Throwable failure;
         try {
             ElasticExecutor.await(completion).run();
-            if (answer.isCompletedExceptionally()) { // get() would replace a CompletionException with its cause
-                throw rethrowable(answer.handleAsync((value, failure) -> failure, Runnable::run)
-                        .getNow(null));
-            }
-            return answer.get();
+            // answer.get() would replace a CompletionException with its cause
+            failure =
+                    answer.handleAsync((value, thrown) -> thrown, Runnable::run).get();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             OutcomeUnknownException unknown = new OutcomeUnknownException(
@@ -195,6 +194,10 @@ public final class Messenger {
         } catch (ExecutionException e) {
             throw rethrowable(e.getCause());
         }
+        if (failure != null) {
+            throw rethrowable(failure);
+        }
+        return answer.getNow(null);
     }
 
     private static Exception rethrowable(@Nullable Throwable failure) {

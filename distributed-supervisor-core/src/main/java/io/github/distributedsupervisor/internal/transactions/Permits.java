@@ -111,6 +111,12 @@ public final class Permits {
             }
         }
 
+        public void forgetWithdrawals() {
+            synchronized (Permits.this) {
+                withdrawals = 0;
+            }
+        }
+
         /** Whether it waits, and gets the next place of its group. */
         public boolean isNext() {
             synchronized (Permits.this) {

@@ -20,6 +20,7 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -104,6 +105,15 @@ abstract class EntityCases extends RunningPlant {
     }
 
     @Test
+    void theExceptionsOfAFutureReachTheCallerAndDoNotInterruptIt() {
+        for (Exception failure : List.of(new ExecutionException(new IOException("down")), new InterruptedException())) {
+            assertThatThrownBy(() -> machine.plain(throwing(failure))).hasSameClassAs(failure);
+
+            assertThat(Thread.interrupted()).isFalse();
+        }
+    }
+
+    @Test
     void slowRemindersAndMessagesThatWaitForAConnectionLetTheCallsOfTheirEntityPass() throws Exception {
         CompletableFuture<Boolean> provider = new CompletableFuture<>();
         AtomicInteger begun = new AtomicInteger();
@@ -117,6 +127,8 @@ abstract class EntityCases extends RunningPlant {
             await().until(() -> begun.get() == sharedConnections);
             messagesTo(id + "-reserve").transactional(slow);
             await().until(() -> begun.get() == sharedConnections + 1);
+            publish("required", slow); // takes the rest of the reserve
+            await().until(() -> begun.get() == sharedConnections + 2);
             Plant.Machine reminded = machine(id + "-reminded");
             Plant.Machine receiver = machine(id + "-receiver");
             reminded.remind(slow);
@@ -125,13 +137,16 @@ abstract class EntityCases extends RunningPlant {
             await().during(Duration.ofSeconds(1))
                     .pollInterval(Duration.ofMillis(50))
                     .until(() -> List.of(reminded.count(), receiver.count()), List.of(0, 0)::equals);
+            // more calls than may overtake in a row
+            assertThat(IntStream.range(0, 150).map(i -> reminded.count() + receiver.count()))
+                    .containsOnly(0);
         } finally {
             provider.complete(true);
         }
 
         await().until(() -> machine(id + "-reminded").count() == 1);
         await().until(() -> machine(id + "-receiver").count() == 1);
-        assertThat(begun).hasValue(sharedConnections + 3);
+        assertThat(begun).hasValue(sharedConnections + 4);
     }
 
     @Test
