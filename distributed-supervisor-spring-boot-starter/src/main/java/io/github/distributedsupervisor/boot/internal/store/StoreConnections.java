@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
  * server says that it has ended. Logins run on threads of their own, so one that is too slow for its statement serves the
  * next one.
  *
- * <p>Reads and writes get their connections in the order of their arrival. Background work leaves the others one
- * connection of each share, unless the share has only one. Any thread.
+ * <p>Reads and writes get their connections in the order of their arrival, as long as only a few wait. Background work
+ * leaves the others one connection of each share, unless the share has only one. Any thread.
  */
 final class StoreConnections implements AutoCloseable {
 
@@ -60,9 +60,11 @@ final class StoreConnections implements AutoCloseable {
     /** What each waiting thread needs, in the order of arrival. */
     private final Map<Thread, Purpose> waiting = new LinkedHashMap<>();
 
-    /** These admit one background statement of each kind to {@link #waiting}, so a call never queues behind more. */
-    private final Map<Purpose, Semaphore> entrances =
-            Map.of(Purpose.BACKGROUND_READ, new Semaphore(1, true), Purpose.BACKGROUND_WRITE, new Semaphore(1, true));
+    /**
+     * These admit only a few statements of each kind to {@link #waiting}, because each change wakes all of them. Background
+     * work gets one, so a call never queues behind more.
+     */
+    private final Map<Purpose, Semaphore> entrances;
 
     /** When each login that is under way began. */
     private final Map<Thread, Long> logins = new HashMap<>();
@@ -100,6 +102,11 @@ final class StoreConnections implements AutoCloseable {
     StoreConnections(Connector connector, int limit) {
         this.connector = connector;
         this.limit = limit;
+        this.entrances = Map.of(
+                Purpose.READ, new Semaphore(limit, true),
+                Purpose.WRITE, new Semaphore(limit, true),
+                Purpose.BACKGROUND_READ, new Semaphore(1, true),
+                Purpose.BACKGROUND_WRITE, new Semaphore(1, true));
         connector.takeFirst().ifPresent(idle::add);
     }
 

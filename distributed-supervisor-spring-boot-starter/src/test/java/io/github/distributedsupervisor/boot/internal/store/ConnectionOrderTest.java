@@ -12,6 +12,7 @@ import java.util.Queue;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.FutureTask;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
@@ -99,6 +100,19 @@ class ConnectionOrderTest {
         ask(Purpose.MEMBERSHIP, 1);
 
         assertThat(List.of(finishNext(), finishNext(), finishNext())).endsWith(Purpose.MEMBERSHIP, first);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"READ", "WRITE"})
+    void eachStatementWakesOnlyAFewOfManyThatWait(Purpose purpose) {
+        open(5);
+        ask(purpose, 100);
+
+        assertThat(threads)
+                .filteredOn(thread -> Stream.of(thread.getStackTrace())
+                        .anyMatch(frame -> frame.getMethodName().equals("awaitPlace")))
+                .hasSizeBetween(1, 5);
+        assertThat(Stream.generate(this::finishNext).limit(100)).containsOnly(purpose);
     }
 
     @Test
