@@ -3,24 +3,21 @@ package io.github.distributedsupervisor.boot.internal.pool;
 import io.github.distributedsupervisor.boot.internal.store.DriverSession;
 import io.github.distributedsupervisor.boot.internal.store.Sessions;
 import io.github.distributedsupervisor.internal.support.LogText;
-import java.sql.SQLException;
+import java.sql.Connection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.springframework.jdbc.datasource.ConnectionHolder;
-import org.springframework.jdbc.datasource.ConnectionProxy;
-import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
  * Keeps turns and listeners that hang on silent connections from holding up other work. It judges only work during
@@ -86,19 +83,23 @@ public final class SilentConnections implements AutoCloseable {
         };
     }
 
-    /** Notes the session of a transaction that watched work has begun. A lazy connection has none yet. */
-    public static void begun(Object transaction, Supplier<Optional<DataSource>> source) {
+    /**
+     * Notes the session of a transaction that watched work has begun, unless it is known.
+     *
+     * @param connection empty while the transaction has borrowed none
+     */
+    public static void begun(Object transaction, Callable<Optional<Connection>> connection) {
         WatchedWork work = CURRENT.get();
-        DataSource key = work == null ? null : source.get().orElse(null);
+        if (work == null || work.sessionsByTransaction.containsKey(transaction)) {
+            return;
+        }
         try {
-            if (work != null
-                    && key != null
-                    && TransactionSynchronizationManager.getResource(key) instanceof ConnectionHolder holder
-                    && !(holder.getConnection() instanceof ConnectionProxy)) {
-                Optional.ofNullable(DriverSession.of(holder.getConnection()))
-                        .ifPresent(session -> work.sessionsByTransaction.put(transaction, session));
+            Optional<Connection> borrowed = connection.call();
+            DriverSession session = borrowed.isEmpty() ? null : DriverSession.of(borrowed.get());
+            if (session != null) {
+                work.sessionsByTransaction.put(transaction, session);
             }
-        } catch (SQLException | RuntimeException e) {
+        } catch (Exception e) {
             LOGGER.debug("Cannot identify the session of a transaction", e);
         }
     }

@@ -58,6 +58,11 @@ record HibernateSession(SessionImplementor session) implements OrmSession {
     }
 
     @Override
+    public boolean hasConnection() {
+        return session.getJdbcCoordinator().getLogicalConnection().isPhysicallyConnected();
+    }
+
+    @Override
     public boolean isInTransaction() {
         return session.getTransaction().isActive();
     }

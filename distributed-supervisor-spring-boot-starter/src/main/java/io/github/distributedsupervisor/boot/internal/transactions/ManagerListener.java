@@ -2,11 +2,18 @@ package io.github.distributedsupervisor.boot.internal.transactions;
 
 import io.github.distributedsupervisor.boot.internal.pool.SilentConnections;
 import io.github.distributedsupervisor.internal.transactions.CurrentEvent;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
+import org.springframework.jdbc.datasource.ConnectionHolder;
+import org.springframework.jdbc.datasource.ConnectionProxy;
+import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
+import org.springframework.jdbc.datasource.SimpleConnectionHandle;
 import org.springframework.transaction.ConfigurableTransactionManager;
 import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionExecutionListener;
@@ -46,14 +53,30 @@ public record ManagerListener(ConfigurableTransactionManager manager) implements
             ended(transaction);
         } else if (transaction.isNewTransaction()) {
             if (!transaction.isReadOnly()) { // a driver may send such a transaction to a replica
-                SilentConnections.begun(
-                        transaction, () -> Optional.ofNullable(TransactionManagers.dataSourceOf(manager)));
+                SilentConnections.begun(transaction, this::borrowedConnection);
             }
             LatestReads.begun(manager, transaction);
             if (hasSynchronizations(transaction) && !transaction.isReadOnly()) {
                 Sends.current().begunBy(manager);
             }
         }
+    }
+
+    /** Empty if the transaction borrows it later, because the application may not have chosen its tenant yet. */
+    Optional<Connection> borrowedConnection() throws SQLException {
+        DataSource source = TransactionManagers.dataSourceOf(manager);
+        if (source == null
+                || source.isWrapperFor(LazyConnectionDataSourceProxy.class)
+                || !(TransactionSynchronizationManager.getResource(source) instanceof ConnectionHolder holder)) {
+            return Optional.empty();
+        }
+        OrmSession session = OrmSession.of(manager);
+        boolean borrowed = session != null
+                ? session.hasConnection()
+                : holder.getConnectionHandle() instanceof SimpleConnectionHandle;
+        return borrowed && !(holder.getConnection() instanceof ConnectionProxy)
+                ? Optional.of(holder.getConnection())
+                : Optional.empty();
     }
 
     /** A manager without synchronizations of its own must not act on those of a transaction around its own. */

@@ -16,6 +16,9 @@ interface OrmSession {
     /** Runs an action after the commit, ahead of the callbacks that are registered later and the listeners of the mapper. */
     void afterCommit(Runnable action);
 
+    /** Whether it has borrowed its connection, which it may put off until its first statement. */
+    boolean hasConnection();
+
     /** False as soon as the database has committed or rolled back. */
     boolean isInTransaction();
 

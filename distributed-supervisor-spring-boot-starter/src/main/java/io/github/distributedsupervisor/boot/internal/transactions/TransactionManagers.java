@@ -35,6 +35,7 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.jdbc.metadata.CompositeDataSourcePoolMetadataProvider;
 import org.springframework.boot.jdbc.metadata.DataSourcePoolMetadata;
 import org.springframework.boot.jdbc.metadata.DataSourcePoolMetadataProvider;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.TransactionManager;
 import org.springframework.transaction.annotation.TransactionManagementConfigurer;
@@ -181,6 +182,9 @@ public final class TransactionManagers {
 
     /** By its property, so that JPA need not be there. */
     static @Nullable DataSource dataSourceOf(Object manager) {
+        if (manager instanceof DataSourceTransactionManager jdbc) {
+            return jdbc.getDataSource();
+        }
         BeanWrapper properties = new BeanWrapperImpl(manager);
         return properties.isReadableProperty("dataSource")
                         && properties.getPropertyValue("dataSource") instanceof DataSource found
