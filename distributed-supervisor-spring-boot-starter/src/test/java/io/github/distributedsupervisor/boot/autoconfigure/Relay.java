@@ -25,6 +25,7 @@ public final class Relay implements AutoCloseable {
     private final Set<Socket> silent = ConcurrentHashMap.newKeySet();
     private final Set<Socket> unaware = ConcurrentHashMap.newKeySet();
     private volatile Duration loginTime = Duration.ZERO;
+    private volatile Duration latency = Duration.ZERO;
     private final AtomicInteger roundTrips = new AtomicInteger();
 
     /** @param url a JDBC URL with a host and a port */
@@ -45,6 +46,11 @@ public final class Relay implements AutoCloseable {
     /** New connections get their first answer only after this time. */
     void delayLogins(Duration time) {
         loginTime = time;
+    }
+
+    /** Each round trip takes this much longer. */
+    public void delay(Duration time) {
+        latency = time;
     }
 
     /** Closes the open connections. */
@@ -91,6 +97,7 @@ public final class Relay implements AutoCloseable {
                 threads.execute(() -> copy(client, target, () -> {
                     if (!asked.getAndSet(true)) {
                         roundTrips.incrementAndGet();
+                        LockSupport.parkNanos(latency.toNanos());
                     }
                 }));
                 threads.execute(() -> {

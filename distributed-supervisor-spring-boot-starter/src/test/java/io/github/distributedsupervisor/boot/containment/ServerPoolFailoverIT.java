@@ -24,6 +24,7 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -280,6 +281,34 @@ class ServerPoolFailoverIT extends RunningPlant {
         await().failFast(() -> health().getDetails().containsKey("connection-pool"))
                 .until(() -> ends.get() == 4);
         assertThat(runs).hasValue(4);
+    }
+
+    @Test
+    void aLoopOfShortStatementsIsLeftAlone() throws SQLException {
+        settle();
+        Set<Long> ofPool = sessionsOfPool(POOL_SIZE);
+        AtomicInteger runs = new AtomicInteger();
+        AtomicBoolean goesOn = new AtomicBoolean(true);
+        relay.delay(Duration.ofMillis(5));
+        try {
+            List.of("listener", "auto-commit")
+                    .forEach(work -> submit(work, () -> {
+                        runs.incrementAndGet();
+                        while (goesOn.get()) {
+                            jdbc.execute("select 1");
+                        }
+                    }));
+            await().until(() -> runs.get() == 2);
+
+            endSessionsExcept(ofPool);
+
+            await().failFast(() -> health().getDetails().containsKey("connection-pool"))
+                    .during(Duration.ofSeconds(8))
+                    .until(() -> runs.get() == 2);
+        } finally {
+            goesOn.set(false);
+            relay.delay(Duration.ZERO);
+        }
     }
 
     /** Makes the node suspect a failover, by ending the other sessions, among which are those of the store. */

@@ -12,15 +12,22 @@ import org.springframework.util.ReflectionUtils;
 /** Calls the MXBeans of a HikariCP pool by name, because the library does not depend on it. Any thread. */
 record Hikari(DataSource source) {
 
-    private static final String TYPE = "com.zaxxer.hikari.HikariConfigMXBean";
+    private static final String TYPE = "com.zaxxer.hikari.HikariDataSource";
+    private static final String INTERFACE = "com.zaxxer.hikari.HikariConfigMXBean";
 
     static Optional<Hikari> behind(DataSource given) {
         ClassLoader loader = Hikari.class.getClassLoader();
         return ClassUtils.isPresent(TYPE, loader)
-                        && DataSourceUnwrapper.unwrap(given, ClassUtils.resolveClassName(TYPE, loader))
+                        && unwrap(given, ClassUtils.resolveClassName(INTERFACE, loader), loader)
                                 instanceof DataSource source
                 ? Optional.of(new Hikari(source))
                 : Optional.empty();
+    }
+
+    /** Asks for the class too, because a proxy of its interfaces lacks some methods. */
+    private static <I> @Nullable I unwrap(DataSource given, Class<I> mxBean, ClassLoader loader) {
+        return DataSourceUnwrapper.unwrap(
+                given, mxBean, ClassUtils.resolveClassName(TYPE, loader).asSubclass(mxBean));
     }
 
     /** Replaces the idle connections now, and the others when they return. */

@@ -3,6 +3,8 @@ package io.github.distributedsupervisor.boot.internal.pool;
 import io.github.distributedsupervisor.boot.internal.store.DriverSession;
 import io.github.distributedsupervisor.boot.internal.store.Sessions.Listing;
 import io.github.distributedsupervisor.internal.support.LogText;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -20,6 +22,11 @@ final class WatchedWork {
     private static final Logger LOGGER = LogText.logger(WatchedWork.class);
     private static final List<String> DRIVERS = List.of("org.postgresql.", "org.mariadb.jdbc.", "com.mysql.");
 
+    private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
+
+    /** A thread that has used this much processor time between two checks has got answers. */
+    private static final long PROGRESS_NANOS = 200_000;
+
     /** How many connections the store had lost when it began. */
     final long earlierLosses;
 
@@ -32,6 +39,7 @@ final class WatchedWork {
     // used on the thread of the watch only
     final Silence silence = new Silence();
     private int checksInDriver;
+    private long cpuNanos = -1;
     private @Nullable Long lossNanos;
 
     WatchedWork(long earlierLosses) {
@@ -46,15 +54,23 @@ final class WatchedWork {
         releases.remove(release);
     }
 
-    /** Returns whether its thread is in a JDBC driver, and was at the last check too. */
+    /** Returns whether its thread waits in a JDBC driver, and did at the last check too. */
     boolean staysInDriver() {
-        boolean inDriver = Stream.of(thread.getStackTrace())
-                .anyMatch(frame -> DRIVERS.stream().anyMatch(frame.getClassName()::startsWith));
+        boolean inDriver = !hasProgressed()
+                && Stream.of(thread.getStackTrace())
+                        .anyMatch(frame -> DRIVERS.stream().anyMatch(frame.getClassName()::startsWith));
         checksInDriver = inDriver ? checksInDriver + 1 : 0;
         if (!inDriver) {
             silence.answered();
         }
         return checksInDriver > 1;
+    }
+
+    /** A loop of short statements is nearly always in the driver too. Always false for a virtual thread. */
+    private boolean hasProgressed() {
+        long before = cpuNanos;
+        cpuNanos = THREADS.isThreadCpuTimeSupported() ? THREADS.getThreadCpuTime(thread.getId()) : -1;
+        return before >= 0 && cpuNanos - before > PROGRESS_NANOS;
     }
 
     List<DriverSession> sessions() {

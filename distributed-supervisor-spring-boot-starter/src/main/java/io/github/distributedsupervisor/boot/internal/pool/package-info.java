@@ -2,7 +2,7 @@
  * Handles the silent and read-only connections that a failover of the database leaves in the application's pool.
  *
  * <p>A time limit cannot tell a dead connection from a long query. So {@code SilentConnections} judges only turns and
- * attempts during which the store has lost a connection, and whose stack shows a JDBC driver. It asks the server
+ * attempts during which the store has lost a connection, and whose thread stands still in a JDBC driver. It asks the server
  * whether it runs their statements, and {@code Silence} decides. It aborts a connection only if its session is gone.
  *
  * <p>MariaDB's {@code abort} could kill another session, and Spring shows no connection before or outside a

@@ -54,9 +54,11 @@ public record DriverSession(long id, String scope, @Nullable Connection abortabl
         return null;
     }
 
-    /** Drops the parameters, unless they may choose among several hosts. */
+    /** Drops the parameters, unless they may choose among several hosts, or name the only one. */
     private static String serverIn(String url) {
         int parameters = url.indexOf('?');
-        return parameters < 0 || url.lastIndexOf(',', parameters) >= 0 ? url : url.substring(0, parameters);
+        return parameters < 0 || url.lastIndexOf(',', parameters) >= 0 || url.lastIndexOf(":///", parameters) >= 0
+                ? url
+                : url.substring(0, parameters);
     }
 }

@@ -1,0 +1,27 @@
+package io.github.distributedsupervisor.boot.internal.pool;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.zaxxer.hikari.HikariDataSource;
+import java.util.List;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.Test;
+import org.springframework.aop.framework.ProxyFactory;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
+
+class HikariTest {
+
+    @Test
+    void findsThePoolBehindWrappersAndProxies() {
+        try (HikariDataSource pool = new HikariDataSource()) {
+            DataSource proxy = (DataSource) new ProxyFactory(pool).getProxy();
+
+            assertThat(List.of(pool, proxy, new DelegatingDataSource(proxy), new LazyConnectionDataSourceProxy(pool)))
+                    .allSatisfy(source -> assertThat(Hikari.behind(source).map(Hikari::source))
+                            .containsSame(pool));
+            assertThat(Hikari.behind(new DriverManagerDataSource())).isEmpty();
+        }
+    }
+}
