@@ -148,9 +148,12 @@ public final class ChildProcess implements RunningChild, ChildThread.Steps {
     private void callOnStart() {
         if (isOver() || starting.isOver()) {
             child.dispose();
-        } else {
-            endStart(instance.start());
+            return;
         }
+        if (ending.wasInterrupted()) {
+            Thread.currentThread().interrupt(); // the end of the last step has cleared it
+        }
+        endStart(instance.start());
     }
 
     private void endStart(@Nullable Throwable failure) {
@@ -214,11 +217,12 @@ public final class ChildProcess implements RunningChild, ChildThread.Steps {
 
     private boolean step() {
         boolean permitted = services.permit().getAsBoolean(); // read only once, because it can change during this step
-        if (startMustWait(permitted)) {
-            return false;
-        }
-        Runnable order = thread.orders().poll();
+        Runnable order = thread.orders().peek();
         if (order != null) {
+            if (waitsForLease(order, permitted)) {
+                return false;
+            }
+            thread.orders().poll();
             obey(order, permitted);
             return endIfRequested();
         }
@@ -298,17 +302,17 @@ public final class ChildProcess implements RunningChild, ChildThread.Steps {
                                 || timers.anyDue()
                                 || instance.hasDurableMessages()
                                 || instance.background.hasNext(false));
-        if (!waiting && thread.orders().isEmpty()) {
+        Runnable order = thread.orders().peek();
+        if (!waiting && order == null) {
             return false; // without asking for the permit, which reads two clocks
         }
         boolean permitted = services.permit().getAsBoolean();
-        return (waiting && permitted) || (!thread.orders().isEmpty() && !startMustWait(permitted));
+        return (waiting && permitted) || (order != null && !waitsForLease(order, permitted));
     }
 
-    /** Whether the start is next, nothing has ended it, and this node may not run children now. */
-    private boolean startMustWait(boolean permitted) {
-        Runnable first = start;
-        return first != null && !permitted && first.equals(thread.orders().peek()) && !stopIsOrdered && !isOver();
+    /** Whether an order is a step of the start, nothing has ended the start, and this node may not run children now. */
+    private boolean waitsForLease(Runnable order, boolean permitted) {
+        return order.equals(start) && !permitted && !stopIsOrdered && !isOver();
     }
 
     /** Whether messages and timers must wait until the open turns are complete. */

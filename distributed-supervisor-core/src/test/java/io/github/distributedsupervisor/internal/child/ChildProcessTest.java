@@ -199,11 +199,13 @@ class ChildProcessTest {
         volatile boolean stopWaits;
         volatile String state = "state";
         volatile Runnable whileRestoring = () -> {};
+        volatile Runnable whileStarting = () -> {};
 
         @Override
         public void onStart(ChildContext newContext) {
             context = newContext;
             log.add("start");
+            whileStarting.run();
             if (startHangs) {
                 ignoreInterruption();
             }
@@ -437,6 +439,17 @@ class ChildProcessTest {
 
         await().atMost(SOON).until(() -> child.log.contains("disposed"));
         assertThat(child.log).containsExactly("restore old", "disposed");
+    }
+
+    @Test
+    void anInterruptionDuringTheRestoreReachesOnStart() throws Exception {
+        CompletableFuture<Boolean> interrupted = new CompletableFuture<>();
+        child.whileRestoring = process::hurry;
+        child.whileStarting = () -> interrupted.complete(Thread.interrupted());
+
+        process.start(captured(1, "old"), SHUTDOWN, owner);
+
+        assertThat(interrupted.get(10, TimeUnit.SECONDS)).isTrue();
     }
 
     @Test
