@@ -136,7 +136,8 @@ final class StoreConnections implements AutoCloseable {
             if (entrance == null) {
                 return awaitPlace(purpose, began, millis);
             }
-            if (!entrance.tryAcquire(millis, TimeUnit.MILLISECONDS)) {
+            boolean entered = !entrance.hasQueuedThreads() && entrance.tryAcquire(); // also on an interrupted thread
+            if (!entered && !entrance.tryAcquire(millis, TimeUnit.MILLISECONDS)) {
                 throw busy();
             }
             try {

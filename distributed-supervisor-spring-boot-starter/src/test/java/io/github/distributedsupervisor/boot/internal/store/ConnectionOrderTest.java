@@ -116,6 +116,19 @@ class ConnectionOrderTest {
     }
 
     @Test
+    void anInterruptedThreadGetsAFreeConnection() throws SQLException {
+        DataSource source = new DriverManagerDataSource("jdbc:h2:mem:" + UUID.randomUUID());
+        connections = new StoreConnections(new Connector(source, false, Dialect.H2), 5);
+        connections.giveBack(connections.take(Purpose.WRITE, 9));
+        Thread.currentThread().interrupt();
+        try {
+            running.add(connections.take(Purpose.WRITE, 9));
+        } finally {
+            assertThat(Thread.interrupted()).isTrue();
+        }
+    }
+
+    @Test
     void alternatingReadsAndSavesDoNotOvertakeABackgroundWrite() throws SQLException {
         open(4);
         Place read = connections.take(Purpose.BACKGROUND_READ, 9);
