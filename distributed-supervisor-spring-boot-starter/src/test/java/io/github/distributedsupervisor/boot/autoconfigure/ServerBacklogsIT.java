@@ -6,6 +6,7 @@ import io.github.distributedsupervisor.boot.Clusters;
 import io.github.distributedsupervisor.internal.transactions.MessageFailure;
 import io.github.distributedsupervisor.internal.transactions.MessageTable;
 import io.github.distributedsupervisor.internal.transactions.MessageTable.Head;
+import io.github.distributedsupervisor.internal.transactions.StoredMessage;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -161,6 +162,18 @@ class ServerBacklogsIT {
                 table -> assertThat(table.readyHeads(NOW, "", 3_000))
                         .endsWith(new Head("b:1", 0))
                         .hasSize(postgres || count < 1_000 ? 1 : count + 1));
+    }
+
+    @Test
+    void oneMessageIsFoundByItsIdBesideRetriesThatHaveJustBecomeDue() {
+        insert("mail:events", 20_000, 1);
+        sql.execute("UPDATE supervised_message SET due_at = 1");
+        analyze();
+        sql.execute("UPDATE supervised_message SET due_at = 0");
+        StoredMessage gone = new StoredMessage(-1, "other:1", 1, new byte[0], null);
+
+        assertThat(costOf("one message", table -> assertThat(table.drop(gone)).isFalse()))
+                .isLessThan(30);
     }
 
     @Test

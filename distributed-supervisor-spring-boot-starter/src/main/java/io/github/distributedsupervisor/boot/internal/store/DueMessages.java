@@ -21,8 +21,8 @@ record DueMessages(Statements statements, String table, Owner owner, Owner pause
 
     static final String DUE = Owner.WHERE + " AND due_at = 0";
 
-    /** An id can be used again after a restore. */
-    static final String THIS_ONE = " WHERE id = ? AND receiver = ? AND due_since = ? AND due_at = 0";
+    /** An id can be used again after a restore. The sum keeps the planner from a partial index that it takes for empty. */
+    static final String THIS_ONE = " WHERE id = ? AND receiver = ? AND due_since = ? AND due_at + 0 = 0";
 
     private static final String BEGINNING = "SUBSTRING(content FROM 1 FOR " + SMALL_BYTES + ")";
     private static final String COLUMNS = "SELECT id, receiver, due_since, attempts, retry_at, failure, ";
