@@ -13,6 +13,7 @@ import io.github.distributedsupervisor.SupervisorNode;
 import io.github.distributedsupervisor.exception.SupervisorException;
 import io.github.distributedsupervisor.internal.state.ChildChange;
 import io.github.distributedsupervisor.internal.support.Settings;
+import io.github.distributedsupervisor.internal.transactions.JobContext;
 import io.github.distributedsupervisor.internal.transactions.SupervisorOfChild;
 import java.time.Duration;
 import java.time.Instant;
@@ -28,7 +29,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The {@link ChildContext} of a child process. */
-final class ProcessContext implements ChildContext {
+final class ProcessContext implements ChildContext, JobContext {
 
     /** Limits the size of a record, which contains all reminders of its child. */
     private static final int MOST_REMINDERS = 10_000;
@@ -90,8 +91,18 @@ final class ProcessContext implements ChildContext {
         return received == null ? ChildContext.super.messageId() : received.key();
     }
 
+    @Override
+    public long failedOverAt() {
+        return parts.owner().owner().failedOverAt(name());
+    }
+
+    @Override
+    public Defaults defaults() {
+        return services.calls().defaults();
+    }
+
     private boolean hasNewDefaults() {
-        return services.calls().defaults().includes(Defaults.V0_4);
+        return defaults().includes(Defaults.V0_4);
     }
 
     @Override

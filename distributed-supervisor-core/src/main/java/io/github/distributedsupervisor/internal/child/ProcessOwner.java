@@ -90,6 +90,11 @@ public interface ProcessOwner {
         return false;
     }
 
+    /** See {@link Reception#failedOverAt}. Any thread. */
+    default long failedOverAt(String name) {
+        return 0;
+    }
+
     /** Whether the child has had no instance before this one. Any thread. */
     default boolean isFirst(String name, long incarnation) {
         return false;

@@ -427,6 +427,12 @@ public class ChildHost implements ProcessOwner {
     }
 
     @Override
+    public long failedOverAt(String name) {
+        HostedChild child = find(name);
+        return child == null ? 0 : child.failedOverAt;
+    }
+
+    @Override
     public Reception receptionOf(String name, MessagePolicies policies) {
         HostedChild child = find(name);
         if (child == null) {

@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 
 /**
  * Remembers with which initial delay the first run of each schedule was planned, so that a node can see that its own
- * delay differs. It is the state of a {@link ScheduledJob}.
+ * delay differs. It is part of the state of a {@link ScheduledJob}.
  */
 final class FirstRuns {
 

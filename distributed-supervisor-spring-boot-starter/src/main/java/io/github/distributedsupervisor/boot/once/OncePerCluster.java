@@ -46,8 +46,9 @@ import java.lang.annotation.Target;
  * <ul>
  *   <li>A run ends when the returned {@code CompletableFuture}, {@code Mono} or {@code Flux} completes. Runs of one
  *       method never overlap.
- *   <li>Each method has a thread outside {@code child-threads}, so neither jobs nor children delay it. A custom
- *       scheduler runs it on its own threads.
+ *   <li>Each method has a thread outside {@code child-threads}, so neither jobs nor children delay it.
+ *       Different methods therefore run at the same time, even if Spring's scheduler has one thread. Only a scheduler
+ *       that is neither Spring's nor based on an executor of the JDK runs them on its own threads.
  *   <li>Each run writes to the cluster. A run of more than 30 s logs a warning.
  *   <li>With {@code distributed-supervisor.enabled: false}, each node runs everything.
  * </ul>

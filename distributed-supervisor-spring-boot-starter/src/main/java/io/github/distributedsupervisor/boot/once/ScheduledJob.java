@@ -2,9 +2,12 @@ package io.github.distributedsupervisor.boot.once;
 
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.ChildContext;
+import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.Due;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.SupervisedChild;
+import io.github.distributedsupervisor.internal.support.LogText;
+import io.github.distributedsupervisor.internal.transactions.JobContext;
 import io.github.distributedsupervisor.internal.transactions.WorkInterruptedException;
 import java.lang.reflect.UndeclaredThrowableException;
 import java.time.Duration;
@@ -14,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
 import org.springframework.core.NestedExceptionUtils;
 
 /**
@@ -23,6 +27,8 @@ import org.springframework.core.NestedExceptionUtils;
  */
 @SupervisedChild(answers = RuntimeException.class)
 class ScheduledJob implements Child, Stateful<String> {
+
+    private static final Logger LOG = LogText.logger(ScheduledJob.class);
 
     /**
      * The due time for a schedule without further runs. Its reminder is kept, so that {@link #begin} does not plan it
@@ -35,6 +41,7 @@ class ScheduledJob implements Child, Stateful<String> {
 
     private final Runner runner;
     private final FirstRuns firstRuns = new FirstRuns();
+    private LostRun lostRun = LostRun.NONE;
     private @Nullable ChildContext context;
 
     /** The run whose successor is not planned yet. */
@@ -86,6 +93,13 @@ class ScheduledJob implements Child, Stateful<String> {
                 context().remind(name, first);
                 firstRuns.planned(name, first, schedule.initialDelay());
                 context().checkpoint(); // also an empty state, so that a stop has nothing left to save
+            } else if (due.equals(NEVER)) {
+                LOG.warn(
+                        "The job '{}' has no further run for its schedule '{}'. A schedule outlasts deployments, so a"
+                                + " one-time task runs only once in the life of the cluster. To run it at each start,"
+                                + " remove @OncePerCluster.",
+                        context().name(),
+                        name);
             }
         });
     }
@@ -96,12 +110,20 @@ class ScheduledJob implements Child, Stateful<String> {
 
     @Override
     public String captureState() {
-        return firstRuns.toText();
+        String text = firstRuns.toText();
+        return lostRun.equals(LostRun.NONE) ? text : (lostRun.toLine() + "\n" + text).stripTrailing();
     }
 
     @Override
     public void restoreState(String state) {
-        firstRuns.read(state);
+        state.lines().forEach(line -> {
+            LostRun lost = LostRun.of(line);
+            if (lost == null) {
+                firstRuns.read(line);
+            } else {
+                lostRun = lost;
+            }
+        });
     }
 
     @Override
@@ -113,6 +135,7 @@ class ScheduledJob implements Child, Stateful<String> {
         running = new Running(due, schedule, System.nanoTime());
         boolean putOff = false;
         try {
+            checkLosses(due.scheduledFor());
             runner.run(
                     new ScheduledRun(
                             context().name(), due.scheduledFor(), context().incarnation()),
@@ -128,13 +151,38 @@ class ScheduledJob implements Child, Stateful<String> {
             // the report of the run names the method's own exception
             throw e instanceof UndeclaredThrowableException && e.getCause() instanceof Exception checked ? checked : e;
         } catch (Error e) {
-            if (e instanceof VirtualMachineError && !(e instanceof StackOverflowError)) {
+            if (e instanceof VirtualMachineError && !(e instanceof StackOverflowError) && contained() == null) {
                 throw e;
             }
             throw new IllegalStateException(e); // as an answer, which does not crash the child
         } finally {
             planOnce(putOff);
         }
+    }
+
+    /** Saves each failover before the run is repeated, and gives up a run that seems to kill its nodes. */
+    private void checkLosses(Instant run) {
+        JobContext node = contained();
+        if (node == null) {
+            return;
+        }
+        LostRun saved = lostRun;
+        lostRun = saved.before(run, node.failedOverAt());
+        if (!lostRun.equals(saved)) {
+            context().schedule(Duration.ZERO, context()::checkpoint); // outside the transaction of the run
+            throw new RunPutOffException();
+        }
+        if (lostRun.givesUp(run)) {
+            throw new IllegalStateException("the run of job '" + context().name() + "' that was due at " + run
+                    + " is given up on node '" + context().node().name() + "', because " + lostRun.losses()
+                    + " nodes were lost during it. Look for an OutOfMemoryError or a kill. The next run is at its usual"
+                    + " time, and the action run-now starts one earlier");
+        }
+    }
+
+    /** Null unless a run that harms its node ends like any other failed run, as it does with v0.6. */
+    private @Nullable JobContext contained() {
+        return context instanceof JobContext node && node.defaults().includes(Defaults.V0_6) ? node : null;
     }
 
     /** Sets the reminder of the current run again, unless that is done. */

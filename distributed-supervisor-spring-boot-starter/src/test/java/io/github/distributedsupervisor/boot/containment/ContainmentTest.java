@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.distributedsupervisor.ChildInfo;
 import io.github.distributedsupervisor.SupervisorNode;
 import io.github.distributedsupervisor.boot.Clusters;
-import io.github.distributedsupervisor.operations.SupervisorOperations;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -84,18 +83,7 @@ class ContainmentTest extends ListenerCases {
         messagesTo(id + 0).plain("plain-message");
         messagesTo(id + 1).transactional("transactional-message");
         machine(id + 2).remind("reminder");
-        for (String job : List.of("plain-job", "transactional-job")) {
-            SupervisorOperations operations = cluster.supervisor(0).operations();
-            await().ignoreExceptions()
-                    .until(() -> operations.runNow(
-                            job,
-                            operations
-                                    .child(job)
-                                    .orElseThrow()
-                                    .schedules()
-                                    .get(0)
-                                    .name()));
-        }
+        List.of("plain-job", "transactional-job").forEach(this::runNow);
         await().until(() -> begun.containsAll(all));
 
         cluster.stop(0);

@@ -8,6 +8,7 @@ import io.github.distributedsupervisor.exception.RetryLaterException;
 import io.github.distributedsupervisor.operations.FailedMessage;
 import java.io.IOException;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
@@ -147,6 +148,27 @@ abstract class ListenerCases extends EntityCases {
             provider.complete(true);
         }
         cluster.awaitMessages();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"plain-job", "transactional-job"})
+    void aJobThatRunsOutOfMemoryFailsOnlyThatRun(String job) {
+        AtomicInteger runs = new AtomicInteger();
+        Plant.STEPS.put(job, () -> {
+            insert();
+            if (runs.incrementAndGet() <= 2) {
+                throw new OutOfMemoryError("too large");
+            }
+        });
+
+        for (String failure : List.of("too large", "too large", "")) {
+            assertThat(Objects.toString(awaitRun(job, runNow(job)).failure(), ""))
+                    .contains(failure)
+                    .matches(text -> text.isEmpty() == failure.isEmpty());
+        }
+
+        assertThat(runs).hasValue(3);
+        assertThat(rows()).isOne();
     }
 
     @Test

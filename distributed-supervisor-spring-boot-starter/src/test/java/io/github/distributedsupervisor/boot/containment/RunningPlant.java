@@ -5,10 +5,12 @@ import static io.github.distributedsupervisor.boot.Clusters.await;
 import io.github.distributedsupervisor.boot.Clusters;
 import io.github.distributedsupervisor.boot.containment.Plant.Machine;
 import io.github.distributedsupervisor.boot.containment.Plant.Step;
+import io.github.distributedsupervisor.operations.ChildReport;
 import io.github.distributedsupervisor.operations.FailedMessage;
 import io.github.distributedsupervisor.operations.MessageOperations;
 import io.github.distributedsupervisor.test.SupervisorCluster;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -100,6 +102,27 @@ abstract class RunningPlant {
 
     void publish(String listener, String step) {
         publish(new Plant.Task(listener, step));
+    }
+
+    private ChildReport.ScheduleReport scheduleOf(String job) {
+        return cluster.supervisor()
+                .operations()
+                .child(job)
+                .orElseThrow()
+                .schedules()
+                .get(0);
+    }
+
+    /** Starts a run of a job. Returns the end of the run before it. */
+    Optional<ChildReport.RunReport> runNow(String job) {
+        ChildReport.ScheduleReport schedule = await().ignoreExceptions().until(() -> scheduleOf(job), any -> true);
+        await().ignoreExceptions().until(() -> cluster.supervisor().operations().runNow(job, schedule.name()));
+        return Optional.ofNullable(schedule.last());
+    }
+
+    ChildReport.RunReport awaitRun(String job, Optional<ChildReport.RunReport> earlier) {
+        return await().ignoreExceptions()
+                .until(() -> scheduleOf(job).last(), last -> last != null && !earlier.equals(Optional.of(last)));
     }
 
     static String step(Step step) {
