@@ -1,10 +1,15 @@
 package io.github.distributedsupervisor.boot.once;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.time.Duration;
 import java.time.Instant;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts the nodes that were lost while one run of a job was due, because that run may have killed them.
+ * Counts the nodes that were lost while one run of a job was due, because that run may have killed them. It may as
+ * well be harmless, so it is only delayed, and never given up.
  *
  * @param failedOverAt the last failover that was counted, in epoch millis
  */
@@ -13,21 +18,33 @@ record LostRun(Instant due, int losses, long failedOverAt) {
     static final LostRun NONE = new LostRun(Instant.EPOCH, 0, 0);
 
     /** One or two are usual in a deployment that kills its processes. */
-    private static final int MOST_LOSSES = 3;
+    private static final int LOSSES_WITHOUT_DELAY = 2;
+
+    private static final Duration FIRST_DELAY = Duration.ofMinutes(5);
+    private static final int MOST_DOUBLINGS = 3;
 
     /** Release 0.5.0 reads a line with this mark as the first run of an unknown schedule, and drops it. */
     private static final String MARK = " PT0S ~lost ";
 
-    /** Returns what is known before an attempt of a run, on a node that has had the job since this failover. */
-    LostRun before(Instant run, long failover) {
-        if (failover == failedOverAt || run.toEpochMilli() >= failover) {
+    /**
+     * Returns what is known before an attempt of a run, on a node that has had the job since this failover. A loss during
+     * the delay does not count, so a job that kills nodes cannot keep another one waiting.
+     */
+    LostRun before(String job, Instant run, long failover) {
+        if (failover == failedOverAt || !Instant.ofEpochMilli(failover).isAfter(notBefore(job, run))) {
             return this;
         }
         return new LostRun(run, run.equals(due) ? losses + 1 : 1, failover);
     }
 
-    boolean givesUp(Instant run) {
-        return run.equals(due) && losses >= MOST_LOSSES;
+    /** The delay is up to twice as long, depending on the name, so that jobs which were lost together run apart. */
+    Instant notBefore(String job, Instant run) {
+        if (!run.equals(due) || losses <= LOSSES_WITHOUT_DELAY) {
+            return run;
+        }
+        long millis = FIRST_DELAY.toMillis() << Math.min(losses - LOSSES_WITHOUT_DELAY - 1, MOST_DOUBLINGS);
+        long spread = UUID.nameUUIDFromBytes((job + losses).getBytes(UTF_8)).getLeastSignificantBits();
+        return Instant.ofEpochMilli(failedOverAt + millis + Math.floorMod(spread, millis));
     }
 
     String toLine() {

@@ -21,7 +21,8 @@ import java.lang.annotation.Target;
  * }</pre>
  *
  * <p><b>A scheduled method</b> runs on one node each time it is due, and its runs never overlap. When its node leaves,
- * the current run finishes first. When its node dies, another node repeats the current run. If runs were due while no
+ * the current run finishes first. When its node dies, another node repeats the current run. With the defaults
+ * v0.6, it waits 5 to 80 minutes if three or more nodes were lost during that run. If runs were due while no
  * node could run the method, one late run replaces all of them. The {@code ErrorHandler} of the scheduler gets an
  * exception, and the next run is at its normal time. {@link ScheduledRun} tells the method which run it is.
  *

@@ -6,6 +6,7 @@ import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.Due;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.SupervisedChild;
+import io.github.distributedsupervisor.exception.RetryLaterException;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.transactions.JobContext;
 import io.github.distributedsupervisor.internal.transactions.WorkInterruptedException;
@@ -160,27 +161,35 @@ class ScheduledJob implements Child, Stateful<String> {
         }
     }
 
-    /** Saves each failover before the run is repeated, and gives up a run that seems to kill its nodes. */
+    /** Saves each failover before the run is repeated, and delays a run that seems to kill its nodes. */
     private void checkLosses(Instant run) {
         JobContext node = contained();
         if (node == null) {
             return;
         }
         LostRun saved = lostRun;
-        lostRun = saved.before(run, node.failedOverAt());
+        lostRun = saved.before(context().name(), run, node.failedOverAt());
         if (!lostRun.equals(saved)) {
             context().schedule(Duration.ZERO, context()::checkpoint); // outside the transaction of the run
             throw new RunPutOffException();
         }
-        if (lostRun.givesUp(run)) {
-            throw new IllegalStateException("the run of job '" + context().name() + "' that was due at " + run
-                    + " is given up on node '" + context().node().name() + "', because " + lostRun.losses()
-                    + " nodes were lost during it. Look for an OutOfMemoryError or a kill. The next run is at its usual"
-                    + " time, and the action run-now starts one earlier");
+        Instant notBefore = lostRun.notBefore(context().name(), run);
+        Duration delay = Duration.between(context().now(), notBefore);
+        if (notBefore.isAfter(run) && !delay.isNegative()) {
+            LOG.error(
+                    "The run of job '{}' that was due at {} waits on node '{}' until {}, because {} nodes were lost since"
+                            + " then. If it kills them, for example with an OutOfMemoryError, pause the job until it is"
+                            + " fixed. If deployments kill them, lengthen their grace period.",
+                    context().name(),
+                    run,
+                    context().node().name(),
+                    notBefore,
+                    lostRun.losses());
+            throw RetryLaterException.after(delay.plusMillis(1), "it may have killed " + lostRun.losses() + " nodes");
         }
     }
 
-    /** Null unless a run that harms its node ends like any other failed run, as it does with v0.6. */
+    /** Null with defaults before v0.6, which repeat a run that harms its node at once. */
     private @Nullable JobContext contained() {
         return context instanceof JobContext node && node.defaults().includes(Defaults.V0_6) ? node : null;
     }

@@ -104,7 +104,7 @@ abstract class RunningPlant {
         publish(new Plant.Task(listener, step));
     }
 
-    private ChildReport.ScheduleReport scheduleOf(String job) {
+    ChildReport.ScheduleReport scheduleOf(String job) {
         return cluster.supervisor()
                 .operations()
                 .child(job)

@@ -4,14 +4,16 @@ import static io.github.distributedsupervisor.boot.Clusters.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.distributedsupervisor.boot.Clusters;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
+import org.springframework.boot.test.system.CapturedOutput;
 
-/** A run that takes its node down is repeated twice, and then lets the application and the later runs go on. */
+/** A run that takes its node down is repeated twice, and then waits, so that the application can go on. */
 @EnabledIf(Clusters.HAS_SERVER)
 class ServerJobLossIT extends RunningPlant {
 
@@ -22,8 +24,12 @@ class ServerJobLossIT extends RunningPlant {
         return Clusters.server();
     }
 
+    private List<Instant> dueTimes() {
+        return JOBS.stream().map(job -> scheduleOf(job).next()).toList();
+    }
+
     @Test
-    void aRunIsGivenUpAfterThreeLostNodes() throws InterruptedException {
+    void aRunWaitsAfterThreeLostNodes(CapturedOutput log) throws InterruptedException {
         AtomicInteger attempts = new AtomicInteger();
         CompletableFuture<Boolean> over = new CompletableFuture<>();
         JOBS.forEach(job -> Plant.STEPS.put(job, () -> {
@@ -32,6 +38,8 @@ class ServerJobLossIT extends RunningPlant {
         }));
         try {
             JOBS.forEach(this::runNow);
+            await().until(() -> attempts.get() == JOBS.size());
+            List<Instant> due = dueTimes();
             for (int losses = 0; losses < 3; losses++) {
                 int expected = JOBS.size() * (losses + 1);
                 await().until(() -> attempts.get() == expected);
@@ -40,12 +48,9 @@ class ServerJobLossIT extends RunningPlant {
                 Clusters.withoutWeb(() -> cluster.start(0));
             }
 
-            JOBS.forEach(
-                    job -> assertThat(awaitRun(job, Optional.empty()).failure()).contains("3 nodes were lost"));
-            assertThat(attempts).hasValue(3 * JOBS.size());
-
-            Plant.STEPS.clear();
-            JOBS.forEach(job -> assertThat(awaitRun(job, runNow(job)).failure()).isNull());
+            await().until(() -> JOBS.stream().allMatch(job -> log.getAll().contains("The run of job '" + job + "'")));
+            await().during(Duration.ofSeconds(3)).until(() -> attempts.get() == 3 * JOBS.size());
+            assertThat(dueTimes()).isEqualTo(due);
         } finally {
             over.complete(true);
         }

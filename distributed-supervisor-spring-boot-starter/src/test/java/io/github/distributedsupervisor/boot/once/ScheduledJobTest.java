@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.boot.once;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.distributedsupervisor.ChildStatus;
+import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.test.ChildProbe;
 import io.github.distributedsupervisor.test.ChildTest;
 import java.io.IOError;
@@ -82,6 +83,26 @@ class ScheduledJobTest {
         job.advance(Duration.ofMinutes(3));
 
         assertThat(runs).containsExactly(ONE, ONE);
+    }
+
+    @Test
+    void runThatHasLostThreeNodesIsDelayedAndKeepsItsTime() {
+        ChildProbe<ScheduledJob> lost = ChildProbe.of(
+                        ScheduledJob.class, arguments -> new ScheduledJob(List.of(hourly())))
+                .defaults(Defaults.V0_6)
+                .start();
+        lost.child().restoreState(new LostRun(ONE, 3, ONE.toEpochMilli()).toLine());
+        lost.move();
+
+        lost.advance(Duration.ofMinutes(62));
+        lost.move();
+        lost.advance(Duration.ofMinutes(2));
+        assertThat(runs).isEmpty();
+
+        lost.advance(Duration.ofMinutes(7));
+        assertThat(runs).containsExactly(ONE);
+        lost.advance(Duration.ofHours(1));
+        assertThat(runs).containsExactly(ONE, ONE.plusSeconds(3600));
     }
 
     @Test
