@@ -20,6 +20,9 @@ record LostRun(Instant due, int losses, long failedOverAt) {
     /** One or two are usual in a deployment that kills its processes. */
     private static final int LOSSES_WITHOUT_DELAY = 2;
 
+    /** The takeover of a run that has begun takes longer, so a fast failover between two runs saves nothing. */
+    private static final long TAKEOVER_MILLIS = 3_000;
+
     private static final Duration FIRST_DELAY = Duration.ofMinutes(5);
     private static final int MOST_DOUBLINGS = 3;
 
@@ -31,7 +34,7 @@ record LostRun(Instant due, int losses, long failedOverAt) {
      * the delay does not count, so a job that kills nodes cannot keep another one waiting.
      */
     LostRun before(String job, Instant run, long failover) {
-        if (failover == failedOverAt || !Instant.ofEpochMilli(failover).isAfter(notBefore(job, run))) {
+        if (failover == failedOverAt || failover < notBefore(job, run).toEpochMilli() + TAKEOVER_MILLIS) {
             return this;
         }
         return new LostRun(run, run.equals(due) ? losses + 1 : 1, failover);
