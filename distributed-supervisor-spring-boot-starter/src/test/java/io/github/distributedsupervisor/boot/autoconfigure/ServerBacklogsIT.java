@@ -173,7 +173,7 @@ class ServerBacklogsIT {
         StoredMessage gone = new StoredMessage(-1, "other:1", 1, new byte[0], null);
 
         assertThat(costOf("one message", table -> assertThat(table.drop(gone)).isFalse()))
-                .isLessThan(30);
+                .isLessThan(costOf("opening the store", table -> {}) + 20);
     }
 
     @Test
