@@ -417,6 +417,10 @@ final class TurnTransaction implements Transaction {
 
     @Override
     public String explain(Throwable failure) {
+        if (failure instanceof OptimisticLockingFailureException) {
+            return ". If the version comes from the caller, no retry can succeed. Then compare the versions yourself, and"
+                    + " throw an exception with the status 409";
+        }
         return !isOverdue()
                 ? ""
                 : ". The transaction was open for more than " + limitSeconds

@@ -278,7 +278,7 @@ abstract class TransactionsContract {
 
         assertThatThrownBy(() -> account.depositWithoutReceipt(key, 20))
                 .isInstanceOf(RetryLaterException.class)
-                .hasMessageContaining("OptimisticLocking");
+                .hasMessageContainingAll("OptimisticLocking", "If the version comes from the caller");
         shop.assertBooked(id, 100);
         assertThat(stockOf(id)).isEqualTo(50);
 
