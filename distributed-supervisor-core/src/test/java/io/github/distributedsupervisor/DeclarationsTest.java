@@ -8,18 +8,23 @@ import static org.awaitility.Awaitility.await;
 import io.github.distributedsupervisor.operations.SpecDifference;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A second version of an application arrives in a rolling update, or after a stop of all nodes. */
 @Tag("slow")
 class DeclarationsTest {
 
+    private static final String JOB = "once-per-cluster:report";
+
+    private final AtomicInteger runs = new AtomicInteger();
     private final MemoryStore store = new MemoryStore();
     private final LogLines log = new LogLines();
     private Defaults defaults = TestCluster.NEWEST;
@@ -27,8 +32,25 @@ class DeclarationsTest {
     private final TestCluster cluster = new TestCluster(builder -> builder.defaults(defaults)
             .store(store)
             .childType(MailerChild.class)
+            .childType(JOB, arguments -> new Job())
             .onDemand(template)
             .joinLater());
+
+    /** Plans its run in ten minutes, unless one is planned. */
+    private final class Job implements Child {
+
+        @Override
+        public void onStart(ChildContext context) {
+            if (context.reminders().isEmpty()) {
+                context.remind("run", Duration.ofMinutes(10));
+            }
+        }
+
+        @Override
+        public void onSchedule(Due due) {
+            runs.incrementAndGet();
+        }
+    }
 
     @AfterEach
     void stop() {
@@ -89,6 +111,27 @@ class DeclarationsTest {
         await().until(() -> call("changed", "get").equals("one 1"));
         assertThat(call("removed", "get")).isEqualTo("one 1");
         awaitDifferences("added");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"V0_6, 12, 1", "V0_6, 600, 0", "V0_5, 600, 1"})
+    void aJobThatWasSwitchedOffDoesNotMakeUpForItsRuns(Defaults chosen, int minutesOff, int lateRuns) {
+        defaults = chosen;
+        ChildSpec job = ChildSpec.of(JOB).name("report");
+        deploy(job);
+        stopOldest();
+        deploy();
+        await().until(() -> cluster.first().operations().differences().stream()
+                .anyMatch(each -> each.toString().contains("was stopped")));
+        cluster.setClocksForward(Duration.ofMinutes(minutesOff).toMillis());
+
+        deploy(job);
+        awaitStatus("report", ChildStatus.RUNNING);
+
+        await().during(TestCluster.SWEEP.multipliedBy(2)).until(() -> runs.get() == lateRuns);
+        assertThat(log.with("leaves out its runs")).hasSize(1 - lateRuns);
+        cluster.setClocksForward(Duration.ofMinutes(11).toMillis());
+        await().until(() -> runs.get() == 1);
     }
 
     @ParameterizedTest
