@@ -21,6 +21,9 @@ public record RestartIntensity(int maxRestarts, Duration within) {
      * once is restarted for more than eight minutes before it is quarantined, so a short outage of a database does not
      * quarantine it. A child whose start takes several seconds until it fails never restarts that often. It is
      * restarted about every five minutes, without an end.
+     *
+     * <p>From {@link Defaults#V0_6} on, a limit with these two values quarantines only a child whose state cannot be read.
+     * After other failures the restarts go on, and an on-demand child that may sleep waits for its next message.
      */
     public static final RestartIntensity DEFAULT = new RestartIntensity(10, Duration.ofMinutes(10));
 

@@ -86,7 +86,8 @@ final class ChildLife {
         this.owner = owner;
         this.control = parts.threads().control();
         this.time = parts.time();
-        this.restarts = new CrashRestarts(parts.settings().restartBackOff(), time);
+        this.restarts = new CrashRestarts(
+                parts.settings().restartBackOff(), parts.settings().behaviour().defaults(), time);
         this.departures = new Departures(time, parts.settings().drainTimeout());
         this.fencing = new Fencing(parts.records(), parts.threads());
         this.abandoned = new AbandonedChildren(events);
@@ -298,10 +299,18 @@ final class ChildLife {
         CrashRestarts.Decision decision = restarts.decide(
                 child.record(), child.process().instanceEnd(), failure, child.ends(time.millis()), child.rollbacks);
         child.rollbacks = decision.rollbacks();
-        if (decision.quarantine()) {
-            quarantine(child, decision.history());
-            return;
+        switch (decision.next()) {
+            case RESTART -> backOff(child, decision, failure);
+            case SLEEP ->
+                write(
+                        child,
+                        record -> record.resting(decision.history(), time.epochMillis()),
+                        () -> forget(child, null));
+            case QUARANTINE -> quarantine(child, decision.history());
         }
+    }
+
+    private void backOff(HostedChild child, CrashRestarts.Decision decision, @Nullable ChildFailure failure) {
         boolean quorum = parts.settings().quorum().isOn();
         write(child, record -> record.restarting(decision.history(), quorum, time.epochMillis()), () -> {
             if (child.leaving()) {

@@ -1,25 +1,29 @@
 package io.github.distributedsupervisor.internal.host;
 
 import io.github.distributedsupervisor.ChildFailure;
+import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.Restart;
 import io.github.distributedsupervisor.RestartBackOff;
 import io.github.distributedsupervisor.RestartIntensity;
 import io.github.distributedsupervisor.exception.ChildStateUnreadableException;
 import io.github.distributedsupervisor.internal.child.InstanceEnd;
 import io.github.distributedsupervisor.internal.child.RestartDelay;
+import io.github.distributedsupervisor.internal.decisions.UnreadableStates;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.ReceiptFrame;
 import io.github.distributedsupervisor.internal.records.RestartHistory;
 import io.github.distributedsupervisor.internal.records.SpecNotes;
+import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.support.FatalError;
 import io.github.distributedsupervisor.internal.support.Time;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Decides when a child restarts that has crashed or stopped by itself. The delay grows with each crash. A child that
- * restarts too often goes into quarantine.
+ * restarts too often goes into quarantine. From {@code v0.6} on, the default limit does so only for a state that cannot be
+ * read, because other causes, such as a provider that is down, end without an operator.
  */
-record CrashRestarts(RestartBackOff backOff, Time time) {
+record CrashRestarts(RestartBackOff backOff, Defaults defaults, Time time) {
 
     /** Slows a child down that sends itself a failing message in {@code onStart}. */
     private static final long SHORTEST_LIFE_MILLIS = 50;
@@ -27,8 +31,15 @@ record CrashRestarts(RestartBackOff backOff, Time time) {
     private static final long SETBACK_MILLIS = 1_000;
     private static final int MOST_SETBACKS = 6;
 
-    /** The new history of the child, and whether it goes into quarantine or restarts after a delay. */
-    record Decision(RestartHistory history, boolean quarantine, long delayMillis, Rollbacks rollbacks) {}
+    enum Next {
+        RESTART,
+        /** Its next message or reminder tries again, so a child that nobody needs takes no memory. */
+        SLEEP,
+        QUARANTINE
+    }
+
+    /** The new history of the child, what becomes of the child, and the delay of a restart. */
+    record Decision(RestartHistory history, Next next, long delayMillis, Rollbacks rollbacks) {}
 
     /**
      * What the host remembers of the instances that rollbacks have ended. The back-off of crashes sees them as one.
@@ -73,7 +84,7 @@ record CrashRestarts(RestartBackOff backOff, Time time) {
             pause = Math.min(RestartDelay.millis(RestartBackOff.DEFAULT, record.name(), setbacks), SETBACK_MILLIS);
         }
         RestartHistory history = end.reported() ? record.history().restartedUncounted(failure) : record.history();
-        return new Decision(history, false, pause, new Rollbacks(allMillis, setbacks, pause));
+        return new Decision(history, Next.RESTART, pause, new Rollbacks(allMillis, setbacks, pause));
     }
 
     private Decision counted(ChildRecord record, @Nullable ChildFailure failure, long ranMillis) {
@@ -82,9 +93,25 @@ record CrashRestarts(RestartBackOff backOff, Time time) {
         RestartHistory history = record.history().restarted(failures, failure, intensity, time.epochMillis());
         return new Decision(
                 history,
-                history.exceeds(intensity) || endangersNodes(failure, history),
+                next(record.spec(), failure, history),
                 RestartDelay.millis(backOff, record.name(), failures),
                 Rollbacks.NONE);
+    }
+
+    private Next next(StoredSpec spec, @Nullable ChildFailure failure, RestartHistory history) {
+        if (endangersNodes(failure, history)) {
+            return Next.QUARANTINE;
+        }
+        if (!history.exceeds(spec.intensity())) {
+            return Next.RESTART;
+        }
+        if (!defaults.includes(Defaults.V0_6)
+                || !spec.intensity().equals(RestartIntensity.DEFAULT)
+                || UnreadableStates.caused(failure)) {
+            return Next.QUARANTINE;
+        }
+        boolean wakesOnDemand = spec.notes().origin() == SpecNotes.Origin.TEMPLATE && spec.passivateMillis() > 0;
+        return wakesOnDemand ? Next.SLEEP : Next.RESTART;
     }
 
     /** Whether the child has caused a fatal error of the JVM for at least the second time. */

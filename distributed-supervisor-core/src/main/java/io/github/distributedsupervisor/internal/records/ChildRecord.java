@@ -355,6 +355,11 @@ public record ChildRecord(
                 .with(incarnation, established, newState != null ? newState : state, historyOfLeaving(now));
     }
 
+    /** Puts a child to sleep that keeps failing. Its next message starts it with all its restarts. */
+    public ChildRecord resting(RestartHistory newHistory, long now) {
+        return change(Phase.PASSIVE, null, null, now).with(incarnation, established, state, newHistory.reset());
+    }
+
     /** Makes the child claimable again, after a quarantine or a sleep. */
     public ChildRecord resumed(@Nullable String newTarget, long now) {
         RestartHistory newHistory = phase == Phase.QUARANTINED ? history.reset() : history.stable();

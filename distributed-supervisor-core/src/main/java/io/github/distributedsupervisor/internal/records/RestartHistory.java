@@ -46,7 +46,9 @@ public record RestartHistory(
         List<Long> times = new ArrayList<>(recent);
         times.add(now);
         times.removeIf(time -> time <= begin);
-        return new RestartHistory(restarts + 1, newFailures, times, with(failure), suspicion, movedAt);
+        // one more than the limit shows that it is exceeded
+        List<Long> last = times.subList(Math.max(0, times.size() - intensity.maxRestarts() - 1), times.size());
+        return new RestartHistory(restarts + 1, newFailures, last, with(failure), suspicion, movedAt);
     }
 
     /** Adds a restart that does not count for the intensity. */

@@ -352,7 +352,7 @@ public record SupervisorProperties(
      * Limits and delays for restarts of children. The spec of a child can have a limit of its own.
      *
      * @param maxRestarts Maximum number of restarts of a child within the period. A child that needs more is
-     *     quarantined.
+     *     quarantined. With defaults v0.6, the default limit applies only to a state that cannot be read.
      * @param within Period in which restarts are counted.
      * @param backoff Delays before restarts.
      */

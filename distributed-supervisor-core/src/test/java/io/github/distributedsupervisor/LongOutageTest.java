@@ -1,0 +1,126 @@
+package io.github.distributedsupervisor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Children fail for longer than the default limit of restarts allows, because their provider is down. */
+class LongOutageTest {
+
+    private static final Duration SOON = Duration.ofMillis(5);
+    private static final int LIMIT = RestartIntensity.DEFAULT.maxRestarts();
+
+    private final AtomicInteger failures = new AtomicInteger();
+    private final AtomicInteger polls = new AtomicInteger();
+    private volatile boolean down;
+    private Defaults defaults = TestCluster.NEWEST;
+
+    private final TestCluster cluster = new TestCluster(builder -> builder.defaults(defaults)
+            .childType("poller", arguments -> new Poller())
+            .childType("account", arguments -> new Account())
+            .onDemand(ChildSpec.of("account").passivateAfter(Duration.ofHours(1)))
+            .restartBackOff(new RestartBackOff(SOON, 1, SOON, 0, Duration.ofMinutes(1))));
+
+    private void askProvider() {
+        if (down) {
+            failures.incrementAndGet();
+            throw new IllegalStateException("the provider is down");
+        }
+        polls.incrementAndGet();
+    }
+
+    private final class Poller implements Child {
+
+        @Override
+        public void onStart(ChildContext context) {
+            context.scheduleAtFixedRate(SOON, SOON, LongOutageTest.this::askProvider);
+        }
+    }
+
+    private final class Account implements Child, Stateful<Integer> {
+
+        private int balance;
+
+        @Override
+        public void onStart(ChildContext context) {
+            askProvider();
+        }
+
+        @Override
+        public Object onCall(Object message) {
+            return ++balance;
+        }
+
+        @Override
+        public Integer captureState() {
+            return balance;
+        }
+
+        @Override
+        public void restoreState(Integer state) {
+            balance = state;
+        }
+    }
+
+    @AfterEach
+    void stop() {
+        cluster.close();
+    }
+
+    private void awaitStatus(String name, ChildStatus status) {
+        await().until(() -> cluster.first().whereis(name).orElseThrow().status() == status);
+    }
+
+    @Test
+    void aWorkerContinuesWhenItsProviderIsBack() {
+        DistributedSupervisor supervisor = cluster.add().supervisor();
+        down = true;
+        supervisor.startChild(ChildSpec.of("poller").name("prices"));
+
+        await().until(() -> failures.get() > 3 * LIMIT);
+        down = false;
+
+        await().until(() -> polls.get() > 0);
+        assertThat(supervisor.operations().child("prices").orElseThrow().restartsInWindow())
+                .as("the times of restarts that its record keeps")
+                .isEqualTo(LIMIT + 1);
+    }
+
+    @Test
+    void anOnDemandChildSleepsAndItsNextCallFindsItsState() {
+        DistributedSupervisor supervisor = cluster.add().supervisor();
+        supervisor.call("account:1", "add");
+        down = true;
+
+        var unused = CompletableFuture.runAsync(() -> supervisor.operations().restart("account:1"));
+        await().until(() -> failures.get() > LIMIT);
+        awaitStatus("account:1", ChildStatus.PASSIVE);
+        down = false;
+
+        assertThat(supervisor.<Integer>call("account:1", "add")).isEqualTo(2);
+    }
+
+    @Test
+    void aChosenLimitStillQuarantines() {
+        down = true;
+        cluster.add()
+                .supervisor()
+                .startChild(ChildSpec.of("poller").name("prices").intensity(LIMIT, Duration.ofHours(1)));
+
+        awaitStatus("prices", ChildStatus.QUARANTINED);
+    }
+
+    @Test
+    void earlierDefaultsStillQuarantine() {
+        defaults = Defaults.V0_5;
+        down = true;
+        cluster.add().supervisor().startChild(ChildSpec.of("poller").name("prices"));
+
+        awaitStatus("prices", ChildStatus.QUARANTINED);
+    }
+}
