@@ -33,14 +33,19 @@ final class TransactionQueue {
     /** Null when the child has none. */
     private Permits.@Nullable Permit held;
 
-    /** The request with which a message or run waits, if a call may overtake it. */
-    private volatile Permits.@Nullable Permit overtakable;
-
-    /** The same while no call may overtake it. */
-    private Permits.@Nullable Permit ahead;
+    /** Null unless a message or run waits for a connection. */
+    private volatile @Nullable Request request;
 
     /** The request of each group that a call has overtaken. Its work asks with it again, and so keeps its place. */
     private final List<Permits.Permit> overtaken = new ArrayList<>();
+
+    private enum Place {
+        OVERTAKABLE,
+        /** No call may overtake it. */
+        AHEAD
+    }
+
+    private record Request(Permits.Permit permit, Place place) {}
 
     TransactionQueue(InstanceParts parts) {
         this.parts = parts;
@@ -79,19 +84,23 @@ final class TransactionQueue {
             return;
         }
         if (permit.withdrawals() >= MAX_OVERTAKES && permit.isNext()) {
-            ahead = permit;
+            request = new Request(permit, Place.AHEAD);
             parts.services().timer().after(AHEAD_MILLIS, () -> parts.thread().order(() -> endLead(permit)));
         } else {
-            overtakable = permit;
+            request = new Request(permit, Place.OVERTAKABLE);
         }
     }
 
     private void endLead(Permits.Permit permit) {
-        if (permit.equals(ahead)) {
+        if (new Request(permit, Place.AHEAD).equals(request)) {
             permit.forgetWithdrawals();
-            ahead = null;
-            overtakable = permit;
+            request = new Request(permit, Place.OVERTAKABLE);
         }
+    }
+
+    private Permits.@Nullable Permit overtakable() {
+        Request current = request;
+        return current != null && current.place() == Place.OVERTAKABLE ? current.permit() : null;
     }
 
     private Permits.@Nullable Permit takeOvertaken(Permits needed, String group) {
@@ -105,18 +114,18 @@ final class TransactionQueue {
 
     /** Whether a message or run waits for a connection, and would let a call go first. Can be called on any thread. */
     boolean canGiveWay() {
-        Permits.Permit request = overtakable;
-        return request != null && !request.isGranted();
+        Permits.Permit permit = overtakable();
+        return permit != null && !permit.isGranted();
     }
 
     /** Ends such a wait. Returns false if there is none. */
     boolean giveWay() {
-        Permits.Permit request = overtakable;
-        if (request == null || !request.withdraw()) {
+        Permits.Permit permit = overtakable();
+        if (permit == null || !permit.withdraw()) {
             return false;
         }
-        overtaken.add(request);
-        overtakable = null;
+        overtaken.add(permit);
+        request = null;
         waits = false;
         return true;
     }
@@ -149,8 +158,7 @@ final class TransactionQueue {
     private void goOn(Permits.@Nullable Permit granted) {
         parts.thread().order(() -> {
             held = granted;
-            ahead = null;
-            overtakable = null;
+            request = null;
             waits = false;
         });
     }
