@@ -181,6 +181,9 @@ public final class Messenger {
         Throwable failure;
         try {
             ElasticExecutor.await(completion).run();
+            if (answer.isDone() && !answer.isCompletedExceptionally()) {
+                return answer.get();
+            }
             // answer.get() would replace a CompletionException with its cause
             failure =
                     answer.handleAsync((value, thrown) -> thrown, Runnable::run).get();
