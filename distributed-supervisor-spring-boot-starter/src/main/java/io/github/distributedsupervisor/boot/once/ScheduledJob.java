@@ -13,6 +13,7 @@ import io.github.distributedsupervisor.internal.transactions.WorkInterruptedExce
 import java.lang.reflect.UndeclaredThrowableException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -44,6 +45,7 @@ class ScheduledJob implements Child, Stateful<String> {
     private final FirstRuns firstRuns = new FirstRuns();
     private LostRun lostRun = LostRun.NONE;
     private @Nullable ChildContext context;
+    private boolean begun;
 
     /** The run whose successor is not planned yet. */
     private @Nullable Running running;
@@ -79,15 +81,30 @@ class ScheduledJob implements Child, Stateful<String> {
         started.schedule(Duration.ZERO, this::begin);
     }
 
-    /** Removes the reminders of schedules that no longer exist. Plans new and changed schedules, beginning now. */
+    /**
+     * Plans new and changed schedules, beginning now, and removes the reminders of those that no longer exist. A new schedule
+     * first takes over a run of a removed one that is due or unfinished.
+     */
     private void begin() {
         Map<String, Instant> planned = context().reminders();
-        planned.keySet().stream().filter(name -> !schedules.containsKey(name)).forEach(context()::cancelReminder);
+        List<String> removed = planned.keySet().stream()
+                .filter(name -> !schedules.containsKey(name))
+                .toList();
+        Iterator<Instant> owed = planned.entrySet().stream()
+                .filter(each -> removed.contains(each.getKey())
+                        && !each.getValue().isAfter(context().now()))
+                .map(Map.Entry::getValue)
+                .sorted()
+                .toList()
+                .iterator();
         firstRuns.retain(schedules.keySet());
         schedules.forEach((name, schedule) -> {
             Instant due = planned.get(name);
             Instant now = context().now();
-            if (due == null
+            if (due == null && owed.hasNext()) {
+                context().remind(name, owed.next());
+                context().checkpoint();
+            } else if (due == null
                     || schedule.contradicts(due, now)
                     || firstRuns.isOutdated(name, due, schedule.initialDelay())) {
                 Instant first = nextOf(schedule, PastRun.none(now));
@@ -103,6 +120,11 @@ class ScheduledJob implements Child, Stateful<String> {
                         name);
             }
         });
+        if (!removed.isEmpty()) {
+            removed.forEach(context()::cancelReminder);
+            context().checkpoint();
+        }
+        begun = true;
     }
 
     private static Instant nextOf(Schedule schedule, PastRun last) {
@@ -131,7 +153,10 @@ class ScheduledJob implements Child, Stateful<String> {
     public void onSchedule(Due due) throws Exception {
         Schedule schedule = schedules.get(due.name());
         if (schedule == null) {
-            return; // the schedule was changed or removed
+            if (!begun) {
+                context().remind(due.name(), Due.PUT_OFF); // a changed schedule may take this run over
+            }
+            return;
         }
         running = new Running(due, schedule, System.nanoTime());
         boolean putOff = false;

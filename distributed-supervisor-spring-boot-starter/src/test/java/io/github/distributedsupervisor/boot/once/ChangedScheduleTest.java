@@ -2,6 +2,8 @@ package io.github.distributedsupervisor.boot.once;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.distributedsupervisor.Defaults;
+import io.github.distributedsupervisor.exception.RetryLaterException;
 import io.github.distributedsupervisor.test.ChildProbe;
 import io.github.distributedsupervisor.test.ChildTest;
 import java.time.Duration;
@@ -28,16 +30,24 @@ class ChangedScheduleTest {
     private final List<Duration> runs = new ArrayList<>();
     private Map<String, Object> attributes = Map.of();
     private String property = "";
-    private final ChildProbe<ScheduledJob> job = ChildProbe.of(ScheduledJob.class, arguments -> create());
+    private boolean providerIsDown;
+    private final ChildProbe<ScheduledJob> job =
+            ChildProbe.of(ScheduledJob.class, arguments -> create()).defaults(Defaults.V0_6);
 
     private ScheduledJob create() {
         Schedule schedule = Schedule.of(
                         AnnotationUtils.synthesizeAnnotation(attributes, Scheduled.class, null),
                         text -> text.replace("${property}", property),
-                        () -> runs.add(Duration.between(
-                                MIDNIGHT, ScheduledRun.current().orElseThrow().scheduledFor())))
+                        this::run)
                 .orElseThrow();
         return new ScheduledJob(List.of(schedule));
+    }
+
+    private void run() {
+        if (providerIsDown) {
+            throw new RetryLaterException("the provider is down");
+        }
+        runs.add(Duration.between(MIDNIGHT, ScheduledRun.current().orElseThrow().scheduledFor()));
     }
 
     private void start(Map<String, Object> newAttributes, String value) {
@@ -124,6 +134,31 @@ class ChangedScheduleTest {
         job.advance(Duration.ofMinutes(61));
 
         assertThat(runs.get(runs.size() - 1)).isBetween(last, last.plusMinutes(1));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "cron, 0 0 1 * * *, 0 0 5 * * *, PT5H",
+        "cron, 0 0 1 * * *, '0 0 1,4 * * *', PT4H",
+        "fixedRateString, 1d, 4h, PT5H"
+    })
+    void changedScheduleFinishesTheRunThatIsDue(String attribute, String before, String after, Duration next) {
+        providerIsDown = true;
+        start(
+                attribute.equals("cron")
+                        ? Map.of(attribute, "${property}", "zone", "UTC")
+                        : Map.of(attribute, "${property}", "initialDelayString", "1h"),
+                before);
+        job.advance(Duration.ofMinutes(61));
+
+        deploy(after);
+        deploy(before);
+        deploy(after);
+        providerIsDown = false;
+        job.advance(Duration.ofMinutes(2));
+        job.advance(next.minusHours(1));
+
+        assertThat(runs).containsExactly(Duration.ofHours(1), next);
     }
 
     @Test
