@@ -15,6 +15,8 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.StringJoiner;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -38,6 +40,13 @@ public final class ChildMethods {
             return new ChildMethods(type, methods);
         }
     };
+
+    /** The parameters to which a reflective call widens a number without changing it. */
+    private static final Map<Class<?>, Set<Class<?>>> WIDER = Map.of(
+            Byte.class, Set.of(short.class, int.class, long.class),
+            Short.class, Set.of(int.class, long.class),
+            Integer.class, Set.of(long.class),
+            Float.class, Set.of(double.class));
 
     private final Class<?> type;
     private final Map<String, Method> methods;
@@ -159,10 +168,12 @@ public final class ChildMethods {
                 && IntStream.range(0, types.length)
                         .allMatch(i -> arguments[i] == null
                                 ? !types[i].isPrimitive()
-                                : MethodType.methodType(types[i])
-                                        .wrap()
-                                        .returnType()
-                                        .isInstance(arguments[i]));
+                                : fits(Objects.requireNonNull(arguments[i]), types[i]));
+    }
+
+    private static boolean fits(Object argument, Class<?> parameter) {
+        return MethodType.methodType(parameter).wrap().returnType().isInstance(argument)
+                || WIDER.getOrDefault(argument.getClass(), Set.of()).contains(parameter);
     }
 
     /** A method of {@link Child}. */

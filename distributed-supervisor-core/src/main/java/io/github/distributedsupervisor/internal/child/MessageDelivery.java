@@ -88,7 +88,7 @@ final class MessageDelivery implements Work {
             throw new UncallableException(
                     type.getName() + " has no void method " + read.signature()
                             + " in its interfaces. Deploy a version that has"
-                            + " it, put @FormerName on its successor, or discard the message",
+                            + " it, or discard the message. If only its name has changed, put @FormerName on its successor",
                     null);
         }
         call = Stream.concat(Stream.of(ChildMethods.signatureOf(found)), Arrays.stream(arguments))

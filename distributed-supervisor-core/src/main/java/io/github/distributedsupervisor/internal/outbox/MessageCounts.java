@@ -110,7 +110,7 @@ public final class MessageCounts {
                 : "no node has the child type '" + type + "'";
         if (reported.add(type)) {
             LOG.warn(
-                    "{} durable messages wait, because {}. Deploy a version that can receive them, or discard them",
+                    "{} durable messages wait, because {}. Deploy a version that can receive them, or discard them. If a rollback has undone the renaming of a listener, put that name into a @FormerName on the listener",
                     backlog.due(),
                     cause);
         }
