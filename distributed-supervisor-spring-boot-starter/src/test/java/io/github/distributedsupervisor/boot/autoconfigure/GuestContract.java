@@ -226,9 +226,14 @@ abstract class GuestContract {
         }
 
         restore("shop");
+        // as in the backup of a node that was waiting for lost ones
+        database.sql().update("UPDATE supervisor_group SET wait_millis = 600000");
         Replica elsewhere = start(database, "distributed-supervisor.cluster.lock-directory=" + otherMachine);
         assertThat(elsewhere.role().reason()).contains("standby", "backup", "acceptLostNodes");
-        database.sql().update("UPDATE supervisor_group SET nodes = ?, term = term + 1", RecordsUnderTest.EMPTY_LIST);
+        database.sql()
+                .update(
+                        "UPDATE supervisor_group SET nodes = ?, wait_millis = 0, term = term + 1",
+                        RecordsUnderTest.EMPTY_LIST);
         elsewhere.awaitActiveAmong(1);
         assertThat(elsewhere.add(0, 0)).isEqualTo(5);
     }
