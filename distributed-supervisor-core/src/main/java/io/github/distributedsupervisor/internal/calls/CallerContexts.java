@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.internal.calls;
 
 import io.github.distributedsupervisor.exception.InvalidMessageException;
+import io.github.distributedsupervisor.internal.support.EmptyContext;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.SizeLimits;
 import io.github.distributedsupervisor.spi.ContextPropagator;
@@ -128,8 +129,10 @@ public final class CallerContexts {
     public Map<String, @Nullable Object> identitiesIn(Map<String, String> headers) {
         Map<String, @Nullable Object> identities = new HashMap<>();
         for (ContextPropagator propagator : propagators) {
-            Object value = valueIn(headers, propagator);
-            identities.put(propagator.name(), value == null ? null : propagator.identityOf(value));
+            if (!(propagator instanceof EmptyContext)) {
+                Object value = valueIn(headers, propagator);
+                identities.put(propagator.name(), value == null ? null : propagator.identityOf(value));
+            }
         }
         return identities;
     }

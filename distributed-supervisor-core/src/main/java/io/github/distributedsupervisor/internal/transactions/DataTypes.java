@@ -15,6 +15,7 @@ import java.util.Collection;
 import java.util.Currency;
 import java.util.Date;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -72,6 +73,35 @@ final class DataTypes {
         return fields.isEmpty()
                 ? raw.isSealed() && !isOfJdk(raw)
                 : fields.stream().allMatch(field -> isData(field.getGenericType(), seen));
+    }
+
+    /** Returns the classes outside the JDK that these types declare, at any depth, but not inside a JPA entity. */
+    static Set<Class<?>> partsOf(Type... types) {
+        Set<Class<?>> found = new LinkedHashSet<>();
+        Stream.of(types).forEach(type -> addParts(type, found));
+        return found;
+    }
+
+    private static void addParts(Type type, Set<Class<?>> found) {
+        if (type instanceof ParameterizedType generic) {
+            addParts(generic.getRawType(), found);
+            Stream.of(generic.getActualTypeArguments()).forEach(each -> addParts(each, found));
+        } else if (type instanceof WildcardType wildcard) {
+            addParts(wildcard.getUpperBounds()[0], found);
+        } else if (type instanceof Class<?> raw && raw.isArray()) {
+            addParts(raw.getComponentType(), found);
+        } else if (type instanceof Class<?> raw
+                && !isOfJdk(raw)
+                && found.add(raw)
+                && !isJpaEntity(raw)
+                && !raw.isEnum()) {
+            fieldsOf(raw).forEach(field -> addParts(field.getGenericType(), found));
+        }
+    }
+
+    static boolean isJpaEntity(Class<?> type) {
+        return Stream.of(type.getDeclaredAnnotations())
+                .anyMatch(each -> each.annotationType().getName().equals("jakarta.persistence.Entity"));
     }
 
     /** Whether an object of a class of data can change. */

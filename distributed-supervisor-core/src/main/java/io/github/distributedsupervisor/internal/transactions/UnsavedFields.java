@@ -78,8 +78,13 @@ public final class UnsavedFields {
     /** Returns no fields where the entity's own code may save or load any of them. */
     private static Stream<Field> besideState(Class<?> type) throws NoSuchMethodException {
         if (!Stateful.class.isAssignableFrom(type)) {
-            boolean loads = type.getMethod("onStart", ChildContext.class).getDeclaringClass() != Child.class;
-            return loads ? Stream.empty() : DataTypes.fieldsOf(type);
+            boolean starts = type.getMethod("onStart", ChildContext.class).getDeclaringClass() != Child.class;
+            boolean hasBeans = injectedInto(type).findAny().isPresent()
+                    || DataTypes.fieldsOf(type).anyMatch(UnsavedFields::injects);
+            return starts && hasBeans
+                    ? Stream.empty()
+                    : DataTypes.fieldsOf(type)
+                            .filter(field -> !starts || !field.getName().equals("id"));
         }
         Method capture = type.getMethod("captureState");
         if (capture.getDeclaringClass() == EntityChild.class) {

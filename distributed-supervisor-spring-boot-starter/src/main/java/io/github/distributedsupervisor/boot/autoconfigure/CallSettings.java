@@ -1,12 +1,16 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
+import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.DistributedSupervisorBuilder;
+import io.github.distributedsupervisor.boot.internal.MissingUser;
 import io.github.distributedsupervisor.boot.internal.SecurityPropagator;
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
 import io.github.distributedsupervisor.spi.ContextPropagator;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.function.Supplier;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.security.core.context.SecurityContextHolder;
 import org.springframework.security.core.context.SecurityContextHolderStrategy;
@@ -16,6 +20,8 @@ import org.springframework.util.function.SingletonSupplier;
 
 /** Applies the properties {@code answers}, {@code propagate} and {@code receipts-ignore} to the builders of the supervisors. */
 final class CallSettings {
+
+    private static final String AUTHENTICATION = "org.springframework.security.core.Authentication";
 
     private final ConfigurableListableBeanFactory beanFactory;
     private final List<Runnable> checks = new ArrayList<>();
@@ -38,6 +44,16 @@ final class CallSettings {
             }
         }
         propagate.forEach(name -> builder.propagate(propagatorOf(name, !ignored.contains(name))));
+        if (Defaults.parse(properties.defaults()).includes(Defaults.V0_6)
+                && ClassUtils.isPresent(AUTHENTICATION, beanFactory.getBeanClassLoader())
+                && propagate.stream().noneMatch(CallSettings::isOfSecurity)) {
+            builder.propagate(Security.missingUser(beanFactory));
+        }
+    }
+
+    /** Also true for the key of Spring Security's own accessor. */
+    private static boolean isOfSecurity(String name) {
+        return name.toLowerCase(Locale.ROOT).contains(SecurityPropagator.NAME);
     }
 
     private static List<String> namesIn(List<String> property) {
@@ -69,7 +85,7 @@ final class CallSettings {
             return new MdcPropagator();
         }
         if (name.equalsIgnoreCase(SecurityPropagator.NAME)) {
-            require(name, "org.springframework.security.core.Authentication", "Spring Security");
+            require(name, AUTHENTICATION, "Spring Security");
             return Security.of(beanFactory);
         }
         require(name, "io.micrometer.context.ContextRegistry", "io.micrometer:context-propagation");
@@ -91,9 +107,17 @@ final class CallSettings {
     private static final class Security {
 
         static ContextPropagator of(ConfigurableListableBeanFactory beanFactory) {
-            return new SecurityPropagator(SingletonSupplier.of(() -> beanFactory
+            return new SecurityPropagator(holderIn(beanFactory));
+        }
+
+        static ContextPropagator missingUser(ConfigurableListableBeanFactory beanFactory) {
+            return new MissingUser(holderIn(beanFactory));
+        }
+
+        private static Supplier<SecurityContextHolderStrategy> holderIn(ConfigurableListableBeanFactory beanFactory) {
+            return SingletonSupplier.of(() -> beanFactory
                     .getBeanProvider(SecurityContextHolderStrategy.class)
-                    .getIfUnique(SecurityContextHolder::getContextHolderStrategy)));
+                    .getIfUnique(SecurityContextHolder::getContextHolderStrategy));
         }
     }
 }

@@ -1,11 +1,14 @@
 package io.github.distributedsupervisor.boot.internal;
 
+import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.spi.ContextPropagator;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
 import org.springframework.security.authentication.AnonymousAuthenticationToken;
 import org.springframework.security.authentication.AuthenticationTrustResolver;
 import org.springframework.security.authentication.AuthenticationTrustResolverImpl;
@@ -35,7 +38,10 @@ public final class SecurityPropagator implements ContextPropagator {
 
     private static final AuthenticationTrustResolver TRUST = new AuthenticationTrustResolverImpl();
 
+    private static final Logger LOGGER = LogText.logger(SecurityPropagator.class);
+
     private final Supplier<SecurityContextHolderStrategy> holder;
+    private final AtomicBoolean warned = new AtomicBoolean();
 
     private enum Login {
         FULL,
@@ -63,6 +69,7 @@ public final class SecurityPropagator implements ContextPropagator {
         if (user == null) {
             return null;
         }
+        warnIfLeftBehind(user.getPrincipal());
         List<String> texts = new ArrayList<>();
         texts.add(loginOf(user).name());
         texts.add(String.valueOf(user.getPrincipal() instanceof UserDetails));
@@ -72,6 +79,19 @@ public final class SecurityPropagator implements ContextPropagator {
                 .filter(Objects::nonNull)
                 .forEach(texts::add);
         return texts;
+    }
+
+    private void warnIfLeftBehind(@Nullable Object principal) {
+        if (principal != null
+                && !(principal instanceof String)
+                && principal.getClass() != User.class
+                && warned.compareAndSet(false, true)) {
+            LOGGER.warn(
+                    "Entities and durable listeners get the name and authorities of a user, but not the principal, which is a"
+                            + " {}. If their code needs more than Authentication.getName(), for example in an AuditorAware,"
+                            + " pass that as an argument.",
+                    principal.getClass().getName());
+        }
     }
 
     /** The same user may repeat a call after another kind of login, or with other authorities. */

@@ -8,6 +8,7 @@ import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.SupervisedChild;
 import io.github.distributedsupervisor.SupervisedEntity;
 import io.micrometer.core.instrument.Counter;
+import jakarta.persistence.Entity;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.time.Clock;
@@ -36,6 +37,7 @@ import org.springframework.context.event.EventListener;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jms.annotation.JmsListener;
 import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.security.core.context.SecurityContextHolder;
 import org.springframework.transaction.event.TransactionalEventListener;
 import org.springframework.web.client.RestClient;
 import reactor.core.publisher.Sinks;
@@ -101,6 +103,65 @@ final class Entities {
         @Override
         public void restoreState(Tally saved) {
             state = saved;
+        }
+    }
+
+    @SupervisedEntity("unsaved")
+    static class WithoutState implements Child {
+
+        String id;
+        final List<String> notes = new ArrayList<>();
+
+        @Override
+        public void onStart(ChildContext context) {
+            id = context.id();
+        }
+    }
+
+    @Entity
+    static class Book {}
+
+    static class Shelf {
+
+        final Map<String, List<Book>> books;
+        final transient Map<String, Integer> counts = new HashMap<>();
+
+        Shelf(Map<String, List<Book>> books) {
+            this.books = books;
+        }
+    }
+
+    record Loan(Book book) {}
+
+    interface Lending {
+
+        void lend(Loan loan);
+
+        Book find(long id);
+    }
+
+    @SupervisedEntity("library")
+    static class Library extends EntityChild<List<Shelf>> implements Lending {
+
+        Library() {
+            super(new ArrayList<>());
+        }
+
+        @Override
+        public void lend(Loan loan) {}
+
+        @Override
+        public Book find(long id) {
+            return new Book();
+        }
+    }
+
+    @SupervisedEntity("asking")
+    static class AsksForUser implements Child, IntSupplier {
+
+        @Override
+        public int getAsInt() {
+            return SecurityContextHolder.getContext().getAuthentication() == null ? 0 : 1;
         }
     }
 

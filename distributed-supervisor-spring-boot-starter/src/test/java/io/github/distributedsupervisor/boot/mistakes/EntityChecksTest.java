@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.test.AutoConfigureTestSupervisor;
 import io.github.distributedsupervisor.test.ChildProbe;
+import java.util.List;
 import java.util.function.IntSupplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -20,6 +21,8 @@ import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.security.authentication.TestingAuthenticationToken;
+import org.springframework.security.core.context.SecurityContextHolder;
 
 @ExtendWith(OutputCaptureExtension.class)
 class EntityChecksTest {
@@ -58,6 +61,63 @@ class EntityChecksTest {
                     call(context, "forgetful", "b");
                     assertNamesFields(log);
                 });
+    }
+
+    @Test
+    void copiesThatDifferFromTheirOriginalsAreNamed(CapturedOutput log) {
+        String book = "[" + Entities.Book.class.getName() + "]";
+
+        with("v0.6", Entities.Library.class, Entities.WithoutState.class)
+                .run(context -> assertThat(log)
+                        .containsOnlyOnce("contains the JPA entities " + book)
+                        .containsOnlyOnce("The method lend of the entity")
+                        .containsOnlyOnce("takes the JPA entities " + book)
+                        .containsOnlyOnce("The final transient field 'counts'")
+                        .containsOnlyOnce("[notes] of the entity " + Entities.WithoutState.class.getName()));
+    }
+
+    @Test
+    void anEntityThatAsksForTheUserLearnsWhyThereIsNone(CapturedOutput log) {
+        withUser(
+                "ann",
+                () -> with("v0.6", Entities.AsksForUser.class, Entities.Careful.class)
+                        .run(context -> {
+                            call(context, "careful", "a");
+                            assertThat(log).doesNotContain("propagate=security");
+
+                            assertThat(List.of(call(context, "asking", "a"), call(context, "asking", "b")))
+                                    .containsOnly(0);
+                            assertThat(log)
+                                    .containsOnlyOnce("propagate=security")
+                                    .contains("AsksForUser.getAsInt");
+                        }));
+    }
+
+    @Test
+    void aPrincipalThatStaysBehindIsNamed(CapturedOutput log) {
+        with("v0.6", Entities.AsksForUser.class)
+                .withPropertyValues("distributed-supervisor.propagate=security")
+                .run(context -> {
+                    withUser(
+                            "ann",
+                            () -> assertThat(call(context, "asking", "a")).isOne());
+                    assertThat(log).doesNotContain("propagate=security", "not the principal");
+
+                    withUser(
+                            List.of("ann"),
+                            () -> assertThat(call(context, "asking", "a") + call(context, "asking", "b"))
+                                    .isEqualTo(2));
+                    assertThat(log).containsOnlyOnce("not the principal");
+                });
+    }
+
+    private static void withUser(Object principal, Runnable work) {
+        SecurityContextHolder.getContext().setAuthentication(new TestingAuthenticationToken(principal, "", "USER"));
+        try {
+            work.run();
+        } finally {
+            SecurityContextHolder.clearContext();
+        }
     }
 
     @Test

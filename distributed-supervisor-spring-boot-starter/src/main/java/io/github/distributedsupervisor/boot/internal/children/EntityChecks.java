@@ -2,19 +2,23 @@ package io.github.distributedsupervisor.boot.internal.children;
 
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.Defaults;
+import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.boot.internal.listeners.Broker;
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.transactions.ChildClass;
+import io.github.distributedsupervisor.internal.transactions.CopiedTypes;
 import io.github.distributedsupervisor.internal.transactions.UnsavedFields;
 import io.github.distributedsupervisor.spi.ChildMailbox;
 import java.lang.reflect.Method;
+import java.lang.reflect.Type;
 import java.util.Collection;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.springframework.aop.framework.AopProxyUtils;
@@ -23,8 +27,10 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.cache.interceptor.CacheOperationSource;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.event.EventListener;
+import org.springframework.core.GenericTypeResolver;
 import org.springframework.core.MethodIntrospector;
 import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /** Reports declarations with which an entity would lose data, miss work or get the data of another entity. */
@@ -48,6 +54,7 @@ public final class EntityChecks implements SmartInitializingSingleton, ChildFeat
             entry.factory().idleTimes().reportAmbiguous(this::refuse); // other children expire too
             if (ChildClass.of(type).entity()) {
                 fields.checkClass(type);
+                checkCopies(type);
                 checkCacheKeys(type);
                 checkTriggers(type, entry.factory().passivateAfter().isPresent());
             }
@@ -63,6 +70,19 @@ public final class EntityChecks implements SmartInitializingSingleton, ChildFeat
     private static Object targetOf(Object bean) {
         Object target = AopProxyUtils.getSingletonTarget(bean);
         return target == null ? bean : targetOf(target);
+    }
+
+    private static void checkCopies(Class<?> type) {
+        try {
+            Type state = GenericTypeResolver.resolveType(Stateful.class.getTypeParameters()[0], type);
+            CopiedTypes.checkState(type, state);
+            ClassUtils.getAllInterfacesForClassAsSet(type).stream()
+                    .flatMap(each -> Stream.of(each.getMethods()))
+                    .distinct()
+                    .forEach(method -> CopiedTypes.checkParameters(type, method));
+        } catch (TypeNotPresentException | LinkageError e) {
+            LOGGER.debug("Cannot inspect the types of {}", type.getName(), e); // a library may lack an optional class
+        }
     }
 
     private void checkCacheKeys(Class<?> type) {

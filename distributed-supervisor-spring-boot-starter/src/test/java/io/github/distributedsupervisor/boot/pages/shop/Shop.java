@@ -215,7 +215,7 @@ final class Shop {
         @Transactional
         public void rename(String name) {
             customer.setName(name);
-            customer = customers.save(customer);
+            customer = customers.save(customer); // needed, because it is detached
         }
 
         @Override
