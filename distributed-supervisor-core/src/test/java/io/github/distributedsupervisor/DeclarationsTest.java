@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor;
 
+import java.util.concurrent.atomic.AtomicInteger;
 import static io.github.distributedsupervisor.MailerChild.spec;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -8,14 +9,12 @@ import static org.awaitility.Awaitility.await;
 import io.github.distributedsupervisor.operations.SpecDifference;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A second version of an application arrives in a rolling update, or after a stop of all nodes. */
@@ -114,22 +113,22 @@ class DeclarationsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"V0_6, 12, 1", "V0_6, 600, 0", "V0_5, 600, 1"})
-    void aJobThatWasSwitchedOffDoesNotMakeUpForItsRuns(Defaults chosen, int minutesOff, int lateRuns) {
-        defaults = chosen;
+    @ValueSource(booleans = {false, true})
+    void aJobThatWasSwitchedOffMakesUpForItsRunUnlessItIsTerminated(boolean terminated) {
         ChildSpec job = ChildSpec.of(JOB).name("report");
         deploy(job);
         stopOldest();
-        deploy();
-        await().until(() -> cluster.first().operations().differences().stream()
-                .anyMatch(each -> each.toString().contains("was stopped")));
-        cluster.setClocksForward(Duration.ofMinutes(minutesOff).toMillis());
+        DistributedSupervisor without = deploy();
+        await().until(() -> !log.with("it runs at once if it has missed a run").isEmpty());
+        if (terminated) {
+            assertThat(without.terminateChild("report")).isTrue();
+        }
+        cluster.setClocksForward(Duration.ofMinutes(30).toMillis());
 
         deploy(job);
         awaitStatus("report", ChildStatus.RUNNING);
 
-        await().during(TestCluster.SWEEP.multipliedBy(2)).until(() -> runs.get() == lateRuns);
-        assertThat(log.with("leaves out its runs")).hasSize(1 - lateRuns);
+        await().during(TestCluster.SWEEP.multipliedBy(2)).until(() -> runs.get() == (terminated ? 0 : 1));
         cluster.setClocksForward(Duration.ofMinutes(11).toMillis());
         await().until(() -> runs.get() == 1);
     }

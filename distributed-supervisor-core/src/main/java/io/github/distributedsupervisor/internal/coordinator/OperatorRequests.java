@@ -1,13 +1,11 @@
 package io.github.distributedsupervisor.internal.coordinator;
 
-import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.NodePin;
 import io.github.distributedsupervisor.SupervisorNode;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
 import io.github.distributedsupervisor.internal.cluster.NodeNames;
 import io.github.distributedsupervisor.internal.decisions.ClusterView;
-import io.github.distributedsupervisor.internal.decisions.DeclarationRules;
 import io.github.distributedsupervisor.internal.decisions.RunPlanner;
 import io.github.distributedsupervisor.internal.decisions.SpecChanges;
 import io.github.distributedsupervisor.internal.host.ChildHost;
@@ -18,14 +16,11 @@ import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.FastFailover;
 import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
-import io.github.distributedsupervisor.internal.support.LogText;
-import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
 
 /**
  * Handles requests to move, restart or update a child, and to change its schedules and reminders. The coordinator forwards them
@@ -38,8 +33,6 @@ public record OperatorRequests(
         ChildHost host,
         CoordinatedRecords records,
         Coordinator coordinator) {
-
-    private static final Logger LOG = LogText.logger(OperatorRequests.class);
 
     /** Handles a request. Answers NONE when there is no such child, or when the request cannot be applied to it. */
     void handle(ChildRequest.Forwarded request, Consumer<NodeReply> replyTo) {
@@ -118,28 +111,12 @@ public record OperatorRequests(
             replyTo.accept(refusal);
             return;
         }
-        ChildRecord updated = record.withSpec(withoutMissedRuns(merged(request, record), record));
+        ChildRecord updated = record.withSpec(merged(request, record));
         // the target of a hand-off may not fit any more, and a suspended child must not wake
         boolean placedAnew = record.phase() == Phase.RELEASED
                 || (record.phase() == Phase.PASSIVE && updated.spec().notes().suspended());
         records.write(
                 record, placedAnew ? updated.released(null, null, context.time().epochMillis()) : updated, replyTo);
-    }
-
-    private StoredSpec withoutMissedRuns(StoredSpec wanted, ChildRecord record) {
-        if (!context.settings().behaviour().defaults().includes(Defaults.V0_6)) {
-            return wanted;
-        }
-        StoredSpec rest = wanted;
-        for (StoredSpec.PlannedRun run :
-                DeclarationRules.missedWhileOff(record, wanted, context.time().epochMillis())) {
-            LOG.warn(
-                    "The job '{}' leaves out its runs since {}, because it was switched off. The action 'run-now' makes up for them",
-                    record.name(),
-                    Instant.ofEpochMilli(run.next()));
-            rest = RunPlanner.remind(rest, run.name(), null);
-        }
-        return rest;
     }
 
     private StoredSpec merged(ChildRequest.Update request, ChildRecord record) {

@@ -1,10 +1,8 @@
 package io.github.distributedsupervisor.internal.decisions;
 
-import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.SpecNotes;
 import io.github.distributedsupervisor.internal.records.SpecNotes.Origin;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
-import io.github.distributedsupervisor.internal.records.StoredSpec.PlannedRun;
 import io.github.distributedsupervisor.operations.SpecDifference;
 import java.util.Arrays;
 import java.util.List;
@@ -26,11 +24,10 @@ public record DeclarationRules(List<Declarations> nodes, boolean complete, BiPre
     /** Children of these types have always been declared, also by releases that did not note it. */
     private static final String JOB = "once-per-cluster:";
 
-    private static final long LONGEST_DEPLOYMENT_MILLIS = 15 * 60_000;
-
     private static final String SWITCH =
             "set distributed-supervisor.defaults=v0.3 or apply-declarations=true on all nodes";
     private static final String UPDATE = "call supervisor.update(spec), or send the action 'update' to the endpoint";
+    private static final String LATE_RUN = "When it is declared or switched on again, it runs at once if it has missed a run. ";
     private static final String FIXED_NAME =
             ". If the job was renamed, give it a fixed name, so that it never runs under two: @OncePerCluster(\"%s\")";
 
@@ -73,21 +70,6 @@ public record DeclarationRules(List<Declarations> nodes, boolean complete, BiPre
     private static boolean lacksOrigin(StoredSpec current, StoredSpec wanted, boolean applies) {
         Origin origin = wanted.notes().origin();
         return current.notes().origin() != origin && (applies || origin == Origin.DECLARATION);
-    }
-
-    /**
-     * Returns the runs that a job leaves out when it is declared again. They became due while running nodes did not
-     * declare it for longer than a deployment takes, so it was switched off or removed. The job then plans its next runs.
-     */
-    public static List<PlannedRun> missedWhileOff(ChildRecord record, StoredSpec wanted, long now) {
-        StoredSpec current = record.spec();
-        boolean switchedOn = current.type().startsWith(JOB)
-                && current.notes().suspended()
-                && !wanted.notes().suspended()
-                && now - record.changedAt() > LONGEST_DEPLOYMENT_MILLIS;
-        return current.runs().stream()
-                .filter(run -> switchedOn && run.next() > record.changedAt() && run.next() < now)
-                .toList();
     }
 
     public Verdict about(StoredSpec current) {
@@ -186,7 +168,7 @@ public record DeclarationRules(List<Declarations> nodes, boolean complete, BiPre
                     new SpecDifference(
                             current.name(),
                             "is no longer declared, and was stopped",
-                            "It continues with its state when it is declared again. " + ways));
+                            (job ? LATE_RUN : "It continues with its state when it is declared again. ") + ways));
         }
         if (!complete) {
             return Verdict.NOTHING; // the node that has not answered may declare it
