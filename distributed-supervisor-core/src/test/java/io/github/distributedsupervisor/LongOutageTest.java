@@ -8,6 +8,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Children fail for longer than the default limit of restarts allows, because their provider is down. */
 class LongOutageTest {
@@ -15,18 +17,20 @@ class LongOutageTest {
     private static final Duration SOON = Duration.ofMillis(5);
     private static final int LIMIT = RestartIntensity.DEFAULT.maxRestarts();
 
-    private final AtomicInteger failures = new AtomicInteger();
-    private final AtomicInteger polls = new AtomicInteger();
-    private volatile boolean down;
+    private static final AtomicInteger failures = new AtomicInteger();
+    private static final AtomicInteger polls = new AtomicInteger();
+    private static volatile boolean down;
+
     private Defaults defaults = TestCluster.NEWEST;
 
     private final TestCluster cluster = new TestCluster(builder -> builder.defaults(defaults)
             .childType("poller", arguments -> new Poller())
-            .childType("account", arguments -> new Account())
-            .onDemand(ChildSpec.of("account").passivateAfter(Duration.ofHours(1)))
+            .store(new MemoryStore())
+            .onDemand(ChildSpec.of("poller").passivateAfter(Duration.ofHours(1)))
+            .childType(Account.class)
             .restartBackOff(new RestartBackOff(SOON, 1, SOON, 0, Duration.ofMinutes(1))));
 
-    private void askProvider() {
+    private static void askProvider() {
         if (down) {
             failures.incrementAndGet();
             throw new IllegalStateException("the provider is down");
@@ -34,15 +38,16 @@ class LongOutageTest {
         polls.incrementAndGet();
     }
 
-    private final class Poller implements Child {
+    private static final class Poller implements Child {
 
         @Override
         public void onStart(ChildContext context) {
-            context.scheduleAtFixedRate(SOON, SOON, LongOutageTest.this::askProvider);
+            context.scheduleAtFixedRate(SOON, SOON, LongOutageTest::askProvider);
         }
     }
 
-    private final class Account implements Child, Stateful<Integer> {
+    @SupervisedEntity(value = "account", transactional = false)
+    public static final class Account implements Child, Stateful<Integer> {
 
         private int balance;
 
@@ -70,29 +75,33 @@ class LongOutageTest {
     @AfterEach
     void stop() {
         cluster.close();
+        down = false;
+        failures.set(0);
+        polls.set(0);
     }
 
     private void awaitStatus(String name, ChildStatus status) {
         await().until(() -> cluster.first().whereis(name).orElseThrow().status() == status);
     }
 
-    @Test
-    void aWorkerContinuesWhenItsProviderIsBack() {
+    @ParameterizedTest
+    @ValueSource(strings = {"prices", "poller:on-demand"})
+    void aWorkerContinuesWhenItsProviderIsBack(String name) {
         DistributedSupervisor supervisor = cluster.add().supervisor();
         down = true;
-        supervisor.startChild(ChildSpec.of("poller").name("prices"));
+        supervisor.startChild(ChildSpec.of("poller").name(name));
 
         await().until(() -> failures.get() > 3 * LIMIT);
         down = false;
 
         await().until(() -> polls.get() > 0);
-        assertThat(supervisor.operations().child("prices").orElseThrow().restartsInWindow())
+        assertThat(supervisor.operations().child(name).orElseThrow().restartsInWindow())
                 .as("the times of restarts that its record keeps")
                 .isEqualTo(LIMIT + 1);
     }
 
     @Test
-    void anOnDemandChildSleepsAndItsNextCallFindsItsState() {
+    void anEntitySleepsAndItsNextCallFindsItsState() {
         DistributedSupervisor supervisor = cluster.add().supervisor();
         supervisor.call("account:1", "add");
         down = true;

@@ -4,9 +4,12 @@ import io.github.distributedsupervisor.Shutdown;
 import io.github.distributedsupervisor.StopReason;
 import io.github.distributedsupervisor.exception.SupervisorException;
 import io.github.distributedsupervisor.internal.protocol.Reply;
+import io.github.distributedsupervisor.internal.transactions.ChildClass;
 import io.github.distributedsupervisor.internal.transactions.DurableListener;
+import io.github.distributedsupervisor.spi.ChildFactory;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -606,6 +609,14 @@ public final class ChildProcess implements RunningChild, ChildThread.Steps {
     @Override
     public boolean isListener() {
         return child.maker.factory() instanceof DurableListener.Factory;
+    }
+
+    @Override
+    public boolean isEntity() {
+        return Optional.ofNullable(child.maker.factory())
+                .flatMap(ChildFactory::childClass)
+                .filter(type -> ChildClass.of(type).entity())
+                .isPresent();
     }
 
     @Override

@@ -46,6 +46,7 @@ final class RunHandling {
         private ChildChange.@Nullable EndOfRun end;
         private Retry retry = Retry.NO;
         private @Nullable Duration retryAfter;
+        private @Nullable String problem;
 
         Run(RunningChild.DueRun due, long firedAt) {
             this.due = due;
@@ -100,7 +101,7 @@ final class RunHandling {
                 log(turn, failure);
             }
             // the summary is short enough for the record
-            String problem = failure == null
+            problem = failure == null
                     ? null
                     : FailureText.failureOf(failure, 0, firedAt).summary();
             Long again = turn.savesAll() && parts.ending().terminates() ? null : reminders.again();
@@ -111,7 +112,7 @@ final class RunHandling {
         private void log(EndOfTurn turn, Throwable failure) {
             if (retry == Retry.NO) {
                 LOG.warn(
-                        "child '{}' threw an exception in its schedule or reminder '{}'",
+                        "child '{}' threw an exception in its schedule or reminder '{}'. This run has ended; for a retry, throw a RetryLaterException",
                         parts.name(),
                         due.name(),
                         failure);
@@ -132,7 +133,7 @@ final class RunHandling {
             if (end != null) {
                 due.report(end);
             } else if (retry == Retry.BACK_OFF) {
-                due.backOff(retryAfter);
+                due.backOff(firedAt, String.valueOf(problem), retryAfter);
             } else if (retry == Retry.SOON && !parts.ending().crashed()) {
                 due.notDone();
             }

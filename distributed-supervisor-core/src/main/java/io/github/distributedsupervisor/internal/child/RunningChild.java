@@ -87,6 +87,11 @@ public interface RunningChild {
         return isDurable();
     }
 
+    /** Known even if its object could not be created. */
+    default boolean isEntity() {
+        return false;
+    }
+
     /** Whether it owns a durable listener, whose methods run beside its turns. */
     default boolean isListener() {
         return false;
@@ -206,7 +211,7 @@ public interface RunningChild {
         void notDone();
 
         /** Like {@link #notDone}, with a delay that grows with each attempt. */
-        default void backOff(@Nullable Duration asked) {
+        default void backOff(long firedAt, String failure, @Nullable Duration asked) {
             notDone();
         }
 

@@ -3,7 +3,6 @@ package io.github.distributedsupervisor.internal.decisions;
 import io.github.distributedsupervisor.Restart;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Phase;
-import io.github.distributedsupervisor.internal.records.StoredSpec.PlannedRun;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -94,8 +93,8 @@ public final class Reconciler {
         if (record.expiresAt() != RunPlanner.NEVER) {
             return record.expiresAt() - input.now();
         }
-        PlannedRun run = RunPlanner.first(record.spec());
-        return run == null ? null : run.next() - input.limits().wakeAheadMillis() - input.now();
+        long wakesAt = record.wakesAt();
+        return wakesAt == RunPlanner.NEVER ? null : wakesAt - input.limits().wakeAheadMillis() - input.now();
     }
 
     /** For how long a child that belongs elsewhere has to stay at least. */
@@ -212,9 +211,7 @@ public final class Reconciler {
         if (record.expiresAt() <= input.now()) {
             return new Action.Remove(record);
         }
-        return RunPlanner.isDue(record.spec(), input.now() + input.limits().wakeAheadMillis())
-                ? new Action.Wake(record)
-                : null;
+        return record.wakesAt() <= input.now() + input.limits().wakeAheadMillis() ? new Action.Wake(record) : null;
     }
 
     private static @Nullable Action decideAboutReleased(ReconcileInput input, ChildRecord record, Placer placer) {

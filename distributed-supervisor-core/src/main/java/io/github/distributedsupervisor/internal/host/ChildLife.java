@@ -297,7 +297,12 @@ final class ChildLife {
 
     private void restart(HostedChild child, @Nullable ChildFailure failure) {
         CrashRestarts.Decision decision = restarts.decide(
-                child.record(), child.process().instanceEnd(), failure, child.ends(time.millis()), child.rollbacks);
+                child.record(),
+                child.process().isEntity(),
+                child.process().instanceEnd(),
+                failure,
+                child.ends(time.millis()),
+                child.rollbacks);
         child.rollbacks = decision.rollbacks();
         switch (decision.next()) {
             case RESTART -> backOff(child, decision, failure);

@@ -43,7 +43,7 @@ public final class ChildStops {
         this.departures = life.departures;
         this.dueRuns = dueRuns;
         this.queue = life.handOffs;
-        this.idle = new IdleChildren(children.maySleep.values(), parts.records(), dueRuns::keepsAwake);
+        this.idle = new IdleChildren(children.maySleep.values(), parts.records(), dueRuns);
     }
 
     /** Puts children to sleep that have been idle for the time in their spec. */

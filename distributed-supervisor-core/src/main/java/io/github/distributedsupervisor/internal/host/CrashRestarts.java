@@ -33,7 +33,7 @@ record CrashRestarts(RestartBackOff backOff, Defaults defaults, Time time) {
 
     enum Next {
         RESTART,
-        /** Its next message or reminder tries again, so a child that nobody needs takes no memory. */
+        /** For an entity. Its next message or reminder tries again, so it takes no memory while nobody needs it. */
         SLEEP,
         QUARANTINE
     }
@@ -70,10 +70,15 @@ record CrashRestarts(RestartBackOff backOff, Defaults defaults, Time time) {
 
     /** @param failure null after a normal stop */
     Decision decide(
-            ChildRecord record, InstanceEnd end, @Nullable ChildFailure failure, long ranMillis, Rollbacks earlier) {
+            ChildRecord record,
+            boolean isEntity,
+            InstanceEnd end,
+            @Nullable ChildFailure failure,
+            long ranMillis,
+            Rollbacks earlier) {
         long allMillis = earlier.ranMillis() + ranMillis;
         if (failure == null || end.counts()) {
-            return counted(record, failure, allMillis);
+            return counted(record, isEntity, failure, allMillis);
         }
         int setbacks = 0;
         long pause =
@@ -87,18 +92,18 @@ record CrashRestarts(RestartBackOff backOff, Defaults defaults, Time time) {
         return new Decision(history, Next.RESTART, pause, new Rollbacks(allMillis, setbacks, pause));
     }
 
-    private Decision counted(ChildRecord record, @Nullable ChildFailure failure, long ranMillis) {
+    private Decision counted(ChildRecord record, boolean isEntity, @Nullable ChildFailure failure, long ranMillis) {
         RestartIntensity intensity = record.spec().intensity();
         int failures = RestartDelay.failuresAfter(backOff, record.history().failures(), ranMillis);
         RestartHistory history = record.history().restarted(failures, failure, intensity, time.epochMillis());
         return new Decision(
                 history,
-                next(record.spec(), failure, history),
+                next(record.spec(), isEntity, failure, history),
                 RestartDelay.millis(backOff, record.name(), failures),
                 Rollbacks.NONE);
     }
 
-    private Next next(StoredSpec spec, @Nullable ChildFailure failure, RestartHistory history) {
+    private Next next(StoredSpec spec, boolean isEntity, @Nullable ChildFailure failure, RestartHistory history) {
         if (endangersNodes(failure, history)) {
             return Next.QUARANTINE;
         }
@@ -110,8 +115,8 @@ record CrashRestarts(RestartBackOff backOff, Defaults defaults, Time time) {
                 || UnreadableStates.caused(failure)) {
             return Next.QUARANTINE;
         }
-        boolean wakesOnDemand = spec.notes().origin() == SpecNotes.Origin.TEMPLATE && spec.passivateMillis() > 0;
-        return wakesOnDemand ? Next.SLEEP : Next.RESTART;
+        // another child may work by itself, and so must not wait for a message
+        return isEntity && spec.passivateMillis() > 0 ? Next.SLEEP : Next.RESTART;
     }
 
     /** Whether the child has caused a fatal error of the JVM for at least the second time. */

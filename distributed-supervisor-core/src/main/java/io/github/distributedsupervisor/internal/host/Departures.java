@@ -11,6 +11,7 @@ import io.github.distributedsupervisor.internal.host.Departure.Stop;
 import io.github.distributedsupervisor.internal.host.HostedChild.Stage;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Phase;
+import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.support.Time;
 import java.time.Duration;
 import java.time.Instant;
@@ -40,13 +41,17 @@ final class Departures {
     }
 
     Departure sleep(HostedChild child) {
+        UnaryOperator<StoredSpec> attempts = DueRuns.withAttempts(child);
         return new Departure(
                 Kind.SLEEP,
                 new Stop(StopReason.PASSIVATED, ownLimit(child), true),
                 null,
-                state -> unlessFinished(
-                        child,
-                        record -> record.passive(state, time.millis() - child.touchedMillis, time.epochMillis())));
+                state -> unlessFinished(child, record -> {
+                    StoredSpec spec = attempts.apply(record.spec());
+                    return spec.equals(record.spec())
+                            ? record.passive(state, time.millis() - child.touchedMillis, time.epochMillis())
+                            : record.withSpec(spec).passive(state, 0, time.epochMillis()); // a retry counts from now
+                }));
     }
 
     /** See {@link ChildStops#release}. */

@@ -42,8 +42,6 @@ public final class DueRuns {
     private static final long REPEAT_MILLIS = 1_000;
     /** The delay before a run is repeated that the child has put off. */
     private static final long PUT_OFF_MILLIS = 100;
-    /** The delay of a run that asks for retries doubles from that to this. */
-    private static final long LONGEST_RETRY_MILLIS = 60_000;
     /** The delay before the next attempt to calculate the time of a run. */
     private static final long CALCULATE_AGAIN_MILLIS = 60_000;
 
@@ -115,14 +113,14 @@ public final class DueRuns {
         return retry == null ? run.next() : retry.at();
     }
 
-    private void backOff(HostedChild child, PlannedRun run, @Nullable Duration asked) {
+    private void backOff(HostedChild child, PlannedRun run, PastRun attempt, @Nullable Duration asked) {
         HostedChild.RunRetry earlier = child.retries.get(run);
         int failures = earlier == null ? 0 : earlier.failures();
         long delay = asked != null
                 ? Math.max(PUT_OFF_MILLIS, asked.toMillis())
-                : (long) Math.min((double) LONGEST_RETRY_MILLIS, PUT_OFF_MILLIS * Math.pow(2, failures));
+                : (long) Math.min((double) PlannedRun.LONGEST_RETRY_MILLIS, PUT_OFF_MILLIS * Math.pow(2, failures));
         child.retries = child.retries.isEmpty() ? new HashMap<>() : child.retries;
-        child.retries.put(run, new HostedChild.RunRetry(failures + 1, time.epochMillis() + delay));
+        child.retries.put(run, new HostedChild.RunRetry(failures + 1, time.epochMillis() + delay, attempt));
         changed(child, true);
     }
 
@@ -145,7 +143,9 @@ public final class DueRuns {
         for (PlannedRun run : child.record().spec().runs()) {
             HostedChild.RunRetry retry = byName.get(run.name());
             if (retry != null) {
-                child.retries.put(run, new HostedChild.RunRetry(retry.failures(), Math.max(retry.at(), run.next())));
+                child.retries.put(
+                        run,
+                        new HostedChild.RunRetry(retry.failures(), Math.max(retry.at(), run.next()), retry.attempt()));
             }
         }
     }
@@ -161,6 +161,29 @@ public final class DueRuns {
     boolean keepsAwake(HostedChild child) {
         return child.inRun == child.process()
                 || RunPlanner.isDue(child.record().spec(), time.epochMillis() + awakeMillis);
+    }
+
+    /** The same when memory is short. A run that waits for its retry then lets its child sleep. */
+    boolean keepsAwakeInCrowd(HostedChild child) {
+        PlannedRun first = RunPlanner.first(
+                child.record().spec(), run -> child.retries.containsKey(run) ? RunPlanner.NEVER : run.next());
+        return child.inRun == child.process()
+                || (first != null
+                        && !child.retries.containsKey(first)
+                        && first.next() <= time.epochMillis() + awakeMillis);
+    }
+
+    /** Notes the last attempts of the runs that wait for a retry now. The result can be used on any thread. */
+    static UnaryOperator<StoredSpec> withAttempts(HostedChild child) {
+        Map<PlannedRun, HostedChild.RunRetry> retries = Map.copyOf(child.retries);
+        return spec -> retries.isEmpty()
+                ? spec
+                : spec.withRuns(spec.runs().stream()
+                        .map(run -> {
+                            HostedChild.RunRetry retry = retries.get(run);
+                            return retry == null ? run : run.attempted(retry.attempt());
+                        })
+                        .toList());
     }
 
     private void setTimer() {
@@ -291,8 +314,9 @@ public final class DueRuns {
         }
 
         @Override
-        public void backOff(@Nullable Duration asked) {
-            runs.onControl(this, () -> runs.backOff(child, run, asked));
+        public void backOff(long firedAt, String failure, @Nullable Duration asked) {
+            PastRun attempt = new PastRun(run.next(), firedAt, runs.time.epochMillis(), failure);
+            runs.onControl(this, () -> runs.backOff(child, run, attempt, asked));
         }
 
         private void repeatAfter(long millis) {

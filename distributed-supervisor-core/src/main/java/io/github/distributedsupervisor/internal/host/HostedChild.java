@@ -40,8 +40,8 @@ public final class HostedChild {
     /** When the next run of a child is due, in epoch millis. */
     record Alarm(long at, HostedChild child) {}
 
-    /** How often a run has asked for a retry, and when it gets the next one, in epoch millis. */
-    record RunRetry(int failures, long at) {}
+    /** How often a run has asked for a retry, when it gets the next one, in epoch millis, and its last attempt. */
+    record RunRetry(int failures, long at, StoredSpec.PastRun attempt) {}
 
     private static final long NOT_OPEN = Long.MIN_VALUE;
 

@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
-import java.util.function.Predicate;
 import org.slf4j.Logger;
 
 /**
@@ -24,15 +23,15 @@ public final class IdleChildren {
 
     private final Collection<HostedChild> maySleep;
     private final RecordSaves records;
-    private final Predicate<HostedChild> hasRunSoon;
+    private final DueRuns runs;
     private boolean told;
     private volatile long room = Long.MAX_VALUE;
 
     private record Idle(HostedChild child, long millis) {}
 
-    IdleChildren(Collection<HostedChild> maySleep, RecordSaves records, Predicate<HostedChild> hasRunSoon) {
+    IdleChildren(Collection<HostedChild> maySleep, RecordSaves records, DueRuns runs) {
         this.maySleep = maySleep;
-        this.hasRunSoon = hasRunSoon;
+        this.runs = runs;
         this.records = records;
     }
 
@@ -50,7 +49,7 @@ public final class IdleChildren {
         long bytes = 0;
         for (HostedChild child : maySleep) {
             long idleMillis = now - child.touchedMillis;
-            if (idleMillis >= child.record().spec().passivateMillis() && hasNothingToDo(child)) {
+            if (idleMillis >= child.record().spec().passivateMillis() && isIdle(child) && !runs.keepsAwake(child)) {
                 sleepy.add(child);
             } else if (!child.leaving() && records.freedBySleep(child.record()) > 0) {
                 bytes += records.freedBySleep(child.record());
@@ -75,15 +74,14 @@ public final class IdleChildren {
         candidates.sort(Comparator.comparingLong(Idle::millis).reversed());
         long missing = bytes;
         for (Idle each : candidates) {
-            if (missing > 0 && each.millis() >= LEAST_IDLE_MILLIS && hasNothingToDo(each.child())) {
+            if (missing > 0
+                    && each.millis() >= LEAST_IDLE_MILLIS
+                    && isIdle(each.child())
+                    && !runs.keepsAwakeInCrowd(each.child())) {
                 sleepy.add(each.child());
                 missing -= records.freedBySleep(each.child().record());
             }
         }
-    }
-
-    private boolean hasNothingToDo(HostedChild child) {
-        return isIdle(child) && !hasRunSoon.test(child);
     }
 
     static boolean isIdle(HostedChild child) {

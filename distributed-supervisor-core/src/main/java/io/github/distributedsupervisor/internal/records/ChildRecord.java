@@ -142,12 +142,18 @@ public record ChildRecord(
 
     /** When a sleeping child needs attention without being called, in epoch millis; the largest number for never. */
     public long dueAt() {
-        return spec.paused() || spec.notes().suspended()
+        return spec.notes().suspended() ? Long.MAX_VALUE : Math.min(wakesAt(), expiresAt());
+    }
+
+    /** When its first run or retry wakes a sleeping child, in epoch millis; the largest number for never. */
+    public long wakesAt() {
+        long retryAt = changedAt + StoredSpec.PlannedRun.LONGEST_RETRY_MILLIS;
+        return spec.paused()
                 ? Long.MAX_VALUE
                 : spec.runs().stream()
-                        .mapToLong(StoredSpec.PlannedRun::next)
+                        .mapToLong(run -> run.awaitsRetry() ? retryAt : run.next())
                         .min()
-                        .orElse(expiresAt());
+                        .orElse(Long.MAX_VALUE);
     }
 
     /** When a sleeping child is removed, in epoch millis; the largest number for never. A planned run keeps it. */

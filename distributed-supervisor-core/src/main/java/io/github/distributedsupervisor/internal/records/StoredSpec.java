@@ -88,12 +88,24 @@ public record StoredSpec(
             long next,
             @Nullable PastRun last) {
 
+        /** The delay between the retries of a run doubles up to this. */
+        public static final long LONGEST_RETRY_MILLIS = 60_000;
+
         public static PlannedRun reminder(String name, long due, @Nullable PastRun last) {
             return new PlannedRun(name, "", Missed.ONCE, due, last);
         }
 
         public boolean isReminder() {
             return schedule.isEmpty();
+        }
+
+        /** Notes a failed attempt, so that its child can sleep until the retry. */
+        public PlannedRun attempted(PastRun attempt) {
+            return new PlannedRun(name, schedule, missed, next, attempt);
+        }
+
+        boolean awaitsRetry() {
+            return last != null && last.scheduledFor() == next && last.failure() != null;
         }
 
         private boolean sameName(PlannedRun other) {

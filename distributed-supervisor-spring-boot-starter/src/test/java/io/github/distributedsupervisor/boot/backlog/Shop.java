@@ -2,10 +2,12 @@ package io.github.distributedsupervisor.boot.backlog;
 
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.ChildContext;
+import io.github.distributedsupervisor.Due;
 import io.github.distributedsupervisor.Durable;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.SupervisedChild;
 import io.github.distributedsupervisor.boot.DurableEventListener;
+import io.github.distributedsupervisor.exception.RetryLaterException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +15,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
@@ -37,12 +40,20 @@ class Shop {
         void sendWithinASecond(String address);
     }
 
+    /** The orders whose reminders have failed, and those whose reminders have succeeded. */
+    static final Set<String> PUT_OFF = ConcurrentHashMap.newKeySet();
+
+    static final List<String> REMINDED = new CopyOnWriteArrayList<>();
+
     interface Wallet {
         void deposit(long amount);
 
         void depositLater(Duration delay, long amount);
 
         void grow(int bytes);
+
+        /** Sets a reminder that deposits 1, unless that amount is broken. */
+        void remind(Duration delay);
 
         void close();
 
@@ -117,6 +128,21 @@ class Shop {
                     .after(delay)
                     .to("order", context.id(), Wallet.class)
                     .deposit(amount);
+        }
+
+        @Override
+        public void remind(Duration delay) {
+            context.remind("deposit", delay);
+        }
+
+        @Override
+        public void onSchedule(Due due) {
+            if (BROKEN_AMOUNTS.contains(1L)) {
+                PUT_OFF.add(context.id());
+                throw RetryLaterException.after(Duration.ofSeconds(40), "the provider is down");
+            }
+            state = new Saved(state.balance() + 1, state.ballast());
+            REMINDED.add(context.id());
         }
 
         @Override

@@ -47,6 +47,7 @@ class SmallHeapIT {
     enum Job {
         NOTHING,
         WAKE_SLEEPERS,
+        FAIL_REMINDERS,
         SEND_POISON,
         PUBLISH_POISON,
         PAUSE_AND_DIE,
@@ -61,6 +62,15 @@ class SmallHeapIT {
     @Test
     void aMessageToEachOfManyLargeSleepersFitsIntoTheHeap() throws IOException {
         nodes.add(start(Job.WAKE_SLEEPERS));
+
+        awaitLog(Job.NOTHING, log -> log.contains(DONE) || deaths > 0);
+
+        assertThat(deaths).as(log()).isZero();
+    }
+
+    @Test
+    void manyLargeSleepersWhoseRemindersFailFitIntoTheHeap() throws IOException {
+        nodes.add(start(Job.FAIL_REMINDERS));
 
         awaitLog(Job.NOTHING, log -> log.contains(DONE) || deaths > 0);
 
@@ -166,6 +176,15 @@ class SmallHeapIT {
                         .isGreaterThan(SLEEPERS * 4 / 5);
                 assertThat(supervisor.entity("order", "300", Wallet.class).balance())
                         .isOne();
+            }
+            case FAIL_REMINDERS -> {
+                Shop.BROKEN_AMOUNTS.add(1L);
+                sendToAll(supervisor, order -> order.grow(300_000));
+                sendToAll(supervisor, order -> order.remind(Duration.ofSeconds(45)));
+                await().atMost(PATIENCE).until(() -> Shop.PUT_OFF.size() == SLEEPERS);
+                Shop.BROKEN_AMOUNTS.clear();
+                await().atMost(PATIENCE).until(() -> Shop.REMINDED.size() >= SLEEPERS);
+                assertThat(Shop.REMINDED).doesNotHaveDuplicates();
             }
             case SEND_POISON, PUBLISH_POISON -> {
                 mail.accept("poison");
