@@ -101,7 +101,7 @@ class ScheduledJob implements Child, Stateful<String> {
         schedules.forEach((name, schedule) -> {
             Instant due = planned.get(name);
             Instant now = context().now();
-            if (due == null && owed.hasNext()) {
+            if (due == null && owed.hasNext() && schedule.next(PastRun.none(now)) != null) {
                 context().remind(name, owed.next());
                 context().checkpoint();
             } else if (due == null

@@ -162,6 +162,19 @@ class ChangedScheduleTest {
     }
 
     @Test
+    void expressionThatNeverOccursEndsTheRunThatIsDue() {
+        providerIsDown = true;
+        start(Map.of("cron", "${property}", "zone", "UTC"), "0 0 1 * * *");
+        job.advance(Duration.ofMinutes(61));
+
+        deploy("0 0 0 31 2 *");
+        providerIsDown = false;
+        job.advance(Duration.ofHours(1));
+
+        assertThat(runs).isEmpty();
+    }
+
+    @Test
     void longCronExpressionRuns() {
         String all = IntStream.range(0, 60).mapToObj(Integer::toString).collect(Collectors.joining(","));
         start(Map.of("cron", all + " " + all + " 1 * * *", "zone", "UTC"), "");
