@@ -143,7 +143,7 @@ public interface ChildContext {
      * <p>With {@link Defaults#V0_4} or later, a {@link Durable} child does not block here. The reminder is saved together with its
      * state, and a crash takes back both.
      *
-     * <p>With {@link Defaults#V0_6} or later, a call in {@link Child#onStart} keeps a reminder of that name that is
+     * <p>With {@link Defaults#V0_6} or later, a call in {@link Child#onStart} or the constructor keeps a reminder of that name that is
      * pending from before the start. To move that one, {@linkplain #cancelReminder cancel} it first.
      *
      * @param name replaces the reminder of that name

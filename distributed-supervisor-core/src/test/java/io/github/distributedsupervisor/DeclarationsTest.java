@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor;
 
-import java.util.concurrent.atomic.AtomicInteger;
 import static io.github.distributedsupervisor.MailerChild.spec;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -9,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import io.github.distributedsupervisor.operations.SpecDifference;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;

@@ -34,6 +34,9 @@ final class ProcessContext implements ChildContext, JobContext {
     /** Limits the size of a record, which contains all reminders of its child. */
     private static final int MOST_REMINDERS = 10_000;
 
+    /** From this delay on, the timer of an entity is probably meant to be a reminder. */
+    private static final Duration LONG_TIMER = Duration.ofSeconds(10);
+
     private final InstanceParts parts;
     private final ProcessServices services;
     private final ChildTimers timers;
@@ -47,8 +50,8 @@ final class ProcessContext implements ChildContext, JobContext {
 
     private @Nullable MessageDelivery received;
 
-    /** The reminders that {@code onStart} has set so far; null outside it. On the child's thread. */
-    private @Nullable Set<String> setInStart;
+    /** The reminders that the constructor and {@code onStart} have set so far; null after them. On the child's thread. */
+    private @Nullable Set<String> setInStart = new HashSet<>();
 
     ProcessContext(
             InstanceParts parts,
@@ -68,7 +71,6 @@ final class ProcessContext implements ChildContext, JobContext {
 
     /** Calls the child's {@code onStart} with this context. */
     void callOnStart() throws Exception {
-        setInStart = new HashSet<>();
         try {
             parts.child().get().onStart(this);
         } finally {
@@ -139,6 +141,15 @@ final class ProcessContext implements ChildContext, JobContext {
 
     @Override
     public Timer schedule(Duration delay, Runnable action) {
+        if (delay.compareTo(LONG_TIMER) >= 0 && parts.child().traits().entity()) {
+            parts.owner()
+                    .owner()
+                    .warnOnce(
+                            List.of(parts.child().maker.type(), "timer"),
+                            "entity '" + name()
+                                    + "' has set a timer, which is not saved. A deployment, a move or a rollback"
+                                    + " ends it. For work that must happen, call remind instead of schedule");
+        }
         return timers.once(notNegative(delay), action);
     }
 
@@ -267,7 +278,8 @@ final class ProcessContext implements ChildContext, JobContext {
 
     private static Duration notNegative(Duration delay) {
         if (delay.isNegative()) {
-            throw new IllegalArgumentException("delay must not be negative, but is " + delay);
+            throw new IllegalArgumentException(
+                    "delay must not be negative, but is " + delay + ". For a time that has passed, use Duration.ZERO");
         }
         return delay;
     }

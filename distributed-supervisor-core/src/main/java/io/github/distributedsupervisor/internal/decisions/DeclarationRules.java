@@ -27,7 +27,8 @@ public record DeclarationRules(List<Declarations> nodes, boolean complete, BiPre
     private static final String SWITCH =
             "set distributed-supervisor.defaults=v0.3 or apply-declarations=true on all nodes";
     private static final String UPDATE = "call supervisor.update(spec), or send the action 'update' to the endpoint";
-    private static final String LATE_RUN = "When it is declared or switched on again, it runs at once if it has missed a run. ";
+    private static final String LATE_RUN =
+            "When it is declared or switched on again, it runs at once if it has missed a run. ";
     private static final String FIXED_NAME =
             ". If the job was renamed, give it a fixed name, so that it never runs under two: @OncePerCluster(\"%s\")";
 

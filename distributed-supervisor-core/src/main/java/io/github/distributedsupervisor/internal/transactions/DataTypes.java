@@ -83,7 +83,7 @@ final class DataTypes {
     }
 
     private static void addParts(Type type, Set<Class<?>> found) {
-        if (type instanceof ParameterizedType generic) {
+        if (type instanceof ParameterizedType generic && generic.getRawType() != Class.class) {
             addParts(generic.getRawType(), found);
             Stream.of(generic.getActualTypeArguments()).forEach(each -> addParts(each, found));
         } else if (type instanceof WildcardType wildcard) {

@@ -5,6 +5,7 @@ import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
 import io.github.distributedsupervisor.internal.transactions.SupervisorOfTest;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.LazyInitializationExcludeFilter;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.AnyNestedCondition;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -51,6 +52,12 @@ class SupervisorAutoConfiguration {
     @ConditionalOnMissingBean
     DistributedSupervisor distributedSupervisor(SupervisorFactory factory) {
         return factory.createFirst();
+    }
+
+    /** The start creates a supervisor anyway, and its tables must exist before anything is checked or published. */
+    @Bean
+    static LazyInitializationExcludeFilter supervisorIsNotLazy() {
+        return LazyInitializationExcludeFilter.forBeanTypes(DistributedSupervisor.class);
     }
 
     @Bean

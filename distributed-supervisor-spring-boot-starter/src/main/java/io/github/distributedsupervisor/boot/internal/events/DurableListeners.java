@@ -28,6 +28,7 @@ import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.ApplicationListener;
+import org.springframework.context.PayloadApplicationEvent;
 import org.springframework.context.event.ApplicationListenerMethodAdapter;
 import org.springframework.context.event.EventListenerFactory;
 import org.springframework.core.MethodIntrospector;
@@ -38,13 +39,17 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.function.SingletonSupplier;
 
 /** Gives the supervisor a type of children for each durable listener, and gives Spring a listener that saves its events. */
-public final class DurableListeners implements EventListenerFactory, Ordered {
+public final class DurableListeners
+        implements EventListenerFactory, Ordered, ApplicationListener<PayloadApplicationEvent<?>> {
 
     private static final Logger LOGGER = LogText.logger(DurableListeners.class);
 
     private final ConfigurableListableBeanFactory beanFactory;
     private final SingletonSupplier<List<BeanListener>> listeners = SingletonSupplier.of(this::find);
     private volatile @Nullable DistributedSupervisor supervisor;
+
+    /** Spring registers annotated listeners only when all singletons exist. */
+    private volatile boolean registered;
 
     public DurableListeners(ConfigurableListableBeanFactory beanFactory) {
         this.beanFactory = beanFactory;
@@ -162,6 +167,26 @@ public final class DurableListeners implements EventListenerFactory, Ordered {
         return all().stream().map(BeanListener::names).toList();
     }
 
+    /** Warns of an event that is published before the listeners are registered. */
+    @Override
+    public void onApplicationEvent(PayloadApplicationEvent<?> event) {
+        if (registered) {
+            return;
+        }
+        all().stream()
+                .filter(listener -> listener.method().getParameterTypes()[0].isInstance(event.getPayload()))
+                .forEach(listener -> LOGGER.warn(
+                        "The durable listener '{}' does not get a {}, because it was published while Spring was still creating"
+                                + " beans, as in a @PostConstruct method. Publish it from an ApplicationRunner.",
+                        listener.annotation().value(),
+                        event.getPayload().getClass().getName()));
+    }
+
+    @Override
+    public boolean supportsAsyncExecution() {
+        return false;
+    }
+
     @Override
     public int getOrder() {
         return HIGHEST_PRECEDENCE + 1;
@@ -185,6 +210,7 @@ public final class DurableListeners implements EventListenerFactory, Ordered {
                             + beanName + "' does not tell its class.",
                     "Let its @Bean method return " + type.getName() + ".");
         }
+        registered = true;
         return new ApplicationListenerMethodAdapter(beanName, type, method) {
             @Override
             public boolean supportsAsyncExecution() {

@@ -1,0 +1,129 @@
+package io.github.distributedsupervisor.boot.early;
+
+import static io.github.distributedsupervisor.boot.Clusters.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.distributedsupervisor.ChildStatus;
+import io.github.distributedsupervisor.DistributedSupervisor;
+import io.github.distributedsupervisor.EntityChild;
+import io.github.distributedsupervisor.SupervisedEntity;
+import io.github.distributedsupervisor.boot.DurableEventListener;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.springframework.beans.factory.InitializingBean;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.ApplicationRunner;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
+import org.springframework.context.annotation.Lazy;
+import org.springframework.test.annotation.DirtiesContext;
+
+/** Code that runs while beans and entities are created, in an application with lazy beans and a new database. */
+@SpringBootTest(
+        classes = EarlyWorkTest.Application.class,
+        webEnvironment = SpringBootTest.WebEnvironment.NONE,
+        properties = {
+            "distributed-supervisor.defaults=v0.6",
+            "distributed-supervisor.cluster.type=database",
+            "distributed-supervisor.sweep-interval=200ms",
+            "spring.main.lazy-initialization=true"
+        })
+@ExtendWith(OutputCaptureExtension.class)
+@DirtiesContext
+class EarlyWorkTest {
+
+    @EnableAutoConfiguration
+    @Import(Welcome.class)
+    static class Application {
+
+        @Bean
+        @Lazy(false)
+        InitializingBean seed(ApplicationEventPublisher events) {
+            return () -> events.publishEvent(new Joined("too early"));
+        }
+
+        @Bean
+        ApplicationRunner runner(ApplicationEventPublisher events) {
+            return arguments -> events.publishEvent(new Joined("in time"));
+        }
+    }
+
+    record Joined(String user) {}
+
+    static class Welcome {
+
+        final List<String> users = new CopyOnWriteArrayList<>();
+
+        List<String> users() {
+            return users;
+        }
+
+        @DurableEventListener("welcome")
+        void on(Joined event) {
+            users.add(event.user());
+        }
+    }
+
+    interface Trial {
+
+        Instant end();
+
+        void endIn(Duration delay);
+    }
+
+    @SupervisedEntity(value = "trial", passivateAfter = "100ms")
+    static class TrialChild extends EntityChild<String> implements Trial {
+
+        TrialChild() {
+            super("");
+            context().remind("end", Duration.ofDays(14));
+        }
+
+        @Override
+        public Instant end() {
+            return context().reminders().get("end");
+        }
+
+        @Override
+        public void endIn(Duration delay) {
+            context().schedule(delay, context()::terminate);
+        }
+    }
+
+    @Autowired
+    DistributedSupervisor supervisor;
+
+    @Test
+    void anEventFromTheCreationOfABeanIsReported(@Autowired Welcome welcome, CapturedOutput log) {
+        await().until(welcome::users, List.of("in time")::equals);
+
+        assertThat(log).containsOnlyOnce("The durable listener 'welcome' does not get a");
+    }
+
+    @Test
+    void aWakingDoesNotPostponeTheReminderOfAConstructor() {
+        Trial trial = supervisor.entity(Trial.class, "ann");
+        Instant end = trial.end();
+        await().until(() -> supervisor.whereis("trial:ann").orElseThrow().status() == ChildStatus.PASSIVE);
+
+        assertThat(trial.end()).isNotNull().isEqualTo(end);
+    }
+
+    @Test
+    void aLongTimerIsReported(CapturedOutput log) {
+        supervisor.entity(Trial.class, "short").endIn(Duration.ofSeconds(1));
+        supervisor.entity(Trial.class, "long").endIn(Duration.ofDays(14));
+
+        await().untilAsserted(() -> assertThat(log).contains("entity 'trial:long' has set a timer"));
+        assertThat(log).doesNotContain("'trial:short' has set");
+    }
+}
