@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,6 +22,7 @@ class LongOutageTest {
     private static final AtomicInteger failures = new AtomicInteger();
     private static final AtomicInteger polls = new AtomicInteger();
     private static volatile boolean down;
+    private static volatile String onlyGoodNode = "";
 
     private Defaults defaults = TestCluster.NEWEST;
 
@@ -53,6 +56,10 @@ class LongOutageTest {
 
         @Override
         public void onStart(ChildContext context) {
+            if (!onlyGoodNode.isEmpty() && !context.node().id().equals(onlyGoodNode)) {
+                failures.incrementAndGet();
+                throw new IllegalStateException("this node lacks a setting");
+            }
             askProvider();
         }
 
@@ -76,6 +83,7 @@ class LongOutageTest {
     void stop() {
         cluster.close();
         down = false;
+        onlyGoodNode = "";
         failures.set(0);
         polls.set(0);
     }
@@ -112,6 +120,21 @@ class LongOutageTest {
         down = false;
 
         assertThat(supervisor.<Integer>call("account:1", "add")).isEqualTo(2);
+    }
+
+    @Test
+    void entitiesThatCannotStartOnANewNodeReturnAndStay() {
+        DistributedSupervisor supervisor = cluster.add().supervisor();
+        List<String> names =
+                IntStream.range(0, 12).mapToObj(i -> "account:" + i).toList();
+        names.forEach(name -> supervisor.call(name, "add"));
+        onlyGoodNode = cluster.nodes.get(0).id();
+
+        cluster.add();
+        await().until(() -> failures.get() > 0 && cluster.partitionsSpread());
+
+        assertThat(names).map(name -> supervisor.<Integer>call(name, "add")).containsOnly(2);
+        await().during(TestCluster.SWEEP.multipliedBy(4)).until(() -> failures.get() <= names.size());
     }
 
     @Test

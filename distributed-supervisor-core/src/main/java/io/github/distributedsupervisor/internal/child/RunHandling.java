@@ -1,6 +1,9 @@
 package io.github.distributedsupervisor.internal.child;
 
+import io.github.distributedsupervisor.Child;
+import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.Due;
+import io.github.distributedsupervisor.exception.RetryLaterException;
 import io.github.distributedsupervisor.internal.calls.ChildMethods;
 import io.github.distributedsupervisor.internal.child.TurnRules.End;
 import io.github.distributedsupervisor.internal.child.TurnRules.Retry;
@@ -12,6 +15,7 @@ import io.github.distributedsupervisor.internal.transactions.CurrentRun;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
@@ -75,11 +79,25 @@ final class RunHandling {
 
         @Override
         public @Nullable Object run() throws Throwable {
+            if (ends.rules().has(Defaults.V0_6)) {
+                requireHandler();
+            }
             Instant planned = Instant.ofEpochMilli(due.scheduledFor());
             return CurrentRun.during(ends::retriesRun, () -> {
                 parts.child().get().onSchedule(new Due(due.name(), planned, Instant.ofEpochMilli(firedAt)));
                 return null;
             });
+        }
+
+        /** Keeps the run for a version that can handle it, such as the one before a rollback. */
+        private void requireHandler() throws NoSuchMethodException {
+            Class<?> type = parts.child().classOf(parts.child().get());
+            if (type.getMethod(ON_SCHEDULE.getName(), Due.class).getDeclaringClass() == Child.class) {
+                String problem = type.getName() + " does not handle the schedule or reminder '" + due.name()
+                        + "', which therefore waits. Override onSchedule, with an empty method to drop it";
+                parts.owner().owner().warnOnce(List.of(type.getName(), "no handler"), problem);
+                throw RetryLaterException.after(Duration.ofMinutes(1), problem);
+            }
         }
 
         @Override

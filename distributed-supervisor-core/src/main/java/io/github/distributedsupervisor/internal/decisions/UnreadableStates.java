@@ -4,10 +4,11 @@ import io.github.distributedsupervisor.ChildFailure;
 import io.github.distributedsupervisor.NodePin;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Phase;
+import io.github.distributedsupervisor.internal.records.SpecNotes;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Where a child goes whose state a node cannot read, as happens while the nodes have different versions of its class. */
+/** Where a child goes that cannot start on a node, as happens while the nodes have different versions of its class or state. */
 public final class UnreadableStates {
 
     private static final String FAILURE = "io.github.distributedsupervisor.exception.ChildStateUnreadableException";
@@ -41,12 +42,12 @@ public final class UnreadableStates {
         return null;
     }
 
-    /** Whether a child has found a node that reads its state. A move for balance would fail again until the nodes change. */
+    /** Whether a child may have moved because it could not start. A move for balance would fail again until the nodes change. */
     static boolean keepsItsNode(ChildRecord record, ClusterView view, long now) {
         ChildFailure last = record.history().lastFailure();
         return record.phase() == Phase.RUNNING
                 && last != null
-                && caused(last)
+                && (caused(last) || record.spec().notes().origin() == SpecNotes.Origin.TEMPLATE)
                 && now - last.at().toEpochMilli() < view.stableMillis();
     }
 }

@@ -10,7 +10,6 @@ import io.github.distributedsupervisor.internal.child.RestartDelay;
 import io.github.distributedsupervisor.internal.child.RunningChild;
 import io.github.distributedsupervisor.internal.child.RunningChild.Stopped;
 import io.github.distributedsupervisor.internal.decisions.SpecChanges;
-import io.github.distributedsupervisor.internal.decisions.UnreadableStates;
 import io.github.distributedsupervisor.internal.host.Departure.Kind;
 import io.github.distributedsupervisor.internal.host.Departure.Stop;
 import io.github.distributedsupervisor.internal.host.HostedChild.Stage;
@@ -305,7 +304,7 @@ final class ChildLife {
                 child.rollbacks);
         child.rollbacks = decision.rollbacks();
         switch (decision.next()) {
-            case RESTART -> backOff(child, decision, failure);
+            case RESTART, MOVE -> backOff(child, decision);
             case SLEEP ->
                 write(
                         child,
@@ -315,7 +314,7 @@ final class ChildLife {
         }
     }
 
-    private void backOff(HostedChild child, CrashRestarts.Decision decision, @Nullable ChildFailure failure) {
+    private void backOff(HostedChild child, CrashRestarts.Decision decision) {
         boolean quorum = parts.settings().quorum().isOn();
         write(child, record -> record.restarting(decision.history(), quorum, time.epochMillis()), () -> {
             if (child.leaving()) {
@@ -324,7 +323,7 @@ final class ChildLife {
             RunningChild next = newProcess(child);
             child.backsOff(next);
             child.runDeferred();
-            Runnable backOffIsOver = () -> onControl(next, current -> startAgain(current, failure));
+            Runnable backOffIsOver = () -> onControl(next, current -> startAgain(current, decision.next()));
             if (decision.delayMillis() == 0) {
                 backOffIsOver.run();
             } else {
@@ -333,11 +332,11 @@ final class ChildLife {
         });
     }
 
-    private void startAgain(HostedChild child, @Nullable ChildFailure failure) {
+    private void startAgain(HostedChild child, CrashRestarts.Next next) {
         if (!child.is(Stage.BACKING_OFF)) {
             return;
         }
-        String other = UnreadableStates.caused(failure) ? parts.node().nextReaderOf(child.record()) : null;
+        String other = next == CrashRestarts.Next.MOVE ? parts.node().nextReaderOf(child.record()) : null;
         if (other == null) {
             child.startsAgain();
             startProcess(child);

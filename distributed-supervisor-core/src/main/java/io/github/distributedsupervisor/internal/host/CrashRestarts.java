@@ -13,7 +13,6 @@ import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.ReceiptFrame;
 import io.github.distributedsupervisor.internal.records.RestartHistory;
 import io.github.distributedsupervisor.internal.records.SpecNotes;
-import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.support.FatalError;
 import io.github.distributedsupervisor.internal.support.Time;
 import org.jspecify.annotations.Nullable;
@@ -31,8 +30,13 @@ record CrashRestarts(RestartBackOff backOff, Defaults defaults, Time time) {
     private static final long SETBACK_MILLIS = 1_000;
     private static final int MOST_SETBACKS = 6;
 
+    /** Shorter than the timeout of a call, which therefore succeeds as soon as its entity can start again. */
+    private static final long LONGEST_ENTITY_DELAY_MILLIS = 10_000;
+
     enum Next {
         RESTART,
+        /** Restarts on another node if there is one, because the version or the settings of this node may be the cause. */
+        MOVE,
         /** For an entity. Its next message or reminder tries again, so it takes no memory while nobody needs it. */
         SLEEP,
         QUARANTINE
@@ -96,27 +100,23 @@ record CrashRestarts(RestartBackOff backOff, Defaults defaults, Time time) {
         RestartIntensity intensity = record.spec().intensity();
         int failures = RestartDelay.failuresAfter(backOff, record.history().failures(), ranMillis);
         RestartHistory history = record.history().restarted(failures, failure, intensity, time.epochMillis());
+        long delay = RestartDelay.millis(backOff, record.name(), failures);
+        boolean unreadable = UnreadableStates.caused(failure);
+        boolean endless = defaults.includes(Defaults.V0_6) && intensity.equals(RestartIntensity.DEFAULT) && !unreadable;
+        if (endangersNodes(failure, history) || (history.exceeds(intensity) && !endless)) {
+            return new Decision(history, Next.QUARANTINE, 0, Rollbacks.NONE);
+        }
+        if (!endless || !isEntity) { // a worker may work by itself, and so must not wait for a message
+            return new Decision(history, unreadable ? Next.MOVE : Next.RESTART, delay, Rollbacks.NONE);
+        }
+        if (history.exceeds(intensity) && record.spec().passivateMillis() > 0) {
+            return new Decision(history, Next.SLEEP, 0, Rollbacks.NONE);
+        }
         return new Decision(
                 history,
-                next(record.spec(), isEntity, failure, history),
-                RestartDelay.millis(backOff, record.name(), failures),
+                ranMillis == 0 ? Next.MOVE : Next.RESTART,
+                Math.min(delay, LONGEST_ENTITY_DELAY_MILLIS),
                 Rollbacks.NONE);
-    }
-
-    private Next next(StoredSpec spec, boolean isEntity, @Nullable ChildFailure failure, RestartHistory history) {
-        if (endangersNodes(failure, history)) {
-            return Next.QUARANTINE;
-        }
-        if (!history.exceeds(spec.intensity())) {
-            return Next.RESTART;
-        }
-        if (!defaults.includes(Defaults.V0_6)
-                || !spec.intensity().equals(RestartIntensity.DEFAULT)
-                || UnreadableStates.caused(failure)) {
-            return Next.QUARANTINE;
-        }
-        // another child may work by itself, and so must not wait for a message
-        return isEntity && spec.passivateMillis() > 0 ? Next.SLEEP : Next.RESTART;
     }
 
     /** Whether the child has caused a fatal error of the JVM for at least the second time. */

@@ -41,7 +41,7 @@ public record HostParts(
         @Nullable
         CompletableFuture<Optional<StoredSpec>> beforeStart(ChildRecord record);
 
-        /** Another node for a child whose state cannot be read here; null for none. */
+        /** Another node for a child that cannot start here; null for none. */
         @Nullable
         String nextReaderOf(ChildRecord record);
 

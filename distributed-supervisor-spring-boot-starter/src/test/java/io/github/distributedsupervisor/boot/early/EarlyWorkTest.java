@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.boot.early;
 
 import static io.github.distributedsupervisor.boot.Clusters.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.distributedsupervisor.ChildStatus;
 import io.github.distributedsupervisor.DistributedSupervisor;
@@ -16,8 +17,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.beans.factory.InitializingBean;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.ApplicationRunner;
+import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -35,6 +39,7 @@ import org.springframework.test.annotation.DirtiesContext;
             "distributed-supervisor.defaults=v0.6",
             "distributed-supervisor.cluster.type=database",
             "distributed-supervisor.sweep-interval=200ms",
+            "trial.length=14d",
             "spring.main.lazy-initialization=true"
         })
 @ExtendWith(OutputCaptureExtension.class)
@@ -77,20 +82,27 @@ class EarlyWorkTest {
 
         Instant end();
 
+        void endNow();
+
         void endIn(Duration delay);
     }
 
     @SupervisedEntity(value = "trial", passivateAfter = "100ms")
     static class TrialChild extends EntityChild<String> implements Trial {
 
-        TrialChild() {
+        TrialChild(@Value("${trial.length}") Duration length) {
             super("");
-            context().remind("end", Duration.ofDays(14));
+            context().remind("end", length);
         }
 
         @Override
         public Instant end() {
             return context().reminders().get("end");
+        }
+
+        @Override
+        public void endNow() {
+            context().remind("end", Duration.ZERO);
         }
 
         @Override
@@ -116,6 +128,25 @@ class EarlyWorkTest {
         await().until(() -> supervisor.whereis("trial:ann").orElseThrow().status() == ChildStatus.PASSIVE);
 
         assertThat(trial.end()).isNotNull().isEqualTo(end);
+    }
+
+    @Test
+    void aReminderWithoutAHandlerWaits(CapturedOutput log) {
+        Trial trial = supervisor.entity(Trial.class, "unhandled");
+
+        trial.endNow();
+
+        await().untilAsserted(() -> assertThat(log).contains("which therefore waits"));
+        assertThat(trial.end()).isBefore(Instant.now().plusSeconds(1));
+    }
+
+    @Test
+    void aMissingPropertyOfAnEntityFailsTheStart() {
+        SpringApplicationBuilder application = new SpringApplicationBuilder(Application.class)
+                .web(WebApplicationType.NONE)
+                .properties("distributed-supervisor.defaults=v0.6", "distributed-supervisor.cluster.type=database");
+
+        assertThatThrownBy(() -> application.run().close()).hasMessageContainingAll("TrialChild", "trial.length");
     }
 
     @Test

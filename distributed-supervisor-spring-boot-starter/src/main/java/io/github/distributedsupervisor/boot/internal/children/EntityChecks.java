@@ -9,11 +9,16 @@ import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperti
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.transactions.ChildClass;
 import io.github.distributedsupervisor.internal.transactions.CopiedTypes;
+import io.github.distributedsupervisor.internal.transactions.SupervisorOfTest;
 import io.github.distributedsupervisor.internal.transactions.UnsavedFields;
 import io.github.distributedsupervisor.spi.ChildMailbox;
+import java.lang.reflect.AnnotatedElement;
+import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
 import java.lang.reflect.Type;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -23,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.annotation.Value;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.cache.interceptor.CacheOperationSource;
 import org.springframework.context.ApplicationListener;
@@ -54,6 +60,7 @@ public final class EntityChecks implements SmartInitializingSingleton, ChildFeat
             entry.factory().idleTimes().reportAmbiguous(this::refuse); // other children expire too
             if (ChildClass.of(type).entity()) {
                 fields.checkClass(type);
+                checkPlaceholders(type);
                 checkCopies(type);
                 checkCacheKeys(type);
                 checkTriggers(type, entry.factory().passivateAfter().isPresent());
@@ -70,6 +77,31 @@ public final class EntityChecks implements SmartInitializingSingleton, ChildFeat
     private static Object targetOf(Object bean) {
         Object target = AopProxyUtils.getSingletonTarget(bean);
         return target == null ? bean : targetOf(target);
+    }
+
+    /** A singleton would fail the start too, which stops a rolling update. A test slice may leave an entity unused. */
+    private void checkPlaceholders(Class<?> type) {
+        if (beanFactory.getBeanNamesForType(SupervisorOfTest.class, false, false).length > 0) {
+            return;
+        }
+        List<AnnotatedElement> injected = new ArrayList<>();
+        ReflectionUtils.doWithFields(type, injected::add);
+        Constructor<?>[] constructors = type.getDeclaredConstructors();
+        if (constructors.length == 1) {
+            injected.addAll(List.of(constructors[0].getParameters()));
+        }
+        for (AnnotatedElement element : injected) {
+            Value value = AnnotatedElementUtils.getMergedAnnotation(element, Value.class);
+            try {
+                if (value != null) {
+                    beanFactory.resolveEmbeddedValue(value.value());
+                }
+            } catch (IllegalArgumentException e) {
+                refuse(
+                        "The entity " + type.getName() + " cannot be created: " + e.getMessage() + ".",
+                        "Set that property, or give the placeholder a default.");
+            }
+        }
     }
 
     private static void checkCopies(Class<?> type) {
