@@ -182,7 +182,7 @@ public final class Messenger {
         try {
             ElasticExecutor.await(completion).run();
             if (answer.isDone() && !answer.isCompletedExceptionally()) {
-                return answer.get();
+                return answer.getNow(null);
             }
             // answer.get() would replace a CompletionException with its cause
             failure =
