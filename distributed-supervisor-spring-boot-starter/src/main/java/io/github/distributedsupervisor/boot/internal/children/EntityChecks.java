@@ -5,6 +5,7 @@ import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.boot.internal.listeners.Broker;
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
+import io.github.distributedsupervisor.boot.internal.settings.ProcessRole;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.transactions.ChildClass;
@@ -15,6 +16,7 @@ import io.github.distributedsupervisor.spi.ChildMailbox;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -79,13 +81,14 @@ public final class EntityChecks implements SmartInitializingSingleton, ChildFeat
         return target == null ? bean : targetOf(target);
     }
 
-    /** A singleton would fail the start too, which stops a rolling update. A test slice may leave an entity unused. */
+    /** A singleton would fail the start too, which stops a rolling update. A client creates no entity, and a test slice may not. */
     private void checkPlaceholders(Class<?> type) {
-        if (beanFactory.getBeanNamesForType(SupervisorOfTest.class, false, false).length > 0) {
+        if (beanFactory.getBean(SupervisorProperties.class).role() == ProcessRole.CLIENT
+                || beanFactory.getBeanNamesForType(SupervisorOfTest.class, false, false).length > 0) {
             return;
         }
         List<AnnotatedElement> injected = new ArrayList<>();
-        ReflectionUtils.doWithFields(type, injected::add);
+        ReflectionUtils.doWithFields(type, injected::add, field -> !Modifier.isStatic(field.getModifiers()));
         Constructor<?>[] constructors = type.getDeclaredConstructors();
         if (constructors.length == 1) {
             injected.addAll(List.of(constructors[0].getParameters()));

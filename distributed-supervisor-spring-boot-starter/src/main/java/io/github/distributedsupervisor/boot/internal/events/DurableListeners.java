@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -50,6 +51,8 @@ public final class DurableListeners
 
     /** Spring registers annotated listeners only when all singletons exist. */
     private volatile boolean registered;
+
+    private final Set<Class<?>> earlyEvents = ConcurrentHashMap.newKeySet();
 
     public DurableListeners(ConfigurableListableBeanFactory beanFactory) {
         this.beanFactory = beanFactory;
@@ -167,19 +170,21 @@ public final class DurableListeners
         return all().stream().map(BeanListener::names).toList();
     }
 
-    /** Warns of an event that is published before the listeners are registered. */
     @Override
     public void onApplicationEvent(PayloadApplicationEvent<?> event) {
-        if (registered) {
-            return;
+        if (!registered) {
+            earlyEvents.add(event.getPayload().getClass());
         }
-        all().stream()
-                .filter(listener -> listener.method().getParameterTypes()[0].isInstance(event.getPayload()))
-                .forEach(listener -> LOGGER.warn(
+    }
+
+    private void warnOfEarlyEvents(String listener, Class<?> parameter) {
+        earlyEvents.stream()
+                .filter(parameter::isAssignableFrom)
+                .forEach(event -> LOGGER.warn(
                         "The durable listener '{}' does not get a {}, because it was published while Spring was still creating"
                                 + " beans, as in a @PostConstruct method. Publish it from an ApplicationRunner.",
-                        listener.annotation().value(),
-                        event.getPayload().getClass().getName()));
+                        listener,
+                        event.getName()));
     }
 
     @Override
@@ -211,6 +216,7 @@ public final class DurableListeners
                     "Let its @Bean method return " + type.getName() + ".");
         }
         registered = true;
+        warnOfEarlyEvents(name, method.getParameterTypes()[0]);
         return new ApplicationListenerMethodAdapter(beanName, type, method) {
             @Override
             public boolean supportsAsyncExecution() {
