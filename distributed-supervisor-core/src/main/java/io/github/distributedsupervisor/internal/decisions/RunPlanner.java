@@ -129,9 +129,9 @@ public final class RunPlanner {
         return first != null && first.next() <= time;
     }
 
-    /** Whether a run was missed and its schedule skips missed runs. */
+    /** Whether a run was missed and its schedule skips missed runs. One that has begun is not missed. */
     public static boolean isSkipped(PlannedRun run, long now) {
-        return run.missed() == Missed.SKIP && isLate(run, now);
+        return run.missed() == Missed.SKIP && !run.awaitsRetry() && isLate(run, now);
     }
 
     private static boolean isLate(PlannedRun run, long now) {

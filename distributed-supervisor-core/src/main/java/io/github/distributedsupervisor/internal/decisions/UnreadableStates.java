@@ -47,7 +47,12 @@ public final class UnreadableStates {
         ChildFailure last = record.history().lastFailure();
         return record.phase() == Phase.RUNNING
                 && last != null
-                && (caused(last) || record.spec().notes().origin() == SpecNotes.Origin.TEMPLATE)
+                && (caused(last) || hasMovedOnDemandSince(record, last))
                 && now - last.at().toEpochMilli() < view.stableMillis();
+    }
+
+    private static boolean hasMovedOnDemandSince(ChildRecord record, ChildFailure failure) {
+        return record.spec().notes().origin() == SpecNotes.Origin.TEMPLATE
+                && record.history().movedAt() >= failure.at().toEpochMilli();
     }
 }

@@ -30,7 +30,7 @@ record CrashRestarts(RestartBackOff backOff, Defaults defaults, Time time) {
     private static final long SETBACK_MILLIS = 1_000;
     private static final int MOST_SETBACKS = 6;
 
-    /** Shorter than the timeout of a call, which therefore succeeds as soon as its entity can start again. */
+    /** Limits the default back-off. A call waits longer in the database mode, so it succeeds once its entity can start. */
     private static final long LONGEST_ENTITY_DELAY_MILLIS = 10_000;
 
     enum Next {
@@ -115,7 +115,7 @@ record CrashRestarts(RestartBackOff backOff, Defaults defaults, Time time) {
         return new Decision(
                 history,
                 ranMillis == 0 ? Next.MOVE : Next.RESTART,
-                Math.min(delay, LONGEST_ENTITY_DELAY_MILLIS),
+                backOff.equals(RestartBackOff.DEFAULT) ? Math.min(delay, LONGEST_ENTITY_DELAY_MILLIS) : delay,
                 Rollbacks.NONE);
     }
 

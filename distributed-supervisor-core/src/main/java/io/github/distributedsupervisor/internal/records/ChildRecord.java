@@ -7,6 +7,7 @@ import io.github.distributedsupervisor.RestartBackOff;
 import io.github.distributedsupervisor.Shutdown;
 import io.github.distributedsupervisor.exception.ChildDeclinedException;
 import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
@@ -361,9 +362,16 @@ public record ChildRecord(
                 .with(incarnation, established, newState != null ? newState : state, historyOfLeaving(now));
     }
 
-    /** Puts a child to sleep that keeps failing. Its next message starts it with all its restarts. */
+    /** Puts a child to sleep that keeps failing. Its next message, or the retry of a due run, starts it with all its restarts. */
     public ChildRecord resting(RestartHistory newHistory, long now) {
-        return change(Phase.PASSIVE, null, null, now).with(incarnation, established, state, newHistory.reset());
+        List<StoredSpec.PlannedRun> runs = spec.runs().stream()
+                .map(run -> run.next() > now
+                        ? run
+                        : run.attempted(new StoredSpec.PastRun(run.next(), now, now, "the child cannot start")))
+                .toList();
+        return withSpec(spec.withRuns(runs))
+                .change(Phase.PASSIVE, null, null, now)
+                .with(incarnation, established, state, newHistory.reset());
     }
 
     /** Makes the child claimable again, after a quarantine or a sleep. */

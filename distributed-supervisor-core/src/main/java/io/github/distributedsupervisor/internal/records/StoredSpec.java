@@ -104,7 +104,8 @@ public record StoredSpec(
             return new PlannedRun(name, schedule, missed, next, attempt);
         }
 
-        boolean awaitsRetry() {
+        /** Whether such an attempt is noted. */
+        public boolean awaitsRetry() {
             return last != null && last.scheduledFor() == next && last.failure() != null;
         }
 

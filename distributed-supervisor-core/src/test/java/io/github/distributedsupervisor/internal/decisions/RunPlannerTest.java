@@ -84,6 +84,13 @@ class RunPlannerTest {
     }
 
     @Test
+    void aRunThatAwaitsItsRetryIsNotMissed() {
+        PlannedRun run = everyMinute(Missed.SKIP, BEGIN).attempted(new PastRun(BEGIN, BEGIN, BEGIN, "down"));
+
+        assertThat(RunPlanner.isSkipped(run, BEGIN + 100 * MINUTE)).isFalse();
+    }
+
+    @Test
     void skippingKeepsOnlyTheNewestDueRun() {
         PlannedRun run = new PlannedRun("beat", "PT1S", Missed.SKIP, BEGIN, null);
 

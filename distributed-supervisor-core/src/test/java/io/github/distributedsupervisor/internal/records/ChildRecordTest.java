@@ -178,6 +178,20 @@ class ChildRecordTest {
     }
 
     @Test
+    void aChildThatCannotStartSleepsForAMinuteDespiteADueReminder() {
+        ChildRecord created = TestRecords.created(1);
+        ChildRecord due = created.withSpec(created.spec().withRun(StoredSpec.PlannedRun.reminder("pay", 2_000, null)));
+
+        ChildRecord resting = due.resting(due.history(), 5_000);
+
+        assertThat(resting.dueAt()).isEqualTo(65_000);
+        assertThat(resting.spec().runs())
+                .extracting(StoredSpec.PlannedRun::next)
+                .containsExactly(2_000L);
+        assertThat(due.resting(due.history(), 1_000).dueAt()).isEqualTo(2_000);
+    }
+
+    @Test
     void isReleasedWhenCreatedWithoutHost() {
         ChildRecord waiting = ChildRecord.create(TestRecords.SPEC, null, null, UUID.randomUUID(), 1);
         assertThat(waiting.phase()).isEqualTo(Phase.RELEASED);

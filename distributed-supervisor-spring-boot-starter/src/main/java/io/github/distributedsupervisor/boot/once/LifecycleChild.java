@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.boot.once;
 
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.ChildContext;
+import io.github.distributedsupervisor.Due;
 import io.github.distributedsupervisor.StopReason;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -57,6 +58,10 @@ final class LifecycleChild implements Child {
             throw e;
         }
     }
+
+    /** Drops the reminders of a scheduled job that had the same name. */
+    @Override
+    public void onSchedule(Due due) {}
 
     @Override
     public void onStop(StopReason reason) {
