@@ -1,9 +1,9 @@
 package io.github.distributedsupervisor.internal.calls;
 
 import io.github.distributedsupervisor.exception.InvalidMessageException;
-import io.github.distributedsupervisor.internal.support.EmptyContext;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.SizeLimits;
+import io.github.distributedsupervisor.internal.transactions.EmptyContext;
 import io.github.distributedsupervisor.spi.ContextPropagator;
 import io.github.distributedsupervisor.spi.MessageCodec;
 import java.util.ArrayList;

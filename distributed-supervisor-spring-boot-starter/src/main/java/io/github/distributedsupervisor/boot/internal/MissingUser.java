@@ -1,7 +1,7 @@
 package io.github.distributedsupervisor.boot.internal;
 
-import io.github.distributedsupervisor.internal.support.EmptyContext;
 import io.github.distributedsupervisor.internal.support.LogText;
+import io.github.distributedsupervisor.internal.transactions.EmptyContext;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;

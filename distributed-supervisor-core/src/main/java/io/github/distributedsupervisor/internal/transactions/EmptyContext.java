@@ -1,4 +1,4 @@
-package io.github.distributedsupervisor.internal.support;
+package io.github.distributedsupervisor.internal.transactions;
 
 import io.github.distributedsupervisor.spi.ContextPropagator;
 import org.jspecify.annotations.Nullable;
