@@ -8,7 +8,6 @@ import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.SupervisedChild;
 import io.github.distributedsupervisor.SupervisedEntity;
 import io.micrometer.core.instrument.Counter;
-import jakarta.persistence.Entity;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.time.Clock;
@@ -118,41 +117,21 @@ final class Entities {
         }
     }
 
-    @Entity
-    static class Book {}
-
     static class Shelf {
 
-        final Map<String, List<Book>> books;
+        final List<String> books;
         final transient Map<String, Integer> counts = new HashMap<>();
 
-        Shelf(Map<String, List<Book>> books) {
+        Shelf(List<String> books) {
             this.books = books;
         }
     }
 
-    record Loan(Book book) {}
-
-    interface Lending {
-
-        void lend(Loan loan);
-
-        Book find(long id);
-    }
-
     @SupervisedEntity("library")
-    static class Library extends EntityChild<List<Shelf>> implements Lending {
+    static class Library extends EntityChild<List<Shelf>> {
 
         Library() {
             super(new ArrayList<>());
-        }
-
-        @Override
-        public void lend(Loan loan) {}
-
-        @Override
-        public Book find(long id) {
-            return new Book();
         }
     }
 

@@ -65,13 +65,8 @@ class EntityChecksTest {
 
     @Test
     void copiesThatDifferFromTheirOriginalsAreNamed(CapturedOutput log) {
-        String book = "[" + Entities.Book.class.getName() + "]";
-
         with("v0.6", Entities.Library.class, Entities.WithoutState.class)
                 .run(context -> assertThat(log)
-                        .containsOnlyOnce("contains the JPA entities " + book)
-                        .containsOnlyOnce("The method lend of the entity")
-                        .containsOnlyOnce("takes the JPA entities " + book)
                         .containsOnlyOnce("The final transient field 'counts'")
                         .containsOnlyOnce("[notes] of the entity " + Entities.WithoutState.class.getName()));
     }

@@ -8,6 +8,7 @@ import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.compatibility.payloads.Payloads.Order;
 import io.github.distributedsupervisor.exception.InvalidMessageException;
 import io.github.distributedsupervisor.internal.codec.DefaultCodec;
+import io.github.distributedsupervisor.internal.transactions.CopiedTypes;
 import java.io.Serializable;
 import java.lang.reflect.RecordComponent;
 import java.math.BigDecimal;
@@ -26,7 +27,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.core.io.Resource;
 import org.springframework.http.HttpHeaders;
 import org.springframework.util.unit.DataSize;
@@ -109,6 +114,27 @@ class DeclaredPayloadsIT {
                 .allSatisfy(field -> assertThatThrownBy(() -> check(field))
                         .isInstanceOf(InvalidMessageException.class)
                         .hasMessageNotContaining("state"));
+    }
+
+    interface Orders {
+
+        void save(Map<String, List<Order>> orders);
+
+        Order find(Class<Order> type, long id);
+    }
+
+    @Test
+    @ExtendWith(OutputCaptureExtension.class)
+    void jpaEntitiesInTheStateOrTheParametersOfAnEntityAreNamed(CapturedOutput log) {
+        String order = "the JPA entities [" + Order.class.getName() + "]";
+
+        CopiedTypes.checkState(Orders.class, Refused.class);
+        Stream.of(Orders.class.getMethods()).forEach(method -> CopiedTypes.checkParameters(Orders.class, method));
+
+        assertThat(log)
+                .containsOnlyOnce("contains " + order)
+                .containsOnlyOnce("takes " + order)
+                .contains("The method save");
     }
 
     @Test
