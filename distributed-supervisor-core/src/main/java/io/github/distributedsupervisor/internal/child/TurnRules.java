@@ -22,7 +22,7 @@ package io.github.distributedsupervisor.internal.child;
  * 100 ms to one minute, and other reminders pass it meanwhile. Messages have settings for their delays and attempts.
  * {@code RetryLaterException.after(delay, text)} replaces the back-off of runs and messages, and gives an HTTP client
  * that delay as {@code Retry-After}. A run that moves to another node is retried there at once. If its child
- * sleeps because memory is short, it is retried a minute later, whichever delay it has asked for.
+ * sleeps because memory is short, its delay is at least a minute.
  *
  * <p><b>The instance.</b> A crash restarts the child with its last saved state, and counts towards the back-off and a
  * quarantine. An <em>uncounted</em> crash does not count. A <em>pause</em> lasts at most a second. To roll back, the

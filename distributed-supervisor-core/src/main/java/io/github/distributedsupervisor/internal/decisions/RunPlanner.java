@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.decisions;
 
+import java.time.Duration;
 import io.github.distributedsupervisor.Schedule;
 import io.github.distributedsupervisor.Schedule.Missed;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
@@ -33,6 +34,8 @@ public final class RunPlanner {
 
     /** The next time of a schedule that has no further runs. */
     public static final long NEVER = Long.MAX_VALUE;
+
+    private static final long FIRST_RETRY_MILLIS = 100;
 
     private RunPlanner() {}
 
@@ -99,7 +102,7 @@ public final class RunPlanner {
         }
         PastRun last = null;
         for (PlannedRun run : named) {
-            last = run.isReminder() || last == null ? run.last() : last;
+            last = run.isReminder() || last == null ? run.shownLast() : last;
         }
         return last != null && last.scheduledFor() == now ? spec : spec.withRun(PlannedRun.reminder(name, now, last));
     }
@@ -132,6 +135,22 @@ public final class RunPlanner {
     /** Whether a run was missed and its schedule skips missed runs. One that has begun is not missed. */
     public static boolean isSkipped(PlannedRun run, long now) {
         return run.missed() == Missed.SKIP && !run.awaitsRetry() && isLate(run, now);
+    }
+
+    /**
+     * Returns the delay before the next attempt of a run that has failed. A run whose child has slept since an earlier
+     * attempt has reached the longest delay.
+     *
+     * @param failures the earlier failures of the run since its child came to this node
+     * @param asked the delay that the child has asked for
+     */
+    public static long retryDelay(PlannedRun run, int failures, @Nullable Duration asked) {
+        if (asked != null) {
+            return Math.max(FIRST_RETRY_MILLIS, asked.toMillis());
+        }
+        return run.awaitsRetry()
+                ? PlannedRun.LONGEST_RETRY_MILLIS
+                : (long) Math.min((double) PlannedRun.LONGEST_RETRY_MILLIS, FIRST_RETRY_MILLIS * Math.pow(2, failures));
     }
 
     private static boolean isLate(PlannedRun run, long now) {

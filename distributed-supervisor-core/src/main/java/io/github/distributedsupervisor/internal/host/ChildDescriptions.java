@@ -109,7 +109,7 @@ public record ChildDescriptions(NodeDirectory directory, long sweepMillis) {
     }
 
     private static ScheduleReport describe(PlannedRun run) {
-        PastRun last = run.last();
+        PastRun last = run.shownLast();
         return new ScheduleReport(
                 run.name(),
                 run.isReminder() ? null : Schedule.parse(run.schedule()).missed(run.missed()),

@@ -110,17 +110,15 @@ public final class DueRuns {
     /** A run that waits for its retry lets the others pass. */
     private static long dueAt(HostedChild child, PlannedRun run) {
         HostedChild.RunRetry retry = child.retries.isEmpty() ? null : child.retries.get(run);
-        return retry == null ? run.next() : retry.at();
+        return retry == null ? run.attemptAt() : retry.at();
     }
 
-    private void backOff(HostedChild child, PlannedRun run, PastRun attempt, @Nullable Duration asked) {
+    private void backOff(HostedChild child, PlannedRun run, long firedAt, String failure, @Nullable Duration asked) {
         HostedChild.RunRetry earlier = child.retries.get(run);
         int failures = earlier == null ? 0 : earlier.failures();
-        long delay = asked != null
-                ? Math.max(PUT_OFF_MILLIS, asked.toMillis())
-                : (long) Math.min((double) PlannedRun.LONGEST_RETRY_MILLIS, PUT_OFF_MILLIS * Math.pow(2, failures));
+        long delay = RunPlanner.retryDelay(run, failures, asked);
         child.retries = child.retries.isEmpty() ? new HashMap<>() : child.retries;
-        child.retries.put(run, new HostedChild.RunRetry(failures + 1, time.epochMillis() + delay, attempt));
+        child.retries.put(run, new HostedChild.RunRetry(failures + 1, time.epochMillis() + delay, firedAt, failure));
         changed(child, true);
     }
 
@@ -145,7 +143,7 @@ public final class DueRuns {
             if (retry != null) {
                 child.retries.put(
                         run,
-                        new HostedChild.RunRetry(retry.failures(), Math.max(retry.at(), run.next()), retry.attempt()));
+                        new HostedChild.RunRetry(retry.failures(), Math.max(retry.at(), run.next()), retry.firedAt(), retry.failure()));
             }
         }
     }
@@ -166,11 +164,11 @@ public final class DueRuns {
     /** The same when memory is short. A run that waits for its retry then lets its child sleep. */
     boolean keepsAwakeInCrowd(HostedChild child) {
         PlannedRun first = RunPlanner.first(
-                child.record().spec(), run -> child.retries.containsKey(run) ? RunPlanner.NEVER : run.next());
+                child.record().spec(), run -> child.retries.containsKey(run) ? RunPlanner.NEVER : run.attemptAt());
         return child.inRun == child.process()
                 || (first != null
                         && !child.retries.containsKey(first)
-                        && first.next() <= time.epochMillis() + awakeMillis);
+                        && first.attemptAt() <= time.epochMillis() + awakeMillis);
     }
 
     /** Notes the last attempts of the runs that wait for a retry now. The result can be used on any thread. */
@@ -181,7 +179,7 @@ public final class DueRuns {
                 : spec.withRuns(spec.runs().stream()
                         .map(run -> {
                             HostedChild.RunRetry retry = retries.get(run);
-                            return retry == null ? run : run.attempted(retry.attempt());
+                            return retry == null ? run : run.attempted(retry.firedAt(), retry.failure(), retry.at());
                         })
                         .toList());
     }
@@ -238,7 +236,7 @@ public final class DueRuns {
                     child.record().spec(), run, over, null); // if this fails, the run would be repeated for ever
             child.inRun = child.process();
             child.touchedMillis = time.millis();
-            begin(new GivenRun(this, child, child.process(), run, child.retries.containsKey(run)));
+            begin(new GivenRun(this, child, child.process(), run, run.awaitsRetry() || child.retries.containsKey(run)));
         }
     }
 
@@ -315,8 +313,7 @@ public final class DueRuns {
 
         @Override
         public void backOff(long firedAt, String failure, @Nullable Duration asked) {
-            PastRun attempt = new PastRun(run.next(), firedAt, runs.time.epochMillis(), failure);
-            runs.onControl(this, () -> runs.backOff(child, run, attempt, asked));
+            runs.onControl(this, () -> runs.backOff(child, run, firedAt, failure, asked));
         }
 
         private void repeatAfter(long millis) {

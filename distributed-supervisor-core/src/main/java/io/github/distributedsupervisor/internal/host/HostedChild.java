@@ -41,7 +41,7 @@ public final class HostedChild {
     record Alarm(long at, HostedChild child) {}
 
     /** How often a run has asked for a retry, when it gets the next one, in epoch millis, and its last attempt. */
-    record RunRetry(int failures, long at, StoredSpec.PastRun attempt) {}
+    record RunRetry(int failures, long at, long firedAt, String failure) {}
 
     private static final long NOT_OPEN = Long.MIN_VALUE;
 

@@ -148,11 +148,11 @@ public record ChildRecord(
 
     /** When its first run or retry wakes a sleeping child, in epoch millis; the largest number for never. */
     public long wakesAt() {
-        long retryAt = changedAt + StoredSpec.PlannedRun.LONGEST_RETRY_MILLIS;
+        long earliestRetry = changedAt + StoredSpec.PlannedRun.LONGEST_RETRY_MILLIS;
         return spec.paused()
                 ? Long.MAX_VALUE
                 : spec.runs().stream()
-                        .mapToLong(run -> run.awaitsRetry() ? retryAt : run.next())
+                        .mapToLong(run -> run.awaitsRetry() ? Math.max(earliestRetry, run.attemptAt()) : run.next())
                         .min()
                         .orElse(Long.MAX_VALUE);
     }
@@ -365,9 +365,9 @@ public record ChildRecord(
     /** Puts a child to sleep that keeps failing. Its next message, or the retry of a due run, starts it with all its restarts. */
     public ChildRecord resting(RestartHistory newHistory, long now) {
         List<StoredSpec.PlannedRun> runs = spec.runs().stream()
-                .map(run -> run.next() > now
+                .map(run -> run.attemptAt() > now
                         ? run
-                        : run.attempted(new StoredSpec.PastRun(run.next(), now, now, "the child cannot start")))
+                        : run.attempted(now, "the child cannot start", now))
                 .toList();
         return withSpec(spec.withRuns(runs))
                 .change(Phase.PASSIVE, null, null, now)

@@ -99,14 +99,29 @@ public record StoredSpec(
             return schedule.isEmpty();
         }
 
-        /** Notes a failed attempt, so that its child can sleep until the retry. */
-        public PlannedRun attempted(PastRun attempt) {
-            return new PlannedRun(name, schedule, missed, next, attempt);
+        /**
+         * Notes a failed attempt, so that its child can sleep until the retry. The note is stored as the last run,
+         * which ends at the time of the retry. Earlier releases read the note, and retry at once.
+         */
+        public PlannedRun attempted(long firedAt, String failure, long retryAt) {
+            return new PlannedRun(name, schedule, missed, next, new PastRun(next, firedAt, retryAt, failure));
         }
 
         /** Whether such an attempt is noted. */
         public boolean awaitsRetry() {
             return last != null && last.scheduledFor() == next && last.failure() != null;
+        }
+
+        /** When the next attempt is due, in epoch millis. */
+        public long attemptAt() {
+            return last != null && awaitsRetry() ? Math.max(next, last.endedAt()) : next;
+        }
+
+        /** The last run as operators see it. The duration of a noted attempt is not known. */
+        public @Nullable PastRun shownLast() {
+            return last != null && awaitsRetry()
+                    ? new PastRun(next, last.firedAt(), last.firedAt(), last.failure())
+                    : last;
         }
 
         private boolean sameName(PlannedRun other) {

@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.decisions;
 
+import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.distributedsupervisor.Restart;
@@ -85,7 +86,7 @@ class RunPlannerTest {
 
     @Test
     void aRunThatAwaitsItsRetryIsNotMissed() {
-        PlannedRun run = everyMinute(Missed.SKIP, BEGIN).attempted(new PastRun(BEGIN, BEGIN, BEGIN, "down"));
+        PlannedRun run = everyMinute(Missed.SKIP, BEGIN).attempted(BEGIN, "down", BEGIN);
 
         assertThat(RunPlanner.isSkipped(run, BEGIN + 100 * MINUTE)).isFalse();
     }
@@ -175,5 +176,17 @@ class RunPlannerTest {
         assertThat(RunPlanner.remind(changed, "beat", null).runs())
                 .contains(everyMinute(Missed.ONCE, 9))
                 .hasSize(2);
+    }
+
+    @Test
+    void aBackOffDoesNotBeginAgainAfterASleep() {
+        PlannedRun run = PlannedRun.reminder("pay", BEGIN, null);
+        PlannedRun slept = run.attempted(BEGIN, "down", BEGIN + 100);
+
+        assertThat(RunPlanner.retryDelay(run, 0, null)).isEqualTo(100);
+        assertThat(RunPlanner.retryDelay(run, 3, null)).isEqualTo(800);
+        assertThat(RunPlanner.retryDelay(run, 5_000, null)).isEqualTo(60_000);
+        assertThat(RunPlanner.retryDelay(slept, 0, null)).isEqualTo(60_000);
+        assertThat(RunPlanner.retryDelay(slept, 0, Duration.ofHours(1))).isEqualTo(3_600_000);
     }
 }

@@ -320,4 +320,15 @@ class ChildRecordTest {
                 .doesNotContain("[B", "arguments", "state");
         assertThat(record.spec().toString()).contains("room-1").doesNotContain("[B", "arguments");
     }
+
+    @Test
+    void aSleepingChildKeepsTheDelayThatItsRunHasAskedFor() {
+        ChildRecord created = TestRecords.created(1);
+        var run = StoredSpec.PlannedRun.reminder("pay", 2_000, null).attempted(3_000, "too many requests", 303_000);
+        ChildRecord waiting = created.withSpec(created.spec().withRun(run));
+
+        assertThat(waiting.passive(null, 0, 5_000).dueAt()).isEqualTo(303_000);
+        assertThat(waiting.resting(waiting.history(), 5_000).dueAt()).isEqualTo(303_000);
+        assertThat(run.shownLast()).isEqualTo(new StoredSpec.PastRun(2_000, 3_000, 3_000, "too many requests"));
+    }
 }
