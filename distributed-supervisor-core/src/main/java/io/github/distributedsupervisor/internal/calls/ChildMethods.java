@@ -16,7 +16,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.StringJoiner;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -40,13 +39,6 @@ public final class ChildMethods {
             return new ChildMethods(type, methods);
         }
     };
-
-    /** The parameters to which a reflective call widens a number without changing it. */
-    private static final Map<Class<?>, Set<Class<?>>> WIDER = Map.of(
-            Byte.class, Set.of(short.class, int.class, long.class),
-            Short.class, Set.of(int.class, long.class),
-            Integer.class, Set.of(long.class),
-            Float.class, Set.of(double.class));
 
     private final Class<?> type;
     private final Map<String, Method> methods;
@@ -172,8 +164,39 @@ public final class ChildMethods {
     }
 
     private static boolean fits(Object argument, Class<?> parameter) {
-        return MethodType.methodType(parameter).wrap().returnType().isInstance(argument)
-                || WIDER.getOrDefault(argument.getClass(), Set.of()).contains(parameter);
+        return boxed(parameter).isInstance(widened(argument, boxed(parameter)));
+    }
+
+    private static Class<?> boxed(Class<?> type) {
+        return type.isPrimitive() ? MethodType.methodType(type).wrap().returnType() : type;
+    }
+
+    /** Widens a number within its kind. A change to another kind, as from cents to a decimal, may change its meaning. */
+    private static @Nullable Object widened(@Nullable Object value, Class<?> type) {
+        boolean small = value instanceof Byte || value instanceof Short;
+        if (!(value instanceof Number number)) {
+            return value;
+        } else if (type == Long.class && (small || value instanceof Integer)) {
+            return number.longValue();
+        } else if (type == Integer.class && small) {
+            return number.intValue();
+        } else if (type == Short.class && small) {
+            return number.shortValue();
+        } else if (type == Double.class && value instanceof Float) {
+            return number.doubleValue();
+        }
+        return value;
+    }
+
+    /** Returns the call of a method that {@link #findStored} has found, with each number as its parameter needs it. */
+    public static @Nullable Object[] storedCall(Method method, @Nullable Object[] arguments) {
+        Class<?>[] types = method.getParameterTypes();
+        @Nullable Object[] call = new Object[arguments.length + 1];
+        call[0] = signatureOf(method);
+        for (int i = 0; i < arguments.length; i++) {
+            call[i + 1] = widened(arguments[i], boxed(types[i]));
+        }
+        return call;
     }
 
     /** A method of {@link Child}. */

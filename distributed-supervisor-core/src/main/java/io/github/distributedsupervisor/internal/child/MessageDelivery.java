@@ -18,9 +18,7 @@ import io.github.distributedsupervisor.operations.FailedMessage;
 import io.github.distributedsupervisor.spi.MessageObserver;
 import java.io.IOException;
 import java.lang.reflect.Method;
-import java.util.Arrays;
 import java.util.Objects;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -91,8 +89,7 @@ final class MessageDelivery implements Work {
                             + " it, or discard the message. If only its name has changed, put @FormerName on its successor",
                     null);
         }
-        call = Stream.concat(Stream.of(ChildMethods.signatureOf(found)), Arrays.stream(arguments))
-                .toArray();
+        call = ChildMethods.storedCall(found, arguments);
         content = read;
         method = found;
     }

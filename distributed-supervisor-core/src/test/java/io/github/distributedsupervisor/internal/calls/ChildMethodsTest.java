@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.internal.calls;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.lang.reflect.Method;
+import java.math.BigDecimal;
 import org.junit.jupiter.api.Test;
 
 class ChildMethodsTest {
@@ -12,6 +13,12 @@ class ChildMethodsTest {
         long credit(String reason, long cents);
 
         int limit(int cents);
+
+        default Long owner(Long id) {
+            return id;
+        }
+
+        default void pay(BigDecimal euros) {}
     }
 
     static class Widened implements Account {
@@ -40,6 +47,21 @@ class ChildMethodsTest {
     @Test
     void aNarrowerNumberDoesNotFit() {
         assertThat(methods.findStored("limit(long)", new Object[] {5L}, Widened.class))
+                .isNull();
+    }
+
+    @Test
+    void aBoxedNumberIsWidenedToo() throws Throwable {
+        Object[] arguments = {5};
+        Method found = methods.findStored("owner(java.lang.Integer)", arguments, Widened.class);
+
+        assertThat(methods.invoke(new Widened(), ChildMethods.storedCall(found, arguments)))
+                .isEqualTo(5L);
+    }
+
+    @Test
+    void anotherKindOfNumberDoesNotFit() {
+        assertThat(methods.findStored("pay(int)", new Object[] {500}, Widened.class))
                 .isNull();
     }
 }
