@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.boot.autoconfigure;
 
 import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.DistributedSupervisorBuilder;
+import io.github.distributedsupervisor.boot.internal.MissingLocale;
 import io.github.distributedsupervisor.boot.internal.MissingUser;
 import io.github.distributedsupervisor.boot.internal.SecurityPropagator;
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Supplier;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.context.support.AbstractApplicationContext;
 import org.springframework.security.core.context.SecurityContextHolder;
 import org.springframework.security.core.context.SecurityContextHolderStrategy;
 import org.springframework.util.ClassUtils;
@@ -44,16 +46,26 @@ final class CallSettings {
             }
         }
         propagate.forEach(name -> builder.propagate(propagatorOf(name, !ignored.contains(name))));
-        if (Defaults.parse(properties.defaults()).includes(Defaults.V0_6)
-                && ClassUtils.isPresent(AUTHENTICATION, beanFactory.getBeanClassLoader())
-                && propagate.stream().noneMatch(CallSettings::isOfSecurity)) {
-            builder.propagate(Security.missingUser(beanFactory));
+        if (Defaults.parse(properties.defaults()).includes(Defaults.V0_6)) {
+            watchMissingContexts(builder, propagate);
         }
     }
 
-    /** Also true for the key of Spring Security's own accessor. */
-    private static boolean isOfSecurity(String name) {
-        return name.toLowerCase(Locale.ROOT).contains(SecurityPropagator.NAME);
+    private void watchMissingContexts(DistributedSupervisorBuilder builder, List<String> propagate) {
+        if (ClassUtils.isPresent(AUTHENTICATION, beanFactory.getBeanClassLoader())
+                && !mentions(propagate, SecurityPropagator.NAME)) {
+            builder.propagate(Security.missingUser(beanFactory));
+        }
+        // Spring Boot defines this bean only for an application with message bundles
+        if (beanFactory.containsBeanDefinition(AbstractApplicationContext.MESSAGE_SOURCE_BEAN_NAME)
+                && !mentions(propagate, "locale")) {
+            builder.propagate(new MissingLocale());
+        }
+    }
+
+    /** Also finds the key of an accessor, such as that of Spring Security. */
+    private static boolean mentions(List<String> names, String word) {
+        return names.stream().anyMatch(name -> name.toLowerCase(Locale.ROOT).contains(word));
     }
 
     private static List<String> namesIn(List<String> property) {

@@ -21,6 +21,7 @@ import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.context.support.StaticMessageSource;
 import org.springframework.security.authentication.TestingAuthenticationToken;
 import org.springframework.security.core.context.SecurityContextHolder;
 
@@ -69,6 +70,21 @@ class EntityChecksTest {
                 .run(context -> assertThat(log)
                         .containsOnlyOnce("The final transient field 'counts'")
                         .containsOnlyOnce("[notes] of the entity " + Entities.WithoutState.class.getName()));
+    }
+
+    @Test
+    void anEntityThatAsksForTheLocaleLearnsThatItIsNotItsCallers(CapturedOutput log) {
+        var application = with("v0.6", Entities.AsksForLocale.class, Entities.Careful.class);
+        application.run(withoutTranslations -> call(withoutTranslations, "translating", "a"));
+
+        application.withBean("messageSource", StaticMessageSource.class).run(context -> {
+            call(context, "careful", "a");
+            assertThat(log).doesNotContain("current locale");
+
+            assertThat(List.of(call(context, "translating", "a"), call(context, "translating", "b")))
+                    .containsOnly(0);
+            assertThat(log).containsOnlyOnce("current locale").contains("AsksForLocale.getAsInt");
+        });
     }
 
     @Test
