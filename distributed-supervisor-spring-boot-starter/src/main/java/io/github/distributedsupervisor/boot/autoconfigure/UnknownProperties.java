@@ -10,6 +10,8 @@ import java.lang.reflect.Type;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.springframework.boot.context.properties.bind.BindException;
@@ -102,6 +104,13 @@ final class UnknownProperties {
             if (type instanceof ParameterizedType several) { // this part is an index or a key
                 Type[] arguments = several.getActualTypeArguments();
                 type = arguments[arguments.length - 1];
+                if (type == SupervisorProperties.MessageType.class && hasKeyWithDots(unknown, i, type)) {
+                    int last = unknown.getNumberOfElements() - 1;
+                    String key = IntStream.range(i, last)
+                            .mapToObj(each -> unknown.getElement(each, Form.ORIGINAL))
+                            .collect(Collectors.joining("."));
+                    return Optional.of(unknown.chop(i) + "[" + key + "]." + unknown.subName(last));
+                }
                 continue;
             }
             Map<String, Type> known = PropertyNames.partsOf(type);
@@ -116,6 +125,12 @@ final class UnknownProperties {
             type = next;
         }
         return Optional.empty();
+    }
+
+    /** Whether several parts stand between a map and a property of its values. Spring Boot needs them in brackets. */
+    private static boolean hasKeyWithDots(ConfigurationPropertyName name, int keyIndex, Type values) {
+        return name.getNumberOfElements() - keyIndex > 2
+                && typeOf(name.getLastElement(Form.UNIFORM), PropertyNames.partsOf(values)) != null;
     }
 
     private static @Nullable Type typeOf(String part, Map<String, Type> known) {
