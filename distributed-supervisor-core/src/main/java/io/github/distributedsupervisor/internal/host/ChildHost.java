@@ -96,7 +96,7 @@ public class ChildHost implements ProcessOwner {
                 settings.quorum().isOn());
         this.writing = new ChildWriter.Services(
                 records, confirmations, children.catalog, parts.threads().control(), time, new AfterWrites());
-        this.life = new ChildLife(parts, children, dueRuns, events, this);
+        this.life = new ChildLife(parts, children, dueRuns, events, failedMessages, this);
         this.stops = new ChildStops(parts, children, life, dueRuns);
     }
 

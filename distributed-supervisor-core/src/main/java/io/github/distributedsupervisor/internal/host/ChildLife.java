@@ -71,13 +71,21 @@ final class ChildLife {
     private final HostedChildren children;
     private final DueRuns dueRuns;
     private final ChildEvents events;
+    private final FailureReports failures;
     private final ProcessOwner owner;
     private final CrashRestarts restarts;
     private final Timer control;
     private final Time time;
 
     /** @param owner hears the events of the processes, and passes them to this class */
-    ChildLife(HostParts parts, HostedChildren children, DueRuns dueRuns, ChildEvents events, ProcessOwner owner) {
+    ChildLife(
+            HostParts parts,
+            HostedChildren children,
+            DueRuns dueRuns,
+            ChildEvents events,
+            FailureReports failures,
+            ProcessOwner owner) {
+        this.failures = failures;
         this.parts = parts;
         this.children = children;
         this.dueRuns = dueRuns;
@@ -229,7 +237,7 @@ final class ChildLife {
         } else if (answer != null && !CrashRestarts.hasMuchToLose(child.record())) {
             removeUnwanted(child, failure, answer);
         } else if (CrashRestarts.repeatsStart(child.record(), thrown)) {
-            LOG.warn("child '{}' failed to start again: {}", child.name, failure.summary());
+            failures.failedToStartAgain(child.name, child.record().spec().type(), failure);
             if (answer != null) {
                 answerWaitingCalls(child, answer);
             }

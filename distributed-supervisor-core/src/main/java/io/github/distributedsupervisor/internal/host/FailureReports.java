@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.host;
 
+import io.github.distributedsupervisor.ChildFailure;
 import io.github.distributedsupervisor.internal.support.CurrentChild;
 import io.github.distributedsupervisor.internal.support.EventDispatcher;
 import io.github.distributedsupervisor.internal.support.GroupedWarnings;
@@ -63,6 +64,13 @@ public final class FailureReports {
         List<StackTraceElement> place =
                 Stream.of(thrown.getStackTrace()).limit(FRAMES_OF_PLACE).toList();
         warnings.warn(List.of(MessageTable.typeOf(receiver), thrown.getClass(), place), text, thrown);
+    }
+
+    void failedToStartAgain(String child, String type, ChildFailure failure) {
+        warnings.warn(
+                List.of(type, failure.type()),
+                "child '" + child + "' failed to start again: " + failure.summary(),
+                null);
     }
 
     void warnOnce(Object kind, String text) {
