@@ -1,11 +1,11 @@
 package io.github.distributedsupervisor.internal.decisions;
 
-import java.time.Duration;
 import io.github.distributedsupervisor.Schedule;
 import io.github.distributedsupervisor.Schedule.Missed;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.records.StoredSpec.PastRun;
 import io.github.distributedsupervisor.internal.records.StoredSpec.PlannedRun;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -150,7 +150,12 @@ public final class SpecChanges {
         for (PlannedRun run : current.runs()) {
             if (!run.isReminder() && run.name().equals(fresh.name())) {
                 long next = run.schedule().equals(fresh.schedule()) ? run.next() : fresh.next();
-                return new PlannedRun(fresh.name(), fresh.schedule(), fresh.missed(), next, next == run.next() ? run.last() : run.shownLast());
+                return new PlannedRun(
+                        fresh.name(),
+                        fresh.schedule(),
+                        fresh.missed(),
+                        next,
+                        next == run.next() ? run.last() : run.shownLast());
             }
         }
         return fresh;

@@ -143,7 +143,8 @@ public final class DueRuns {
             if (retry != null) {
                 child.retries.put(
                         run,
-                        new HostedChild.RunRetry(retry.failures(), Math.max(retry.at(), run.next()), retry.firedAt(), retry.failure()));
+                        new HostedChild.RunRetry(
+                                retry.failures(), Math.max(retry.at(), run.next()), retry.firedAt(), retry.failure()));
             }
         }
     }

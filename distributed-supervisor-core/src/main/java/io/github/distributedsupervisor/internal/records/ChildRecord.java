@@ -365,9 +365,7 @@ public record ChildRecord(
     /** Puts a child to sleep that keeps failing. Its next message, or the retry of a due run, starts it with all its restarts. */
     public ChildRecord resting(RestartHistory newHistory, long now) {
         List<StoredSpec.PlannedRun> runs = spec.runs().stream()
-                .map(run -> run.attemptAt() > now
-                        ? run
-                        : run.attempted(now, "the child cannot start", now))
+                .map(run -> run.attemptAt() > now ? run : run.attempted(now, "the child cannot start", now))
                 .toList();
         return withSpec(spec.withRuns(runs))
                 .change(Phase.PASSIVE, null, null, now)

@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.internal.decisions;
 
-import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.distributedsupervisor.Restart;
@@ -9,6 +8,7 @@ import io.github.distributedsupervisor.Shutdown;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.records.StoredSpec.PastRun;
 import io.github.distributedsupervisor.internal.records.StoredSpec.PlannedRun;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
