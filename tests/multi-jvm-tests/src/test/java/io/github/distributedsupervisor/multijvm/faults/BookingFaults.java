@@ -10,6 +10,7 @@ import io.github.distributedsupervisor.multijvm.faults.BookingClients.Call;
 import io.github.distributedsupervisor.multijvm.faults.BookingClients.How;
 import io.github.distributedsupervisor.multijvm.faults.Bookings.Caught;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
@@ -210,9 +211,10 @@ final class BookingFaults {
                 .anyMatch(call -> call.how() == How.ADD && !restored.hasRow(call));
     }
 
-    /** As a Deployment does it. Afterwards the replicas are 2 and 3. */
+    /** As a Deployment does it. The two replicas get the next two indexes. */
     void update() throws Exception {
-        for (int old = 0; old < 2; old++) {
+        int first = Collections.min(bookings.replicas());
+        for (int old = first; old < first + 2; old++) {
             cluster.start(old + 2);
             bookings.useReplicas(old, old + 1, old + 2);
             bookings.awaitWhole();

@@ -143,7 +143,7 @@ class DatabaseListenersIT {
         }
     }
 
-    private static void judge(Bookings bookings, Bookings.Sql sql, Predicate<Call> counts) throws Exception {
+    static void judge(Bookings bookings, Bookings.Sql sql, Predicate<Call> counts) throws Exception {
         bookings.clients.stop();
         await().atMost(BookingClients.PATIENCE)
                 .pollInterval(POLL)

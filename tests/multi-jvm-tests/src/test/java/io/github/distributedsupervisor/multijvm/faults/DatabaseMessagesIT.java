@@ -151,7 +151,7 @@ class DatabaseMessagesIT {
                 .count();
     }
 
-    private static void judge(Bookings bookings, Bookings.Sql sql, Predicate<Call> counts) throws Exception {
+    static void judge(Bookings bookings, Bookings.Sql sql, Predicate<Call> counts) throws Exception {
         bookings.clients.stop();
         await("all deliveries")
                 .atMost(BookingClients.PATIENCE)
