@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
@@ -31,6 +32,7 @@ class LongOutageTest {
             .store(new MemoryStore())
             .onDemand(ChildSpec.of("poller").passivateAfter(Duration.ofHours(1)))
             .childType(Account.class)
+            .childType("session", arguments -> new Session())
             .restartBackOff(new RestartBackOff(SOON, 1, SOON, 0, Duration.ofMinutes(1))));
 
     private static void askProvider() {
@@ -50,7 +52,9 @@ class LongOutageTest {
     }
 
     @SupervisedEntity(value = "account", transactional = false)
-    public static final class Account implements Child, Stateful<Integer> {
+    public static final class Account extends Session {}
+
+    public static class Session implements Child, Stateful<Integer> {
 
         private int balance;
 
@@ -123,10 +127,40 @@ class LongOutageTest {
     }
 
     @Test
-    void entitiesThatCannotStartOnANewNodeReturnAndStay() {
+    void newEntitiesStartOnTheNodeThatWorks() {
+        DistributedSupervisor supervisor = cluster.add().supervisor();
+        onlyGoodNode = cluster.nodes.get(0).id();
+        cluster.add();
+        await().until(cluster::partitionsSpread);
+
+        assertThat(IntStream.range(0, 24).map(i -> supervisor.<Integer>call("account:" + i, "add")))
+                .containsOnly(1);
+        assertThat(failures).hasPositiveValue();
+    }
+
+    @Test
+    void aNewEntityThatStartsNowhereFailsItsCallAfterTwoAttempts() {
+        DistributedSupervisor supervisor = cluster.add().supervisor();
+        cluster.add();
+        await().until(cluster::partitionsSpread);
+        down = true;
+
+        assertThatThrownBy(() -> supervisor.call("account:1", "add")).hasMessageContaining("the provider is down");
+        assertThat(failures).hasValueBetween(1, 2);
+
+        down = false;
+        assertThat(supervisor.<Integer>call("account:1", "add")).isOne();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"account", "session"})
+    void childrenThatCannotStartOnANewNodeReturnAndStay(String type) {
         DistributedSupervisor supervisor = cluster.add().supervisor();
         List<String> names =
-                IntStream.range(0, 12).mapToObj(i -> "account:" + i).toList();
+                IntStream.range(0, 12).mapToObj(i -> type + ":" + i).toList();
+        if (type.equals("session")) {
+            names.forEach(name -> supervisor.startChild(ChildSpec.of(type).name(name)));
+        }
         names.forEach(name -> supervisor.call(name, "add"));
         onlyGoodNode = cluster.nodes.get(0).id();
 

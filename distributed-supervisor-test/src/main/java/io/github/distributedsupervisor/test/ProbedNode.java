@@ -62,7 +62,7 @@ final class ProbedNode implements HostParts.Node {
     }
 
     @Override
-    public @Nullable String nextReaderOf(ChildRecord record) {
+    public @Nullable String nextNodeFor(ChildRecord record) {
         return null;
     }
 

@@ -48,6 +48,7 @@ public final class Coordinator {
     private final Claims claims;
     private final TakenNames taken;
 
+    private final FirstNodes firstNodes;
     final Wakings wakings;
     final Terminations terminations;
     /**
@@ -89,7 +90,8 @@ public final class Coordinator {
         this.directory = context.directory();
         this.claims = claims;
         this.taken = taken;
-        this.wakings = new Wakings(context, this, records, host, types, claims, assignments);
+        this.firstNodes = new FirstNodes(context.settings().behaviour().defaults());
+        this.wakings = new Wakings(context, this, records, host, types, claims, assignments, firstNodes);
         this.terminations = new Terminations(context, this, records, host, claims);
         this.time = context.time();
     }
@@ -194,7 +196,7 @@ public final class Coordinator {
 
     private void create(StoredSpec spec, @Nullable ChildRecord previous, UUID id, Consumer<NodeReply> replyTo) {
         ClusterView view = directory.view();
-        String node = view.placementOf(spec);
+        String node = firstNodes.choose(spec, previous, view);
         NodeReply unable = node == null ? whyNoNodeCan(spec, view) : null;
         if (unable != null) {
             replyTo.accept(unable);
@@ -228,6 +230,9 @@ public final class Coordinator {
                 outcome -> {
                     ChildRecord written = Objects.requireNonNullElse(outcome.current(), created);
                     creationEnded(spec.name(), null);
+                    if (outcome.applied() && node != null) {
+                        firstNodes.created(spec.name(), previous, node);
+                    }
                     if (outcome.applied() && previous != null) {
                         answers.put(previous.startId(), lastAnswer(previous));
                     }

@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.coordinator;
 
+import io.github.distributedsupervisor.ChildFailure;
 import io.github.distributedsupervisor.StartReason;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.decisions.SpecChanges;
@@ -10,6 +11,7 @@ import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Condition;
 import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
+import io.github.distributedsupervisor.internal.support.FatalError;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -23,7 +25,8 @@ record Wakings(
         ChildHost host,
         ChildTypes types,
         Claims claims,
-        Assignments assignments) {
+        Assignments assignments,
+        FirstNodes firstNodes) {
 
     /**
      * Starts a child for which a message is waiting, if it is asleep or has an on-demand type, and has a child of a
@@ -58,9 +61,23 @@ record Wakings(
             } else if (known == null) {
                 replyTo.accept(NodeReply.NONE);
             } else {
-                startOnDemand(Objects.requireNonNullElse(types.onDemand(name), known), record, replyTo);
+                StoredSpec spec = Objects.requireNonNullElse(types.onDemand(name), known);
+                startOnDemand(spec, record, reply -> retryElsewhere(spec, reply, replyTo));
             }
         });
+    }
+
+    /** Gives a child whose first start has failed one more attempt, on another node. Passes any other reply on. */
+    private void retryElsewhere(StoredSpec spec, NodeReply first, Consumer<NodeReply> replyTo) {
+        ChildFailure failure = first.status() == NodeReply.Status.FAILED ? first.failure() : null;
+        if (failure == null
+                || FatalError.is(failure)
+                || context.lookup().isOutage(failure)
+                || !firstNodes.hasAlternative(spec, context.directory().view())) {
+            replyTo.accept(first);
+        } else {
+            coordinator.read(spec.name(), replyTo, tombstone -> startOnDemand(spec, tombstone, replyTo));
+        }
     }
 
     /** Names the node if it can. On a busy node, the child may be asleep again before its caller has looked it up. */

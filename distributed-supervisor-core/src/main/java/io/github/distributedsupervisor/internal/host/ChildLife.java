@@ -306,6 +306,7 @@ final class ChildLife {
         CrashRestarts.Decision decision = restarts.decide(
                 child.record(),
                 child.process().isEntity(),
+                child.is(Stage.STARTING),
                 child.process().instanceEnd(),
                 failure,
                 child.ends(time.millis()),
@@ -344,7 +345,7 @@ final class ChildLife {
         if (!child.is(Stage.BACKING_OFF)) {
             return;
         }
-        String other = next == CrashRestarts.Next.MOVE ? parts.node().nextReaderOf(child.record()) : null;
+        String other = next == CrashRestarts.Next.MOVE ? parts.node().nextNodeFor(child.record()) : null;
         if (other == null) {
             child.startsAgain();
             startProcess(child);

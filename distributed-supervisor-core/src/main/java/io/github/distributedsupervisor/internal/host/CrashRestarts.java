@@ -8,7 +8,7 @@ import io.github.distributedsupervisor.RestartIntensity;
 import io.github.distributedsupervisor.exception.ChildStateUnreadableException;
 import io.github.distributedsupervisor.internal.child.InstanceEnd;
 import io.github.distributedsupervisor.internal.child.RestartDelay;
-import io.github.distributedsupervisor.internal.decisions.UnreadableStates;
+import io.github.distributedsupervisor.internal.decisions.FailedStarts;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.ReceiptFrame;
 import io.github.distributedsupervisor.internal.records.RestartHistory;
@@ -76,13 +76,14 @@ record CrashRestarts(RestartBackOff backOff, Defaults defaults, Time time) {
     Decision decide(
             ChildRecord record,
             boolean isEntity,
+            boolean inStart,
             InstanceEnd end,
             @Nullable ChildFailure failure,
             long ranMillis,
             Rollbacks earlier) {
         long allMillis = earlier.ranMillis() + ranMillis;
         if (failure == null || end.counts()) {
-            return counted(record, isEntity, failure, allMillis);
+            return counted(record, isEntity, inStart, failure, allMillis);
         }
         int setbacks = 0;
         long pause =
@@ -96,25 +97,28 @@ record CrashRestarts(RestartBackOff backOff, Defaults defaults, Time time) {
         return new Decision(history, Next.RESTART, pause, new Rollbacks(allMillis, setbacks, pause));
     }
 
-    private Decision counted(ChildRecord record, boolean isEntity, @Nullable ChildFailure failure, long ranMillis) {
+    private Decision counted(
+            ChildRecord record, boolean isEntity, boolean inStart, @Nullable ChildFailure failure, long ranMillis) {
         RestartIntensity intensity = record.spec().intensity();
         int failures = RestartDelay.failuresAfter(backOff, record.history().failures(), ranMillis);
         RestartHistory history = record.history().restarted(failures, failure, intensity, time.epochMillis());
         long delay = RestartDelay.millis(backOff, record.name(), failures);
-        boolean unreadable = UnreadableStates.caused(failure);
+        boolean unreadable = FailedStarts.isUnreadable(failure);
         boolean endless = defaults.includes(Defaults.V0_6) && intensity.equals(RestartIntensity.DEFAULT) && !unreadable;
         if (endangersNodes(failure, history) || (history.exceeds(intensity) && !endless)) {
             return new Decision(history, Next.QUARANTINE, 0, Rollbacks.NONE);
         }
+        boolean moves = unreadable || (inStart && failure != null && defaults.includes(Defaults.V0_6));
+        Next next = moves ? Next.MOVE : Next.RESTART;
         if (!endless || !isEntity) { // a worker may work by itself, and so must not wait for a message
-            return new Decision(history, unreadable ? Next.MOVE : Next.RESTART, delay, Rollbacks.NONE);
+            return new Decision(history, next, delay, Rollbacks.NONE);
         }
         if (history.exceeds(intensity) && record.spec().passivateMillis() > 0) {
             return new Decision(history, Next.SLEEP, 0, Rollbacks.NONE);
         }
         return new Decision(
                 history,
-                ranMillis == 0 ? Next.MOVE : Next.RESTART,
+                next,
                 backOff.equals(RestartBackOff.DEFAULT) ? Math.min(delay, LONGEST_ENTITY_DELAY_MILLIS) : delay,
                 Rollbacks.NONE);
     }

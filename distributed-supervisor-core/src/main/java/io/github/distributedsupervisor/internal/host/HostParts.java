@@ -43,7 +43,7 @@ public record HostParts(
 
         /** Another node for a child that cannot start here; null for none. */
         @Nullable
-        String nextReaderOf(ChildRecord record);
+        String nextNodeFor(ChildRecord record);
 
         /** An instance that was replaced has left. Its record may still name this node. */
         void replacedHasLeft(String name);

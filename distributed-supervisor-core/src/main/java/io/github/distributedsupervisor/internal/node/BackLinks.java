@@ -4,8 +4,8 @@ import io.github.distributedsupervisor.internal.cluster.MemberListener;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
 import io.github.distributedsupervisor.internal.decisions.ClusterView;
+import io.github.distributedsupervisor.internal.decisions.FailedStarts;
 import io.github.distributedsupervisor.internal.decisions.Placement;
-import io.github.distributedsupervisor.internal.decisions.UnreadableStates;
 import io.github.distributedsupervisor.internal.host.HostParts;
 import io.github.distributedsupervisor.internal.host.HostedChild;
 import io.github.distributedsupervisor.internal.outbox.PostOffice;
@@ -111,11 +111,11 @@ public class BackLinks implements RowNode, HostParts.Node, NodeDirectory.Load, M
     }
 
     @Override
-    public @Nullable String nextReaderOf(ChildRecord record) {
+    public @Nullable String nextNodeFor(ChildRecord record) {
         if (!context().settings().behaviour().strictValues()) {
             return null;
         }
-        return UnreadableStates.nextNode(
+        return FailedStarts.nextNode(
                 record,
                 context().directory().view(),
                 context().hazelcast().getCluster().getMembers().stream()

@@ -4,18 +4,18 @@ import io.github.distributedsupervisor.ChildFailure;
 import io.github.distributedsupervisor.NodePin;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Phase;
-import io.github.distributedsupervisor.internal.records.SpecNotes;
+import io.github.distributedsupervisor.internal.records.StoredSpec;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Where a child goes that cannot start on a node, as happens while the nodes have different versions of its class or state. */
-public final class UnreadableStates {
+public final class FailedStarts {
 
     private static final String FAILURE = "io.github.distributedsupervisor.exception.ChildStateUnreadableException";
 
-    private UnreadableStates() {}
+    private FailedStarts() {}
 
-    public static boolean caused(@Nullable ChildFailure failure) {
+    public static boolean isUnreadable(@Nullable ChildFailure failure) {
         return failure != null && failure.type().equals(FAILURE);
     }
 
@@ -27,7 +27,10 @@ public final class UnreadableStates {
      */
     public static @Nullable String nextNode(ChildRecord record, ClusterView view, List<String> oldestFirst) {
         NodePin pin = record.spec().pin();
-        if (pin != null && pin.required()) {
+        boolean mayLeave = isUnreadable(record.history().lastFailure())
+                ? pin == null || !pin.required()
+                : mayRunAnywhere(record.spec(), view);
+        if (!mayLeave) {
             return null;
         }
         List<String> able = oldestFirst.stream()
@@ -47,12 +50,22 @@ public final class UnreadableStates {
         ChildFailure last = record.history().lastFailure();
         return record.phase() == Phase.RUNNING
                 && last != null
-                && (caused(last) || hasMovedOnDemandSince(record, last))
+                && (isUnreadable(last) || (mayRunAnywhere(record.spec(), view) && hasMovedSince(record, last)))
                 && now - last.at().toEpochMilli() < view.stableMillis();
     }
 
-    private static boolean hasMovedOnDemandSince(ChildRecord record, ChildFailure failure) {
-        return record.spec().notes().origin() == SpecNotes.Origin.TEMPLATE
-                && record.history().movedAt() >= failure.at().toEpochMilli();
+    /** Returns the node for a new child whose last start has failed on the given one. The nodes take turns. */
+    public static String nodeAfter(String failed, StoredSpec spec, ClusterView view) {
+        List<String> able = view.nodesFor(spec.type()).stream().sorted().toList();
+        return able.get((able.indexOf(failed) + 1) % able.size());
+    }
+
+    /** Whether the application leaves the choice of the node to the library. */
+    public static boolean mayRunAnywhere(StoredSpec spec, ClusterView view) {
+        return spec.pin() == null && view.strategy() == PartitionOwnerPlacement.INSTANCE;
+    }
+
+    private static boolean hasMovedSince(ChildRecord record, ChildFailure failure) {
+        return record.history().movedAt() >= failure.at().toEpochMilli();
     }
 }
