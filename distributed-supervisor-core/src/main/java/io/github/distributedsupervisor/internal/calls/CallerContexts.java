@@ -60,6 +60,30 @@ public final class CallerContexts {
         return derived.isEmpty() ? () -> {} : set(true, propagator -> derived.get(propagator.name()));
     }
 
+    /**
+     * Like {@link #enterDerived}, for one step of a child. The result also removes the values that the step has set by
+     * itself, such as the system user of a reminder, because the thread runs other children next.
+     */
+    public Runnable enterStep() {
+        if (propagators.isEmpty()) {
+            return () -> {};
+        }
+        List<Runnable> resets = new ArrayList<>();
+        resets.add(enterDerived());
+        for (ContextPropagator propagator : propagators) {
+            try {
+                if (propagator instanceof EmptyContext empty) {
+                    resets.add(empty.cleanUp());
+                } else if (!derived.containsKey(propagator.name()) && propagator.capture() == null) {
+                    resets.add(propagator.restore(null));
+                }
+            } catch (RuntimeException | LinkageError e) {
+                LOG.trace("the context '{}' cannot be empty", propagator.name(), e);
+            }
+        }
+        return () -> reset(resets);
+    }
+
     /** The headers for the context of the current thread. */
     public Map<String, String> capture(String child) {
         if (propagators.isEmpty()) {

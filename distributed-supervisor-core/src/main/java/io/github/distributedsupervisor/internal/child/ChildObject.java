@@ -48,7 +48,7 @@ final class ChildObject {
     /** Gives this thread the derived contexts until the result is run. A failure is a crash, so no turn runs without them. */
     Runnable enterContexts() {
         try {
-            return contexts == null ? () -> {} : contexts.enterDerived();
+            return contexts == null ? () -> {} : contexts.enterStep();
         } catch (RuntimeException e) {
             ending.crash(e);
             return () -> {};

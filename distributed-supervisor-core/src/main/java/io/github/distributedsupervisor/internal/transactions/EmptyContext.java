@@ -10,4 +10,9 @@ public interface EmptyContext extends ContextPropagator {
     default @Nullable Object capture() {
         return null;
     }
+
+    /** Returns what removes a value that the child's own code has left on this thread. */
+    default Runnable cleanUp() {
+        return () -> {};
+    }
 }

@@ -46,18 +46,18 @@ final class CallSettings {
             }
         }
         propagate.forEach(name -> builder.propagate(propagatorOf(name, !ignored.contains(name))));
-        if (Defaults.parse(properties.defaults()).includes(Defaults.V0_6)) {
-            watchMissingContexts(builder, propagate);
-        }
+        watchMissingContexts(
+                builder, propagate, Defaults.parse(properties.defaults()).includes(Defaults.V0_6));
     }
 
-    private void watchMissingContexts(DistributedSupervisorBuilder builder, List<String> propagate) {
+    private void watchMissingContexts(DistributedSupervisorBuilder builder, List<String> propagate, boolean warns) {
         if (ClassUtils.isPresent(AUTHENTICATION, beanFactory.getBeanClassLoader())
                 && !mentions(propagate, SecurityPropagator.NAME)) {
-            builder.propagate(Security.missingUser(beanFactory));
+            builder.propagate(Security.missingUser(beanFactory, warns));
         }
         // Spring Boot defines this bean only for an application with message bundles
-        if (beanFactory.containsBeanDefinition(AbstractApplicationContext.MESSAGE_SOURCE_BEAN_NAME)
+        if (warns
+                && beanFactory.containsBeanDefinition(AbstractApplicationContext.MESSAGE_SOURCE_BEAN_NAME)
                 && !mentions(propagate, "locale")) {
             builder.propagate(new MissingLocale());
         }
@@ -122,8 +122,8 @@ final class CallSettings {
             return new SecurityPropagator(holderIn(beanFactory));
         }
 
-        static ContextPropagator missingUser(ConfigurableListableBeanFactory beanFactory) {
-            return new MissingUser(holderIn(beanFactory));
+        static ContextPropagator missingUser(ConfigurableListableBeanFactory beanFactory, boolean warns) {
+            return new MissingUser(holderIn(beanFactory), warns);
         }
 
         private static Supplier<SecurityContextHolderStrategy> holderIn(ConfigurableListableBeanFactory beanFactory) {

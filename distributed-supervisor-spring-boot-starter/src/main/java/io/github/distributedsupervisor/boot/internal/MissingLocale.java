@@ -21,9 +21,14 @@ public final class MissingLocale implements EmptyContext {
     }
 
     @Override
+    public Runnable cleanUp() {
+        return LocaleContextHolder.getLocaleContext() == null ? LocaleContextHolder::resetLocaleContext : () -> {};
+    }
+
+    @Override
     public Runnable restore(@Nullable Object value) {
         if (warned.get() || LocaleContextHolder.getLocaleContext() != null) {
-            return () -> {};
+            return cleanUp();
         }
         LocaleContextHolder.setLocaleContext(this::warn);
         return LocaleContextHolder::resetLocaleContext;
