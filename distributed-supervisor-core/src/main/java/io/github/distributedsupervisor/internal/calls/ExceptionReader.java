@@ -43,7 +43,7 @@ public record ExceptionReader(ExceptionClasses classes, MessageCodec codec) {
      * @param declared the exceptions that the called method declares
      */
     public Exception read(String child, Failure failed, List<Class<?>> declared) {
-        Exception rejection = Rejection.isRetryLater(failed) ? retryLater(failed) : Rejection.in(failed, child);
+        Exception rejection = Rejection.isRetryLater(failed) ? retryLater(child, failed) : Rejection.in(failed, child);
         if (rejection != null) {
             return rejection;
         }
@@ -61,12 +61,16 @@ public record ExceptionReader(ExceptionClasses classes, MessageCodec codec) {
         return answer == null ? text : attach(answer, text);
     }
 
-    private RetryLaterException retryLater(Failure failed) {
+    /** The suppressed exception has the child's stack trace, and shows that the caller has not asked for the retry. */
+    private RetryLaterException retryLater(String child, Failure failed) {
         Thrown thrown = failed.thrown();
         byte[] field = thrown == null ? null : thrown.layers().get(0).values().get("retryAfter");
-        return field != null && codec.decode(field) instanceof Duration delay
+        RetryLaterException copy = field != null && codec.decode(field) instanceof Duration delay
                 ? RetryLaterException.after(delay, failed.message())
                 : new RetryLaterException(failed.message());
+        copy.addSuppressed(
+                new ChildInvocationException(child, failed.type(), failed.message(), failed.stack(), false, ""));
+        return copy;
     }
 
     /** {@code throws Exception} stands for the checked exceptions only, so that a crash stays recognizable. */

@@ -6,6 +6,7 @@ import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.Due;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.SupervisedChild;
+import io.github.distributedsupervisor.exception.ChildInvocationException;
 import io.github.distributedsupervisor.exception.RetryLaterException;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.transactions.JobContext;
@@ -18,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.springframework.core.NestedExceptionUtils;
@@ -169,13 +171,7 @@ class ScheduledJob implements Child, Stateful<String> {
         } catch (RunPutOffException e) {
             putOff = true;
         } catch (RuntimeException e) {
-            if (Thread.interrupted() || NestedExceptionUtils.getMostSpecificCause(e) instanceof InterruptedException) {
-                throw e.getCause() instanceof WorkInterruptedException byStop
-                        ? byStop
-                        : new InterruptedException(e.getMessage());
-            }
-            // the report of the run names the method's own exception
-            throw e instanceof UndeclaredThrowableException && e.getCause() instanceof Exception checked ? checked : e;
+            throw outcomeOf(e);
         } catch (Error e) {
             if (e instanceof VirtualMachineError && !(e instanceof StackOverflowError) && contained() == null) {
                 throw e;
@@ -184,6 +180,27 @@ class ScheduledJob implements Child, Stateful<String> {
         } finally {
             planOnce(putOff);
         }
+    }
+
+    /** Returns the exception that tells the supervisor whether to retry a failed run. Clears the interrupt flag. */
+    private Exception outcomeOf(RuntimeException e) {
+        // The flag alone proves no stop, because a catch clause for several exceptions often sets it.
+        boolean flagCounts = Thread.interrupted() && contained() == null;
+        if (flagCounts || NestedExceptionUtils.getMostSpecificCause(e) instanceof InterruptedException) {
+            return e.getCause() instanceof WorkInterruptedException byStop
+                    ? byStop
+                    : new InterruptedException(e.getMessage());
+        }
+        if (e instanceof RetryLaterException
+                && contained() != null
+                && Stream.of(e.getSuppressed()).anyMatch(ChildInvocationException.class::isInstance)) {
+            return new IllegalStateException(
+                    "a child that the job has called is not available: " + e.getMessage() + ". To repeat the whole"
+                            + " run, catch the child's RetryLaterException and throw a new one",
+                    e);
+        }
+        // the report of the run names the method's own exception
+        return e instanceof UndeclaredThrowableException && e.getCause() instanceof Exception checked ? checked : e;
     }
 
     /** Saves each failover before the run is repeated, and delays a run that seems to kill its nodes. */
