@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.internal.outbox;
 import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.DurableMessages;
 import io.github.distributedsupervisor.EntityName;
+import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.exception.InvalidMessageException;
 import io.github.distributedsupervisor.exception.MessageTooLargeException;
 import io.github.distributedsupervisor.exception.NodeUnavailableException;
@@ -245,19 +246,40 @@ public record MessageSender(SendingNode parts, Duration delay) implements Durabl
         ended(sending, null);
     }
 
-    /** The state of another child could be lost after the message is committed. Jobs and listeners have none. */
+    /** Refuses a child whose state could be lost after the message is committed. */
     private void requireSender(String receiver) {
         List<String> running = CurrentChild.waiting();
         HostedChild sender = running.isEmpty() || CurrentChild.outgoing() != null
                 ? null
                 : parts.find(running.get(running.size() - 1));
-        if (sender != null
-                && parts.types().kindOf(sender.record().spec().type()).canHaveState()) {
-            throw new IllegalStateException(
-                    "child '" + sender.name + "' cannot send a durable message to child '" + receiver
-                            + "', because that would not commit with its state. Annotate its class with @Durable(transactional = true),"
-                            + " and send from a method or a run, not from onStart or onStop");
+        if (sender == null || maySendAlone(sender.record().spec().type(), receiver)) {
+            return;
         }
+        String type = MessageTable.typeOf(receiver);
+        boolean isEvent = parts.types().listenerOf(type) != null;
+        throw new IllegalStateException("child '" + sender.name + "' cannot "
+                + (isEvent
+                        ? "publish an event for " + describeListener(type)
+                        : "send a durable message to child '" + receiver + "'")
+                + ", because that would not commit with its state. Annotate its class with @Durable(transactional = true),"
+                + " and send from a method or a run, not from onStart or onStop"
+                + (isEvent ? ". Another worker can publish in a @Transactional method, together with its SQL" : ""));
+    }
+
+    /** An event in a worker's ordinary transaction belongs to the SQL, which also commits without the worker's state. */
+    private boolean maySendAlone(String senderType, String receiver) {
+        if (!parts.types().kindOf(senderType).canHaveState()) {
+            return true;
+        }
+        Class<?> sender = parts.types().classOf(senderType).orElse(null);
+        if (sender == null
+                || ChildClass.of(sender).entity()
+                || ChildClass.of(sender).transactional()) {
+            return false;
+        }
+        return !Stateful.class.isAssignableFrom(sender)
+                || (parts.types().listenerOf(MessageTable.typeOf(receiver)) != null
+                        && parts.table().hasTransaction(receiver));
     }
 
     private byte[] encode(String receiver, Method method, @Nullable Object[] arguments) {
