@@ -208,8 +208,10 @@ final class LocalSupervisors
         nodes().forEach(node -> node.children().jobs().forEach(job -> jobs.put(job, node.children())));
         LocalChildren owner = jobs.get(name);
         if (owner == null) {
-            throw new IllegalArgumentException("the context of this test has no job '" + name + "', but only "
-                    + jobs.keySet() + ". A slice needs @EnableScheduling and an @Import of the job's bean");
+            throw new IllegalArgumentException(
+                    "the context of this test has no job '" + name + "', but only "
+                            + jobs.keySet() + ". A slice needs @EnableScheduling and an @Import of the job's bean."
+                            + " A job with the cron expression \"-\" does not exist. Keep its schedule, because the kit runs no job by itself");
         }
         threads.run(() -> owner.runJob(name));
     }

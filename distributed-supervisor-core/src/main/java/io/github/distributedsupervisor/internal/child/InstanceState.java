@@ -12,6 +12,7 @@ import io.github.distributedsupervisor.internal.state.StateCopies;
 import io.github.distributedsupervisor.internal.support.FailureText;
 import io.github.distributedsupervisor.internal.support.LogText;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -26,6 +27,7 @@ final class InstanceState {
     private final ChildObject child;
     private final Ending ending;
     private final OwnerLink owner;
+    private final ChildThread thread;
     private final String name;
     private final ProcessServices services;
 
@@ -42,6 +44,7 @@ final class InstanceState {
         this.child = parts.child();
         this.ending = parts.ending();
         this.owner = parts.owner();
+        this.thread = parts.thread();
         this.name = parts.name();
         this.services = parts.services();
     }
@@ -49,13 +52,26 @@ final class InstanceState {
     /** Creates the child's object, which must not use its state meanwhile. */
     void makeChild() throws Exception {
         EntityState.Creation creation =
-                EntityState.beginCreation(services.codec(), services.calls().defaults());
+                EntityState.beginCreation(services.codec(), services.calls().defaults(), this::warnOfOtherThread);
         try {
             child.make();
         } catch (Exception e) {
             throw creation.reasonOf(e);
         } finally {
             creation.end();
+        }
+    }
+
+    /** Can be called on any thread. */
+    private void warnOfOtherThread() {
+        if (!thread.isCurrent()) {
+            owner.owner()
+                    .warnOnce(
+                            List.of(child.maker.type(), "other thread"),
+                            "entity '" + name + "' uses its state on the thread '"
+                                    + Thread.currentThread().getName()
+                                    + "'. A change there can be lost once the call has ended, and events from there do not roll back."
+                                    + " Wait for the result in the entity's method, or let that thread call the entity");
         }
     }
 

@@ -40,10 +40,12 @@ public final class EntityState<S> {
 
         private final MessageCodec codec;
         private final Defaults defaults;
+        private final Runnable checkThread;
         private boolean ended;
         private @Nullable IllegalStateException refusal;
 
-        private Creation(MessageCodec codec, Defaults defaults) {
+        private Creation(MessageCodec codec, Defaults defaults, Runnable checkThread) {
+            this.checkThread = checkThread;
             this.codec = codec;
             this.defaults = defaults;
         }
@@ -64,8 +66,8 @@ public final class EntityState<S> {
         this.initial = initial;
     }
 
-    public static Creation beginCreation(MessageCodec codec, Defaults defaults) {
-        Creation begun = new Creation(codec, defaults);
+    public static Creation beginCreation(MessageCodec codec, Defaults defaults, Runnable checkThread) {
+        Creation begun = new Creation(codec, defaults, checkThread);
         CREATION.set(begun);
         return begun;
     }
@@ -84,14 +86,22 @@ public final class EntityState<S> {
                 LOG.warn("{}. 'defaults: v0.6' refuses this.", problem);
             }
         }
+        checkThread();
         return capture();
     }
 
     /** Replaces the state for the entity's own code, which may go on changing the object that it has passed. */
     public void set(S next) {
+        checkThread();
         state = creation == null
                 ? next
                 : new StateCopies(entity, creation.codec).withoutConstants(next, ownsInitial ? null : initial);
+    }
+
+    private void checkThread() {
+        if (creation != null) {
+            creation.checkThread.run();
+        }
     }
 
     public S capture() {

@@ -81,7 +81,8 @@ public final class CurrentChild {
         }
         if (current.transaction == InTransaction.ENDED && waits) {
             throw new IllegalStateException(describe(current.name) + " must not wait for child '" + receiver
-                    + "' in a listener of its transaction, which still holds its connection. Use a cast or callAsync");
+                    + "' in a listener of its transaction, which still holds its connection. Send a durable message"
+                    + " instead, or make the call in a @DurableEventListener without @Transactional");
         }
     }
 

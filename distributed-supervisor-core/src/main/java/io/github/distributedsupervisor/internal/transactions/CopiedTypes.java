@@ -31,18 +31,22 @@ public final class CopiedTypes {
         }
         parts.stream()
                 .filter(part -> !initializesCopies(part))
+                .flatMap(part -> Stream.<Class<?>>iterate(
+                        part, each -> each != null && !DataTypes.isOfJdk(each), Class::getSuperclass))
+                .distinct()
                 .flatMap(part -> Stream.of(part.getDeclaredFields()))
                 .filter(CopiedTypes::needsInitializer)
                 .forEach(field -> LOG.warn(
-                        "The final transient field '{}' of {} is null after the entity {} has slept or moved. Give that"
-                                + " class a constructor without parameters, which may be private.",
+                        "The final transient field '{}' of {} is null after the entity {} has slept or moved. If its value"
+                                + " depends on other fields, compute it in a method. Otherwise give the saved class a"
+                                + " constructor without parameters, which may be private.",
                         field.getName(),
                         field.getDeclaringClass().getName(),
                         entity.getName()));
     }
 
-    public static void checkParameters(Class<?> entity, Method method) {
-        List<String> rows = rowsAmong(DataTypes.partsOf(method.getGenericParameterTypes()));
+    public static void checkParameters(Class<?> entity, Method method, Type[] parameters) {
+        List<String> rows = rowsAmong(DataTypes.partsOf(parameters));
         if (!rows.isEmpty()) {
             LOG.warn(
                     "The method {} of the entity {} takes the JPA entities {}. It gets detached copies, so its caller sees"

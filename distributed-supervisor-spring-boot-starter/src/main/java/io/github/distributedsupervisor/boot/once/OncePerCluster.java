@@ -29,6 +29,7 @@ import java.lang.annotation.Target;
  * <p><b>A lifecycle bean</b> is started on one node. When it moves, {@code start()} is called on the new node only
  * after {@code stop()} has finished on the old one. On that node it starts and stops in Spring's order of
  * phases and dependencies, but no earlier and no later than the supervisor. Its {@code isAutoStartup()} is ignored.
+ * When it returns to a node, {@code start()} is called on the object that has stopped there.
  *
  * <p><b>A listener</b> is a method of a singleton bean with {@code @JmsListener}, {@code @KafkaListener} or
  * {@code @RabbitListener}. Its container runs on one node, and has finished its last message before it starts on another.

@@ -36,11 +36,13 @@ import org.springframework.core.MethodIntrospector;
 import org.springframework.core.MethodIntrospector.MetadataLookup;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.AnnotationUtils;
+import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.annotation.Schedules;
 import org.springframework.scheduling.config.TaskManagementConfigUtils;
 import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
 import org.springframework.util.StringUtils;
 import org.springframework.util.StringValueResolver;
 
@@ -118,6 +120,7 @@ public final class OncePerClusterBeans {
                     "Let it implement SmartLifecycle, and a @Bean method return that type; or put the annotation on a"
                             + " @Scheduled method, or on a method with @JmsListener, @KafkaListener or @RabbitListener.");
         }
+        warnOfOtherTriggers(bean, type);
         LifecyclePermit permit = new LifecyclePermit(bean);
         lifecycles.put(bean, permit);
         add(
@@ -132,6 +135,20 @@ public final class OncePerClusterBeans {
                         },
                         Shutdown.infinity(),
                         false));
+    }
+
+    private static void warnOfOtherTriggers(String bean, Class<?> type) {
+        for (Method method : ReflectionUtils.getUniqueDeclaredMethods(type, ReflectionUtils.USER_DECLARED_METHODS)) {
+            if ((MergedAnnotations.from(method).isPresent(Scheduled.class) || Broker.listens(method))
+                    && !AnnotatedElementUtils.hasAnnotation(method, OncePerCluster.class)) {
+                LOG.warn(
+                        "The method {} of the bean '{}' runs on every node, because @OncePerCluster on a bean governs"
+                                + " only start() and stop(). Let the method check isRunning(), or annotate it too if it"
+                                + " may run on another node than the bean.",
+                        method.getName(),
+                        bean);
+            }
+        }
     }
 
     private void findMethods(String bean, Class<?> type) {

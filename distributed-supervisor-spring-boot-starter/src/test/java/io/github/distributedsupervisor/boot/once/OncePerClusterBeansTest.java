@@ -55,6 +55,25 @@ class OncePerClusterBeansTest {
         });
     }
 
+    @OncePerCluster
+    static class PingingSession extends Session {
+
+        @Scheduled(fixedDelayString = "1d")
+        void ping() {}
+
+        @Scheduled(fixedDelayString = "1d")
+        @OncePerCluster
+        void report() {}
+    }
+
+    @Test
+    void warnsOfAScheduledMethodThatTheAnnotationOfItsBeanDoesNotCover(CapturedOutput log) {
+        runner.withBean("pinging", PingingSession.class)
+                .run(context -> assertThat(log)
+                        .contains("The method ping of the bean 'pinging' runs on every node")
+                        .doesNotContain("The method report"));
+    }
+
     @Test
     void refusesAMethodThatIsNotScheduled() {
         refuses(NotScheduled.class, "The method send of the bean 'jobs'", "is not @Scheduled");

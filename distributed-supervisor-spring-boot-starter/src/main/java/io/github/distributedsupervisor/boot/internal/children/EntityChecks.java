@@ -13,14 +13,10 @@ import io.github.distributedsupervisor.internal.transactions.CopiedTypes;
 import io.github.distributedsupervisor.internal.transactions.SupervisorOfTest;
 import io.github.distributedsupervisor.internal.transactions.UnsavedFields;
 import io.github.distributedsupervisor.spi.ChildMailbox;
-import java.lang.reflect.AnnotatedElement;
-import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
-import java.util.ArrayList;
 import java.util.Collection;
-import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -29,8 +25,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.beans.TypeMismatchException;
 import org.springframework.beans.factory.SmartInitializingSingleton;
-import org.springframework.beans.factory.annotation.Value;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.cache.interceptor.CacheOperationSource;
 import org.springframework.context.ApplicationListener;
@@ -48,6 +44,9 @@ public final class EntityChecks implements SmartInitializingSingleton, ChildFeat
     private static final String KEY_ADVICE = "The key needs the id and each argument. Add a public method cacheKey()"
             + " that returns id(), and for an argument sku write key = \"{target.cacheKey(), #sku}\".";
 
+    /** The bean with which Spring Boot keeps an entity manager open for each request. */
+    private static final String OPEN_IN_VIEW = "openEntityManagerInViewInterceptor";
+
     private final ConfigurableListableBeanFactory beanFactory;
     private final UnsavedFields fields = new UnsavedFields();
 
@@ -57,7 +56,12 @@ public final class EntityChecks implements SmartInitializingSingleton, ChildFeat
 
     @Override
     public void afterSingletonsInstantiated() {
-        for (ChildTypes.Entry entry : ChildTypes.find(beanFactory).byType().values()) {
+        Collection<ChildTypes.Entry> entries =
+                ChildTypes.find(beanFactory).byType().values();
+        if (entries.stream().anyMatch(entry -> ChildClass.of(entry.childClass()).entity())) {
+            checkOpenInView();
+        }
+        for (ChildTypes.Entry entry : entries) {
             Class<?> type = entry.childClass();
             entry.factory().idleTimes().reportAmbiguous(this::refuse); // other children expire too
             if (ChildClass.of(type).entity()) {
@@ -87,23 +91,21 @@ public final class EntityChecks implements SmartInitializingSingleton, ChildFeat
                 || beanFactory.getBeanNamesForType(SupervisorOfTest.class, false, false).length > 0) {
             return;
         }
-        List<AnnotatedElement> injected = new ArrayList<>();
-        ReflectionUtils.doWithFields(type, injected::add, field -> !Modifier.isStatic(field.getModifiers()));
-        Constructor<?>[] constructors = type.getDeclaredConstructors();
-        if (constructors.length == 1) {
-            injected.addAll(List.of(constructors[0].getParameters()));
+        try {
+            InjectedValues.resolveAll(type, beanFactory);
+        } catch (IllegalArgumentException | TypeMismatchException e) {
+            refuse(
+                    "The entity " + type.getName() + " cannot be created: " + e.getMessage() + ".",
+                    "Set or correct that property, or give the placeholder a default.");
         }
-        for (AnnotatedElement element : injected) {
-            Value value = AnnotatedElementUtils.getMergedAnnotation(element, Value.class);
-            try {
-                if (value != null) {
-                    beanFactory.resolveEmbeddedValue(value.value());
-                }
-            } catch (IllegalArgumentException e) {
-                refuse(
-                        "The entity " + type.getName() + " cannot be created: " + e.getMessage() + ".",
-                        "Set that property, or give the placeholder a default.");
-            }
+    }
+
+    private void checkOpenInView() {
+        if (beanFactory.containsBeanDefinition(OPEN_IN_VIEW)) {
+            LOGGER.warn("spring.jpa.open-in-view is on, and the application has a @SupervisedEntity. A request that has"
+                    + " loaded a row before it calls an entity keeps the old values, and can overwrite the entity's"
+                    + " change with them. It also holds a connection that the entity may need."
+                    + " Set spring.jpa.open-in-view=false.");
         }
     }
 
@@ -114,10 +116,17 @@ public final class EntityChecks implements SmartInitializingSingleton, ChildFeat
             ClassUtils.getAllInterfacesForClassAsSet(type).stream()
                     .flatMap(each -> Stream.of(each.getMethods()))
                     .distinct()
-                    .forEach(method -> CopiedTypes.checkParameters(type, method));
+                    .filter(method -> !Modifier.isStatic(method.getModifiers()))
+                    .forEach(method -> CopiedTypes.checkParameters(type, method, parametersOf(method, type)));
         } catch (TypeNotPresentException | LinkageError e) {
             LOGGER.debug("Cannot inspect the types of {}", type.getName(), e); // a library may lack an optional class
         }
+    }
+
+    private static Type[] parametersOf(Method method, Class<?> entity) {
+        return Stream.of(method.getGenericParameterTypes())
+                .map(parameter -> GenericTypeResolver.resolveType(parameter, entity))
+                .toArray(Type[]::new);
     }
 
     private void checkCacheKeys(Class<?> type) {
