@@ -26,6 +26,7 @@ import io.github.distributedsupervisor.operations.SupervisorOperations;
 import io.github.distributedsupervisor.operations.SupervisorOverview;
 import io.github.distributedsupervisor.spi.MessageCodec;
 import io.github.distributedsupervisor.spi.PlacementStrategy;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
@@ -102,6 +103,27 @@ class OperationsOnChangingClusterTest {
                     .isInstanceOf(NodeUnavailableException.class)
                     .hasMessageContaining("no other node");
             assertThat(first.operations().local().leaving()).isFalse();
+        }
+    }
+
+    @Test
+    void drainedNodeThatIsLeftAloneNamesTheRemedy() {
+        try (TestCluster cluster = TestCluster.of(2, builder -> builder.callTimeout(Duration.ofSeconds(1)))) {
+            cluster.startCounters(1);
+            DistributedSupervisor first = cluster.first();
+            String child = first.children().keySet().iterator().next();
+            SupervisorNode drained = first.nodes().get(0);
+            first.operations().drain(drained);
+            await().until(() -> first.operations().local().leaving()
+                    && first.localChildren().isEmpty()
+                    && cluster.allRunning());
+
+            cluster.nodes.get(1).supervisor().close();
+
+            await().untilAsserted(() ->
+                    assertThatThrownBy(() -> first.call(child, "get")).hasMessageContaining("'undrain'"));
+            first.operations().undrain(drained);
+            await().until(() -> first.localChildren().size() == 1);
         }
     }
 

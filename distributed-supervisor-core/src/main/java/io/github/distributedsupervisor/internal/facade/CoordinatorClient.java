@@ -29,8 +29,9 @@ import org.jspecify.annotations.Nullable;
 public final class CoordinatorClient {
 
     /** Why nothing can start yet, and what to do. */
-    static final String BEFORE_START = "no node is ready to take children: this one will be when the application has"
-            + " started, so use the supervisor from an ApplicationRunner on, or define a ChildSpec bean";
+    public static final String BEFORE_START =
+            "no node is ready to take children: this one will be when the application has"
+                    + " started, so use the supervisor from an ApplicationRunner on, or define a ChildSpec bean";
 
     private static final long FIRST_PAUSE_MILLIS = 10;
     private static final long LONGEST_PAUSE_MILLIS = 200;

@@ -36,7 +36,7 @@ public final class TimeoutCauses {
      * Creates the diagnosis for one node.
      *
      * @param childrenWait tells whether children of this node wait for a thread
-     * @param whyNoHost returns null unless the settings let no node run children
+     * @param whyNoHost returns null unless the application or an operator lets no node run children
      */
     public TimeoutCauses(
             ChildHost host,
@@ -72,7 +72,7 @@ public final class TimeoutCauses {
         }
     }
 
-    /** Null unless the settings let no node run children. */
+    /** Null unless the application or an operator lets no node run children. */
     public @Nullable String whyNoHost() {
         return whyNoHost.get();
     }

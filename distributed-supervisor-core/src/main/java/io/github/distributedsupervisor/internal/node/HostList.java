@@ -2,6 +2,8 @@ package io.github.distributedsupervisor.internal.node;
 
 import io.github.distributedsupervisor.SupervisorNode;
 import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
+import io.github.distributedsupervisor.internal.decisions.NodeState;
+import io.github.distributedsupervisor.internal.facade.CoordinatorClient;
 import io.github.distributedsupervisor.internal.support.LogText;
 import java.util.Objects;
 import java.util.Set;
@@ -12,6 +14,9 @@ import org.slf4j.Logger;
 
 /** The setting {@code nodes}, which says which nodes accept children. */
 record HostList(Set<String> entries, NodeDirectory directory) {
+
+    static final String ONLY_DRAINED = "this node is drained, and no other node takes children. Start another node, or"
+            + " send the action 'undrain' to this one";
 
     private static final Logger LOG = LogText.logger(HostList.class);
     private static final Pattern WRONG_SEPARATOR = Pattern.compile("[;|,\\s]");
@@ -36,6 +41,19 @@ record HostList(Set<String> entries, NodeDirectory directory) {
                     entries,
                     mistake == null ? "" : ". " + mistake);
         }
+    }
+
+    /** Names the choice of the application or an operator that leaves no node for children; null if there is none. */
+    @Nullable
+    String whyNoHost(boolean joined) {
+        String ofList = problem();
+        if (ofList != null || !directory.view().readyNodes().isEmpty()) {
+            return ofList;
+        }
+        if (!joined) {
+            return CoordinatorClient.BEFORE_START;
+        }
+        return directory.state() == NodeState.RESTING ? ONLY_DRAINED : null;
     }
 
     /** Null unless the list matches no node of the cluster. */

@@ -265,6 +265,7 @@ final class NodeRuntime implements LocalNode {
             return;
         }
         inBackground(this::rest);
+        inBackground(() -> whenRestingAlone(() -> LOG.warn("no child can run: {}", HostList.ONLY_DRAINED)));
         replyTo.accept(NodeReply.ok(0));
     }
 
@@ -297,22 +298,27 @@ final class NodeRuntime implements LocalNode {
                 error);
         if (!alone && !drained) {
             inBackground(this::rest);
-            inBackground(this::restUntilAlone);
+            inBackground(() -> whenRestingAlone(this::resumeAfterError));
         }
         Thread current = Thread.currentThread();
         current.getUncaughtExceptionHandler().uncaughtException(current, error);
     }
 
     /** Takes children again when the other nodes are gone, because nothing would run until a restart. */
-    private void restUntilAlone() {
+    private void resumeAfterError() {
+        LOG.warn("this node takes children again despite its fatal error, because no other node can");
+        undrain();
+    }
+
+    /** Runs an action once, if the other nodes go while this one is drained. */
+    private void whenRestingAlone(Runnable action) {
         if (!isResting() || closed.get() || shutdownBegun.get()) {
             return;
         }
         if (isAlone()) {
-            LOG.warn("this node takes children again despite its fatal error, because no other node can");
-            undrain();
+            action.run();
         } else {
-            context.threads().timer().after(LOOK_MILLIS, () -> inBackground(this::restUntilAlone));
+            context.threads().timer().after(LOOK_MILLIS, () -> inBackground(() -> whenRestingAlone(action)));
         }
     }
 

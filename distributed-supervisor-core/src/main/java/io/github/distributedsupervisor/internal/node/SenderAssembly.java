@@ -69,7 +69,7 @@ record SenderAssembly(
                 host,
                 settings.childThreads(),
                 threads::childrenWait,
-                hostList::problem,
+                () -> hostList.whyNoHost(base.runtime().get().hasJoined()),
                 bottlenecks,
                 callers,
                 base.time());

@@ -149,6 +149,26 @@ class EarlyWorkTest {
         assertThatThrownBy(() -> application.run().close()).hasMessageContainingAll("TrialChild", "trial.length");
     }
 
+    static class EagerCaller {
+
+        EagerCaller(DistributedSupervisor supervisor) {
+            supervisor.entity(Trial.class, "seed").end();
+        }
+    }
+
+    @Test
+    void aCallFromAConstructorNamesTheBetterPlace() {
+        SpringApplicationBuilder application = new SpringApplicationBuilder(Application.class, EagerCaller.class)
+                .web(WebApplicationType.NONE)
+                .properties(
+                        "distributed-supervisor.defaults=v0.6",
+                        "distributed-supervisor.cluster.type=database",
+                        "distributed-supervisor.call-timeout=1s",
+                        "trial.length=1d");
+
+        assertThatThrownBy(() -> application.run().close()).hasStackTraceContaining("from an ApplicationRunner on");
+    }
+
     @Test
     void aLongTimerIsReported(CapturedOutput log) {
         supervisor.entity(Trial.class, "short").endIn(Duration.ofSeconds(1));
