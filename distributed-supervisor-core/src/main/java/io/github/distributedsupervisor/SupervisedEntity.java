@@ -37,6 +37,10 @@ import java.lang.annotation.Target;
  * <p>From {@code Defaults.V0_6} on, a result that cannot be copied rolls the call
  * back, and so does a change in a {@code readOnly} method, because JPA would discard its other changes.
  *
+ * <p>A cached method must name a key or a key generator. A generator in {@code @CacheConfig} counts, but the
+ * application's default generator does not. JCache's {@code @CacheResult} and {@code @CachePut} need a
+ * {@code cacheKeyGenerator}.
+ *
  * @since 0.5.0
  */
 @Documented

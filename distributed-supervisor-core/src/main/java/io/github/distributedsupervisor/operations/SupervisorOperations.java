@@ -35,6 +35,19 @@ import java.util.function.Consumer;
  *
  * <p>Thread-safe. All methods except {@link #local} block; do not call them from a Hazelcast listener or entry
  * processor.
+ *
+ * <h2>Counts and searches</h2>
+ *
+ * <ul>
+ *   <li>One node counts the passivated children in the background, beginning at zero. The count can be 10 s behind for
+ *       each thousand rows, and is renewed sooner when a hundredth of the table has changed. If you change rows with
+ *       SQL, the count follows after a minute plus 50 s for each thousand rows in the table.
+ *   <li>A damaged row counts as {@code UNREADABLE} only after a node has read it.
+ *   <li>A search by prefix is quick. A search for a part of a name reads all names, and ends after 100,000 matches or
+ *       5 s.
+ *   <li>After each change of the nodes, a scan compares 50 or more rows a second with their templates.
+ *       {@code unconvertedRecords} and the list of differences cover only the scanned rows.
+ * </ul>
  */
 public interface SupervisorOperations {
 
