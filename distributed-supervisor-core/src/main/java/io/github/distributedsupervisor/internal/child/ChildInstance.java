@@ -348,7 +348,7 @@ final class ChildInstance {
             inbox.stop();
         }
         if (callOnStop) {
-            child.callOnStop(reason);
+            state.callOnStop(reason);
         }
         if (maySave(reason)) { // the answers leave before the record says that the child has ended
             await("the state", turns.settled());

@@ -1,7 +1,9 @@
 package io.github.distributedsupervisor.internal.child;
 
+import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.EntityChild;
 import io.github.distributedsupervisor.Stateful;
+import io.github.distributedsupervisor.StopReason;
 import io.github.distributedsupervisor.exception.ChildStateUnreadableException;
 import io.github.distributedsupervisor.internal.state.CapturedState;
 import io.github.distributedsupervisor.internal.state.ChildChange;
@@ -72,6 +74,37 @@ final class InstanceState {
                                     + Thread.currentThread().getName()
                                     + "'. A change there can be lost once the call has ended, and events from there do not roll back."
                                     + " Wait for the result in the entity's method, or let that thread call the entity");
+        }
+    }
+
+    /** Calls {@code onStop}, and warns if an entity that lives on changes its state there, after its last save. */
+    void callOnStop(StopReason reason) {
+        boolean livesOn = reason != StopReason.TERMINATED && !ending.crashed();
+        byte[] before = livesOn && child.traits().entity() ? capturedForOnStop() : null;
+        child.callOnStop(reason);
+        if (before != null && !Arrays.equals(before, capturedForOnStop())) {
+            owner.owner()
+                    .warnOnce(
+                            List.of(child.maker.type(), "onStop"),
+                            "entity '" + name
+                                    + "' has changed its state in onStop, which runs after the last save. That change"
+                                    + " is lost, so make it in a method or a reminder");
+        }
+    }
+
+    /** Returns null unless the child overrides {@code onStop} and its state can be captured. */
+    private byte @Nullable [] capturedForOnStop() {
+        try {
+            return child.isDisposed()
+                            || child.classOf(child.get())
+                                            .getMethod("onStop", StopReason.class)
+                                            .getDeclaringClass()
+                                    == Child.class
+                    ? null
+                    : withoutReceipts();
+        } catch (Throwable e) {
+            ending.reportIfFatal(e);
+            return null;
         }
     }
 

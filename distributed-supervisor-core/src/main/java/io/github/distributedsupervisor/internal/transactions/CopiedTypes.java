@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.transactions;
 
+import io.github.distributedsupervisor.RequestKey;
 import io.github.distributedsupervisor.internal.support.LogText;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
@@ -55,6 +56,17 @@ public final class CopiedTypes {
                     entity.getName(),
                     rows);
         }
+    }
+
+    /** Returns the classes in these parameters that have a {@link RequestKey} inside, such as on a record component. */
+    public static List<String> withInnerKey(Type[] parameters) {
+        return DataTypes.partsOf(parameters).stream()
+                .filter(part -> Stream.of(part.getDeclaredConstructors())
+                        .flatMap(constructor -> Stream.of(constructor.getParameterAnnotations()))
+                        .flatMap(Stream::of)
+                        .anyMatch(RequestKey.class::isInstance))
+                .map(Class::getName)
+                .toList();
     }
 
     private static List<String> rowsAmong(Set<Class<?>> types) {

@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.distributedsupervisor.boot.Clusters;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.support.TransactionTemplate;
 
@@ -35,5 +38,22 @@ class H2MarketTest extends ListenerContract {
         assertThat(operations.failed(9).toString()).contains("no node has the child type 'fax'", "does not fit");
         assertThat(operations.discardAll("fax") + operations.discardAll("booking"))
                 .isEqualTo(2);
+    }
+
+    @Test
+    @ExtendWith(OutputCaptureExtension.class)
+    void aPauseOfAFormerNameIsReportedUntilItIsResumed(CapturedOutput log) {
+        JdbcTemplate jdbc = cluster.node(0).applicationContext().getBean(JdbcTemplate.class);
+        List<String> mailed = listenerDoes(text -> {});
+        cluster.awaitMessages();
+        operations.pause("mail");
+        publish(0, letter("held"));
+
+        jdbc.update("update supervised_message set receiver = replace(receiver, 'mail', 'post')");
+
+        await().untilAsserted(() -> assertThat(log).contains("'mail' is paused under its former name 'post'"));
+        assertThat(mailed).isEmpty();
+        operations.resume("post");
+        await().until(() -> mailed.equals(List.of("held")));
     }
 }

@@ -4,7 +4,9 @@ import io.github.distributedsupervisor.Cancellable;
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.ChildContext;
 import io.github.distributedsupervisor.EntityChild;
+import io.github.distributedsupervisor.RequestKey;
 import io.github.distributedsupervisor.Stateful;
+import io.github.distributedsupervisor.StopReason;
 import io.github.distributedsupervisor.SupervisedChild;
 import io.github.distributedsupervisor.SupervisedEntity;
 import io.micrometer.core.instrument.Counter;
@@ -19,6 +21,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.SubmissionPublisher;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import javax.cache.annotation.CacheDefaults;
 import javax.cache.annotation.CacheKeyGenerator;
@@ -152,6 +155,36 @@ final class Entities {
         @Override
         public int getAsInt() {
             return LocaleContextHolder.getLocale().equals(Locale.getDefault()) ? 0 : 1;
+        }
+    }
+
+    record Command(@RequestKey String key) {}
+
+    @SupervisedEntity("commanded")
+    static class Commanded implements Child, Consumer<List<Command>> {
+
+        @Override
+        public void accept(List<Command> commands) {}
+    }
+
+    @SupervisedEntity("flushing")
+    static class Flushing extends EntityChild<List<String>> implements IntSupplier {
+
+        Flushing() {
+            super(new ArrayList<>());
+        }
+
+        @Override
+        public int getAsInt() {
+            state().add("line");
+            return state().size();
+        }
+
+        @Override
+        public void onStop(StopReason reason) {
+            if (id().equals("clears")) {
+                state().clear();
+            }
         }
     }
 

@@ -88,6 +88,26 @@ class EntityChecksTest {
     }
 
     @Test
+    void aRequestKeyInsideAnArgumentIsRefused(CapturedOutput log) {
+        with("v0.5", Entities.Commanded.class)
+                .run(context -> assertThat(context).hasNotFailed());
+        assertThat(log).contains("in which @RequestKey has no effect");
+
+        with("v0.6", Entities.Commanded.class)
+                .run(context ->
+                        assertThat(context).getFailure().hasMessageContaining(Entities.Command.class.getName()));
+    }
+
+    @Test
+    void aChangeInOnStopIsReported(CapturedOutput log) {
+        with("v0.6", Entities.Flushing.class).run(context -> {
+            Stream.of("keeps", "keeps", "clears", "clears").forEach(id -> call(context, "flushing", id));
+
+            assertThat(log).containsOnlyOnce("its state in onStop").contains("'flushing:clears' has changed");
+        });
+    }
+
+    @Test
     void anEntityThatAsksForTheUserLearnsWhyThereIsNone(CapturedOutput log) {
         withUser(
                 "ann",

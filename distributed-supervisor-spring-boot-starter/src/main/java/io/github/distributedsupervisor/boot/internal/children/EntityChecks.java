@@ -17,6 +17,7 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
 import java.util.Collection;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -58,16 +59,16 @@ public final class EntityChecks implements SmartInitializingSingleton, ChildFeat
     public void afterSingletonsInstantiated() {
         Collection<ChildTypes.Entry> entries =
                 ChildTypes.find(beanFactory).byType().values();
-        if (entries.stream().anyMatch(entry -> ChildClass.of(entry.childClass()).entity())) {
+        if (entries.stream().anyMatch(entry -> ChildClass.of(entry.childClass()).transactional())) {
             checkOpenInView();
         }
         for (ChildTypes.Entry entry : entries) {
             Class<?> type = entry.childClass();
             entry.factory().idleTimes().reportAmbiguous(this::refuse); // other children expire too
+            checkCopies(type);
             if (ChildClass.of(type).entity()) {
                 fields.checkClass(type);
                 checkPlaceholders(type);
-                checkCopies(type);
                 checkCacheKeys(type);
                 checkTriggers(type, entry.factory().passivateAfter().isPresent());
             }
@@ -102,24 +103,38 @@ public final class EntityChecks implements SmartInitializingSingleton, ChildFeat
 
     private void checkOpenInView() {
         if (beanFactory.containsBeanDefinition(OPEN_IN_VIEW)) {
-            LOGGER.warn("spring.jpa.open-in-view is on, and the application has a @SupervisedEntity. A request that has"
+            LOGGER.warn("spring.jpa.open-in-view is on beside supervised entities. A request that has"
                     + " loaded a row before it calls an entity keeps the old values, and can overwrite the entity's"
                     + " change with them. It also holds a connection that the entity may need."
                     + " Set spring.jpa.open-in-view=false.");
         }
     }
 
-    private static void checkCopies(Class<?> type) {
+    private void checkCopies(Class<?> type) {
         try {
-            Type state = GenericTypeResolver.resolveType(Stateful.class.getTypeParameters()[0], type);
-            CopiedTypes.checkState(type, state);
-            ClassUtils.getAllInterfacesForClassAsSet(type).stream()
+            List<Method> methods = ClassUtils.getAllInterfacesForClassAsSet(type).stream()
                     .flatMap(each -> Stream.of(each.getMethods()))
                     .distinct()
                     .filter(method -> !Modifier.isStatic(method.getModifiers()))
-                    .forEach(method -> CopiedTypes.checkParameters(type, method, parametersOf(method, type)));
+                    .toList();
+            methods.forEach(method -> checkInnerKeys(type, method));
+            if (ChildClass.of(type).entity()) {
+                CopiedTypes.checkState(
+                        type, GenericTypeResolver.resolveType(Stateful.class.getTypeParameters()[0], type));
+                methods.forEach(method -> CopiedTypes.checkParameters(type, method, parametersOf(method, type)));
+            }
         } catch (TypeNotPresentException | LinkageError e) {
             LOGGER.debug("Cannot inspect the types of {}", type.getName(), e); // a library may lack an optional class
+        }
+    }
+
+    private void checkInnerKeys(Class<?> type, Method method) {
+        List<String> classes = CopiedTypes.withInnerKey(parametersOf(method, type));
+        if (!classes.isEmpty()) {
+            refuse(
+                    "The method " + method.getName() + " of " + type.getName() + " takes " + classes
+                            + ", in which @RequestKey has no effect. A retry would take effect twice.",
+                    "Move @RequestKey to a parameter of the interface's method.");
         }
     }
 

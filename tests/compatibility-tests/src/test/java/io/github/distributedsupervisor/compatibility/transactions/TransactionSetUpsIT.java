@@ -100,6 +100,7 @@ class TransactionSetUpsIT {
     @Test
     void openInViewBooksEachRequestOnceAndNamesThePool(CapturedOutput log) {
         shop.start("spring.jpa.open-in-view=true", "distributed-supervisor.call-timeout=3s");
+        assertThat(log).containsOnlyOnce("spring.jpa.open-in-view is on beside");
         await().atMost(Shop.PATIENCE)
                 .until(() -> shop.post("/accounts/ann?key=0&amount=1").equals("200 1"));
         shop.bean(ShopController.class).afterQuery = new FullPool()::awaitOtherHolders;
