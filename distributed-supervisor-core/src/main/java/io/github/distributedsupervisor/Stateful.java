@@ -59,8 +59,10 @@ public interface Stateful<S> {
     }
 
     /**
-     * Converts a state of another version to this version. During a rolling update or a rollback, the other version may
-     * be newer. To discard the old state, return a new one.
+     * Converts a state of another version to this version. To discard the old state, return a new one.
+     *
+     * <p>With {@link Defaults#V0_6}, this method gets only older versions, and a newer state counts as unreadable. With
+     * earlier defaults, it also gets newer ones during a rolling update or a rollback, so check the version.
      *
      * @param state the state that an instance of another version captured. Each object in it that today's classes
      *     cannot take, perhaps the whole state, is a {@link SavedObject}

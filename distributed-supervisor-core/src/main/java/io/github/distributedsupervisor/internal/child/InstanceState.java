@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.internal.child;
 
 import io.github.distributedsupervisor.Child;
+import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.EntityChild;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.StopReason;
@@ -182,6 +183,7 @@ final class InstanceState {
      */
     private void restore(CapturedState kept, Stateful<?> stateful) throws Exception {
         try {
+            refuseNewer(kept.newest(), stateful);
             CapturedState.restore(stateful, kept.newest(), kept.other() == null, services.codec());
             otherState = kept.otherThan(stateful.stateVersion(), child.isDurable());
         } catch (Throwable e) {
@@ -200,8 +202,19 @@ final class InstanceState {
         }
     }
 
+    /** Keeps a newer state from {@code upgradeState}, which was written before that version and would take it for an older one. */
+    private void refuseNewer(byte[] state, Stateful<?> stateful) {
+        int version = CapturedState.versionOf(state);
+        if (version > stateful.stateVersion() && services.calls().defaults().includes(Defaults.V0_6)) {
+            throw new IllegalStateException("the state has version " + version + ", but "
+                    + child.classOf(child.get()).getName() + " reads version " + stateful.stateVersion()
+                    + "; to roll back, it needs a stateVersion above " + version);
+        }
+    }
+
     private void restoreOther(byte[] before, Throwable newestFailed) throws Exception {
         try {
+            refuseNewer(before, (Stateful<?>) child.get());
             CapturedState.restore((Stateful<?>) child.get(), before, true, services.codec());
         } catch (Throwable e) {
             ending.reportIfFatal(e);
@@ -256,6 +269,7 @@ final class InstanceState {
             return null; // its unsaved calls are repeated, and would count twice
         }
         try {
+            refuseNewer(CapturedState.of(other).newest(), stateful);
             return CapturedState.merging(stateful, other, Receipts.stateIn(common), services.codec());
         } catch (Throwable e) {
             ending.reportIfFatal(e);

@@ -2,12 +2,18 @@ package io.github.distributedsupervisor.boot.pages.changed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.distributedsupervisor.ChildStatus;
+import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.EntityChild;
 import io.github.distributedsupervisor.SavedObject;
+import io.github.distributedsupervisor.SupervisedEntity;
+import io.github.distributedsupervisor.test.ChildProbe;
 import io.github.distributedsupervisor.test.StateSamples;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 /** The conversion of docs/guide/changing-classes.md reads the sample of a version with a list. */
@@ -42,5 +48,52 @@ class ConvertedStateTest {
 
         assertThat(StateSamples.assertRestoresStrictly(sample, new Converted()).captureState())
                 .isEqualTo(new CartState(Set.of("apples", "bread")));
+    }
+
+    /** Version 1 has euros, versions 2 and 3 have cents, and version 4 undoes version 3. */
+    @SupervisedEntity("wallet")
+    static class Wallet extends EntityChild<Long> {
+
+        private final int ownVersion;
+
+        Wallet(int ownVersion) {
+            super(5L);
+            this.ownVersion = ownVersion;
+        }
+
+        @Override
+        public Object onCall(Object message) {
+            return state();
+        }
+
+        @Override
+        public int stateVersion() {
+            return ownVersion;
+        }
+
+        @Override
+        public Long upgradeState(Object state, int version) {
+            return ownVersion == 2 || version == 1 ? 100 * (Long) state : (Long) state;
+        }
+    }
+
+    @Test
+    void aRollbackDoesNotConvertANewerStateAgain() {
+        AtomicInteger deployed = new AtomicInteger(1);
+        ChildProbe<Wallet> wallet = ChildProbe.of(Wallet.class, arguments -> new Wallet(deployed.get()))
+                .defaults(Defaults.V0_6)
+                .start();
+        assertThat(wallet.<Long>call("balance")).isEqualTo(5);
+        deployed.set(3);
+        wallet.move();
+        assertThat(wallet.<Long>call("balance")).isEqualTo(500);
+
+        deployed.set(2);
+        wallet.move();
+        assertThat(wallet.status()).contains(ChildStatus.RESTARTING);
+
+        deployed.set(4);
+        wallet.advance(Duration.ofMinutes(1));
+        assertThat(wallet.<Long>call("balance")).isEqualTo(500);
     }
 }
