@@ -135,7 +135,11 @@ class LongOutageTest {
 
         assertThat(IntStream.range(0, 24).map(i -> supervisor.<Integer>call("account:" + i, "add")))
                 .containsOnly(1);
-        assertThat(failures).hasPositiveValue();
+        int firstFailures = failures.get();
+        assertThat(firstFailures).isPositive();
+        await("no move back for balance")
+                .during(TestCluster.SWEEP.multipliedBy(4))
+                .until(() -> failures.get() == firstFailures);
     }
 
     @Test

@@ -20,6 +20,7 @@ import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.support.FailureText;
 import io.github.distributedsupervisor.internal.support.Time;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -141,7 +142,9 @@ public final class Coordinator {
         } else if (record.phase() == Phase.STOPPING || !certainlyExists(record)) {
             replyTo.accept(NodeReply.RETRY);
         } else {
-            NodeReply taken = NodeReply.taken(record.incarnation());
+            NodeReply taken = Arrays.equals(record.spec().arguments(), spec.arguments())
+                    ? NodeReply.taken(record.incarnation())
+                    : NodeReply.takenWithOtherArguments(record.incarnation());
             answers.put(id, taken);
             replyTo.accept(taken);
         }
@@ -210,13 +213,9 @@ public final class Coordinator {
         }
         long now = time.epochMillis();
         String firstHost = node == null ? null : context.claims().firstHost(node);
-        ChildRecord created = ChildRecord.create(
-                RunPlanner.begin(spec, now),
-                previous,
-                firstHost,
-                id,
-                context.takeovers().lowestIncarnation(now),
-                now);
+        long lowest = context.takeovers().lowestIncarnation(now);
+        ChildRecord created = firstNodes.withReason(
+                ChildRecord.create(RunPlanner.begin(spec, now), previous, firstHost, id, lowest, now), previous, view);
         Consumer<NodeReply> failed = reply -> {
             replyTo.accept(reply);
             creationEnded(spec.name(), reply);

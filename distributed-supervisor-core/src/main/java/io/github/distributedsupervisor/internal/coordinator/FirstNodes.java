@@ -1,10 +1,12 @@
 package io.github.distributedsupervisor.internal.coordinator;
 
+import io.github.distributedsupervisor.ChildFailure;
 import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.internal.decisions.ClusterView;
 import io.github.distributedsupervisor.internal.decisions.FailedStarts;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
+import io.github.distributedsupervisor.internal.support.FailureText;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +47,14 @@ final class FirstNodes {
         return usual != null && hasFailed(tombstone) && hasAlternative(spec, view)
                 ? FailedStarts.nodeAfter(tried.getOrDefault(spec.name(), usual), spec, view)
                 : usual;
+    }
+
+    /** Keeps the failure in the new record, because a move for balance would return the child to the node that failed. */
+    ChildRecord withReason(ChildRecord created, @Nullable ChildRecord tombstone, ClusterView view) {
+        ChildFailure failure = tombstone == null ? null : tombstone.history().lastFailure();
+        return failure != null && hasFailed(tombstone) && hasAlternative(created.spec(), view)
+                ? created.movedAfter(FailureText.withoutStack(failure), created.changedAt())
+                : created;
     }
 
     /** Notes that the record for a start on this node is written. */

@@ -4,6 +4,7 @@ import io.github.distributedsupervisor.ChildFailure;
 import io.github.distributedsupervisor.NodePin;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Phase;
+import io.github.distributedsupervisor.internal.records.RestartHistory;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +18,14 @@ public final class FailedStarts {
 
     public static boolean isUnreadable(@Nullable ChildFailure failure) {
         return failure != null && failure.type().equals(FAILURE);
+    }
+
+    /**
+     * The history of a child that has just started. If it has found a node that reads its state, the refusals of the others
+     * no longer count. Each waking may go to such a node first, and they would add up to a quarantine.
+     */
+    public static RestartHistory afterStart(RestartHistory history) {
+        return isUnreadable(history.lastFailure()) ? history.recovered() : history;
     }
 
     /**

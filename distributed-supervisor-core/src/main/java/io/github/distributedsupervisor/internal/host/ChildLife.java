@@ -9,6 +9,7 @@ import io.github.distributedsupervisor.internal.child.ProcessOwner;
 import io.github.distributedsupervisor.internal.child.RestartDelay;
 import io.github.distributedsupervisor.internal.child.RunningChild;
 import io.github.distributedsupervisor.internal.child.RunningChild.Stopped;
+import io.github.distributedsupervisor.internal.decisions.FailedStarts;
 import io.github.distributedsupervisor.internal.decisions.SpecChanges;
 import io.github.distributedsupervisor.internal.host.Departure.Kind;
 import io.github.distributedsupervisor.internal.host.Departure.Stop;
@@ -182,7 +183,8 @@ final class ChildLife {
         boolean transactional = process.isTransactional();
         child.writer.changeIf(
                 record -> record.phase() != Phase.RUNNING || record.transactional() != transactional,
-                record -> record.running(time.epochMillis()).transactional(transactional),
+                record -> record.running(FailedStarts.afterStart(record.history()), time.epochMillis())
+                        .transactional(transactional),
                 () -> {
                     if (child.leaving()) {
                         return; // it is being stopped

@@ -62,6 +62,8 @@ public record NodeReply(
         ANSWERED
     }
 
+    private static final String OTHER_ARGUMENTS = "other arguments";
+
     public static final NodeReply NONE = of(Status.NONE);
     public static final NodeReply RETRY = of(Status.RETRY);
 
@@ -83,6 +85,15 @@ public record NodeReply(
 
     public static NodeReply taken(long incarnation) {
         return new NodeReply(Status.TAKEN, incarnation, null, null, Map.of(), null);
+    }
+
+    /** Like {@link #taken}, if the child has other arguments than the request. */
+    public static NodeReply takenWithOtherArguments(long incarnation) {
+        return new NodeReply(Status.TAKEN, incarnation, OTHER_ARGUMENTS, null, Map.of(), null);
+    }
+
+    public boolean hasOtherArguments() {
+        return status == Status.TAKEN && OTHER_ARGUMENTS.equals(text);
     }
 
     public static NodeReply failed(ChildFailure failure) {

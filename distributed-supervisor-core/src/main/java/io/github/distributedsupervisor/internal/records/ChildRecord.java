@@ -225,6 +225,15 @@ public record ChildRecord(
                 previous != null && previous.transactional);
     }
 
+    /** Notes in a new record that the child is on this node because its first start has failed on another. */
+    public ChildRecord movedAfter(ChildFailure failure, long now) {
+        return with(
+                incarnation,
+                established,
+                state,
+                history.failed(failure).moved(Math.max(now, failure.at().toEpochMilli())));
+    }
+
     /**
      * Creates a placeholder for a record that cannot be read. It keeps the name taken and contains the reason.
      *
@@ -326,7 +335,11 @@ public record ChildRecord(
     }
 
     public ChildRecord running(long now) {
-        return change(Phase.RUNNING, host, null, now).with(incarnation, true, state, history);
+        return running(history, now);
+    }
+
+    public ChildRecord running(RestartHistory newHistory, long now) {
+        return change(Phase.RUNNING, host, null, now).with(incarnation, true, state, newHistory);
     }
 
     /**

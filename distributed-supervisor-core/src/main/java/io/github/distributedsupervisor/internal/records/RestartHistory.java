@@ -66,6 +66,11 @@ public record RestartHistory(
         return new RestartHistory(restarts, failures, recent, with(failure), suspicion, movedAt);
     }
 
+    /** Forgets the restarts that count for the back-off and the intensity. */
+    public RestartHistory recovered() {
+        return new RestartHistory(restarts, 0, List.of(), lastFailures, suspicion, movedAt);
+    }
+
     /** The next restart is the first one after a stable run. */
     RestartHistory stable() {
         return new RestartHistory(restarts, 0, recent, lastFailures, suspicion, movedAt);
