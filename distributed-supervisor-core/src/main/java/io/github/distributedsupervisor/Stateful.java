@@ -21,6 +21,10 @@ import org.jspecify.annotations.Nullable;
  * quarantine apply, the state is kept, and the child can continue on a node that can read it. So you can try a new
  * version on one node and go back.
  *
+ * <p>With {@link Defaults#V0_6}, a child whose newest state has a higher version than its class does not return to the
+ * older state, which can be weeks old. It starts on a node with that version, or is quarantined. To go back, raise the
+ * version again and convert the state.
+ *
  * <p>A {@link Durable} child keeps only its newest state, because the older one lacks calls that it has answered. It does
  * not start on a node that cannot read the newest state.
  *

@@ -73,8 +73,8 @@ final class InstanceState {
                             List.of(child.maker.type(), "other thread"),
                             "entity '" + name + "' uses its state on the thread '"
                                     + Thread.currentThread().getName()
-                                    + "'. A change there can be lost once the call has ended, and events from there do not roll back."
-                                    + " Wait for the result in the entity's method, or let that thread call the entity");
+                                    + "'. That is safe only if the entity's method waits for that thread, and the thread publishes"
+                                    + " no events. Otherwise a change can be lost, so let the thread call the entity");
         }
     }
 
@@ -189,9 +189,11 @@ final class InstanceState {
         } catch (Throwable e) {
             ending.reportIfFatal(e);
             byte[] before = kept.fallback();
-            // a durable child has answered calls from the newest state
+            // a durable child has answered calls from the newest state, and the state before a deployment can be weeks
+            // old
             if (before == null
                     || child.isDurable()
+                    || isRefusedAsNewer(kept.newest(), stateful)
                     || CapturedState.versionOf(kept.newest()) == stateful.stateVersion()) {
                 throw unreadable(e);
             }
@@ -204,12 +206,17 @@ final class InstanceState {
 
     /** Keeps a newer state from {@code upgradeState}, which was written before that version and would take it for an older one. */
     private void refuseNewer(byte[] state, Stateful<?> stateful) {
-        int version = CapturedState.versionOf(state);
-        if (version > stateful.stateVersion() && services.calls().defaults().includes(Defaults.V0_6)) {
+        if (isRefusedAsNewer(state, stateful)) {
+            int version = CapturedState.versionOf(state);
             throw new IllegalStateException("the state has version " + version + ", but "
                     + child.classOf(child.get()).getName() + " reads version " + stateful.stateVersion()
                     + "; to roll back, it needs a stateVersion above " + version);
         }
+    }
+
+    private boolean isRefusedAsNewer(byte[] state, Stateful<?> stateful) {
+        return CapturedState.versionOf(state) > stateful.stateVersion()
+                && services.calls().defaults().includes(Defaults.V0_6);
     }
 
     private void restoreOther(byte[] before, Throwable newestFailed) throws Exception {

@@ -2,10 +2,12 @@ package io.github.distributedsupervisor.boot.pages.changed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.ChildStatus;
 import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.EntityChild;
 import io.github.distributedsupervisor.SavedObject;
+import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.SupervisedEntity;
 import io.github.distributedsupervisor.test.ChildProbe;
 import io.github.distributedsupervisor.test.StateSamples;
@@ -95,5 +97,60 @@ class ConvertedStateTest {
         deployed.set(4);
         wallet.advance(Duration.ofMinutes(1));
         assertThat(wallet.<Long>call("balance")).isEqualTo(500);
+    }
+
+    static class Cursor implements Child, Stateful<Integer> {
+
+        private final int ownVersion;
+        private int position;
+
+        Cursor(int ownVersion) {
+            this.ownVersion = ownVersion;
+        }
+
+        @Override
+        public Object onCall(Object message) {
+            return ++position;
+        }
+
+        @Override
+        public Integer captureState() {
+            return position;
+        }
+
+        @Override
+        public void restoreState(Integer state) {
+            position = state;
+        }
+
+        @Override
+        public int stateVersion() {
+            return ownVersion;
+        }
+
+        @Override
+        public Integer upgradeState(Object state, int version) {
+            return (Integer) state;
+        }
+    }
+
+    @Test
+    void aRollbackDoesNotReturnAWorkerToItsStateBeforeTheDeployment() {
+        AtomicInteger deployed = new AtomicInteger(1);
+        ChildProbe<Cursor> cursor = ChildProbe.of(Cursor.class, arguments -> new Cursor(deployed.get()))
+                .defaults(Defaults.V0_6)
+                .start();
+        cursor.call("next");
+        deployed.set(2);
+        cursor.move();
+        assertThat(cursor.<Integer>call("next")).isEqualTo(2);
+
+        deployed.set(1);
+        cursor.move();
+        assertThat(cursor.status()).contains(ChildStatus.RESTARTING);
+
+        deployed.set(3);
+        cursor.advance(Duration.ofMinutes(1));
+        assertThat(cursor.<Integer>call("next")).isEqualTo(3);
     }
 }
