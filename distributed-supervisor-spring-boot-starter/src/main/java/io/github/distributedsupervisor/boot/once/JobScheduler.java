@@ -54,11 +54,14 @@ interface JobScheduler {
      * @param configured the scheduler to which Spring gives its scheduled methods
      * @param qualifier the attribute {@code scheduler} of the method
      */
-    @SuppressWarnings("FutureReturnValueIgnored") // the run itself waits for the task and keeps its exception
-    static JobScheduler of(@Nullable TaskScheduler configured, String qualifier, BeanFactory beanFactory) {
-        TaskScheduler scheduler = configured == null || configured.getClass() == TaskSchedulerRouter.class
+    static TaskScheduler find(@Nullable TaskScheduler configured, String qualifier, BeanFactory beanFactory) {
+        return configured == null || configured.getClass() == TaskSchedulerRouter.class
                 ? new Router(beanFactory).find(qualifier)
                 : configured;
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // the run itself waits for the task and keeps its exception
+    static JobScheduler of(TaskScheduler scheduler) {
         ConfigurablePropertyAccessor fields = PropertyAccessorFactory.forDirectFieldAccess(scheduler); // no getters
         if (!isKnown(scheduler, fields)) {
             return (run, method) -> run.elsewhere(

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
@@ -16,6 +17,7 @@ final class Jobs implements ScheduledJob.Runner {
     private final Gate<JobRun> gate = new Gate<>();
     private final List<Schedule> schedules = new ArrayList<>();
     private final Map<Schedule, JobScheduler> schedulers = new ConcurrentHashMap<>();
+    private final CompletableFuture<@Nullable Void> chosen = new CompletableFuture<>();
 
     void add(List<Schedule> more) {
         schedules.addAll(more);
@@ -27,7 +29,17 @@ final class Jobs implements ScheduledJob.Runner {
 
     /** @param configured the scheduler to which Spring gives its scheduled methods */
     void use(@Nullable TaskScheduler configured, BeanFactory beanFactory) {
-        schedules.forEach(each -> schedulers.put(each, JobScheduler.of(configured, each.scheduler(), beanFactory)));
+        for (Schedule schedule : schedules) {
+            TaskScheduler scheduler = JobScheduler.find(configured, schedule.scheduler(), beanFactory);
+            schedule.useZoneOf(scheduler.getClock());
+            schedulers.put(schedule, JobScheduler.of(scheduler));
+        }
+        chosen.complete(null);
+    }
+
+    @Override
+    public void whenReady(Runnable action) {
+        var unused = chosen.thenRun(action);
     }
 
     @Override
@@ -35,9 +47,19 @@ final class Jobs implements ScheduledJob.Runner {
         run(due, schedule, schedulerOf(schedule));
     }
 
-    /** The method runs on this thread, which has the transaction. */
-    void runInTransaction(ScheduledRun due, Schedule schedule) {
-        run(due, schedule, schedulerOf(schedule).inTransaction());
+    /** Returns a runner whose methods run on the calling thread, which has the transaction. */
+    ScheduledJob.Runner inTransaction() {
+        return new ScheduledJob.Runner() {
+            @Override
+            public void run(ScheduledRun due, Schedule schedule) {
+                Jobs.this.run(due, schedule, schedulerOf(schedule).inTransaction());
+            }
+
+            @Override
+            public void whenReady(Runnable action) {
+                Jobs.this.whenReady(action);
+            }
+        };
     }
 
     /** Puts the run off until Spring has chosen the scheduler, at the end of the application's start. */

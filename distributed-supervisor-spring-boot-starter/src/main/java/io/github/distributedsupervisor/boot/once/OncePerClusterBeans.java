@@ -143,8 +143,8 @@ public final class OncePerClusterBeans {
                     && !AnnotatedElementUtils.hasAnnotation(method, OncePerCluster.class)) {
                 LOG.warn(
                         "The method {} of the bean '{}' runs on every node, because @OncePerCluster on a bean governs"
-                                + " only start() and stop(). Let the method check isRunning(), or annotate it too if it"
-                                + " may run on another node than the bean.",
+                                + " only start() and stop(). That is harmless if the method checks isRunning(). Otherwise"
+                                + " add that check, or annotate the method too if it may run on another node than the bean.",
                         method.getName(),
                         bean);
             }
@@ -195,6 +195,13 @@ public final class OncePerClusterBeans {
             LOG.warn(
                     "The runs of {} can overlap, because @Async is woven with AspectJ and the end of a run cannot be"
                             + " seen. Remove @Async, or let the method return a CompletableFuture.",
+                    origin);
+        }
+        if (beanFactory.isPrototype(bean)) {
+            LOG.warn(
+                    "Each run of {} creates a new object, because the bean is a prototype. The objects that the"
+                            + " application creates do not run the method. To run it for each of them, let a singleton"
+                            + " have the job and call them.",
                     origin);
         }
         methods.add(method);

@@ -38,10 +38,14 @@ final class Schedule {
     private final String text;
     private final String scheduler;
 
+    /** The zone of a cron expression that names none. */
+    private volatile ZoneId defaultZone = ZoneId.systemDefault();
+
     private Schedule(ScheduledTask scheduled, String text, String scheduler) {
         this.scheduled = scheduled;
         this.text = text;
         this.scheduler = scheduler;
+        IgnoredCancel.watch(scheduled);
     }
 
     /**
@@ -93,6 +97,11 @@ final class Schedule {
         return scheduler;
     }
 
+    /** Takes the zone from the clock of the method's scheduler, as Spring does. */
+    void useZoneOf(Clock clock) {
+        defaultZone = clock.getZone();
+    }
+
     Duration initialDelay() {
         return scheduled.getTask() instanceof DelayedTask delayed ? delayed.getInitialDelayDuration() : Duration.ZERO;
     }
@@ -126,7 +135,7 @@ final class Schedule {
     Instant next(PastRun last) {
         Task task = scheduled.getTask();
         if (task instanceof CronTask cron) {
-            SimpleTriggerContext context = new SimpleTriggerContext(Clock.fixed(last.ended(), ZoneId.systemDefault()));
+            SimpleTriggerContext context = new SimpleTriggerContext(Clock.fixed(last.ended(), defaultZone));
             context.update(last.scheduledFor(), last.begun(), last.ended());
             return cron.getTrigger().nextExecution(context);
         }

@@ -59,6 +59,11 @@ class ScheduledJob implements Child, Stateful<String> {
 
         /** @throws RunPutOffException when no run may begin on this node now */
         void run(ScheduledRun run, Schedule schedule);
+
+        /** Runs a short action, on any thread, as soon as the zones of the schedules are known. */
+        default void whenReady(Runnable action) {
+            action.run();
+        }
     }
 
     /** Calls the method directly, whenever it is due. */
@@ -80,7 +85,7 @@ class ScheduledJob implements Child, Stateful<String> {
     @Override
     public void onStart(ChildContext started) {
         context = started;
-        started.schedule(Duration.ZERO, this::begin);
+        runner.whenReady(() -> started.schedule(Duration.ZERO, this::begin));
     }
 
     /**

@@ -3,9 +3,13 @@ package io.github.distributedsupervisor.boot.once;
 import io.github.distributedsupervisor.boot.internal.transactions.TurnInterceptor;
 import java.lang.reflect.Method;
 import java.util.LinkedHashSet;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
+import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.aot.AotDetector;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.config.BeanDefinition;
@@ -14,6 +18,7 @@ import org.springframework.beans.factory.support.BeanDefinitionRegistryPostProce
 import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.event.ApplicationContextEvent;
+import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
@@ -31,6 +36,9 @@ final class ScheduledMethodProcessor extends ScheduledAnnotationBeanPostProcesso
     private @Nullable BeanFactory beanFactory;
     private @Nullable ApplicationContext context;
 
+    private final Map<Class<?>, Set<String>> jobsByClass = new ConcurrentHashMap<>();
+    private volatile boolean applicationRuns;
+
     @Override
     public void setBeanFactory(BeanFactory newBeanFactory) {
         super.setBeanFactory(newBeanFactory);
@@ -47,6 +55,7 @@ final class ScheduledMethodProcessor extends ScheduledAnnotationBeanPostProcesso
     public void onApplicationEvent(ApplicationContextEvent event) {
         super.onApplicationEvent(event);
         if (event.getApplicationContext() == context) {
+            applicationRuns = !(event instanceof ContextClosedEvent);
             event.getApplicationContext().getBean(JobLifecycle.class).handle(event);
         }
     }
@@ -56,6 +65,10 @@ final class ScheduledMethodProcessor extends ScheduledAnnotationBeanPostProcesso
         OncePerCluster once = AnnotatedElementUtils.findMergedAnnotation(method, OncePerCluster.class);
         if (once != null) {
             beans().requireKnown(method, bean);
+            Class<?> type = AopProxyUtils.ultimateTargetClass(bean);
+            jobsByClass
+                    .computeIfAbsent(type, any -> ConcurrentHashMap.newKeySet())
+                    .add(type.getName() + "." + method.getName());
             AsyncJobInterceptor.addTo(bean);
             InterruptedRunAdvisor.addTo(bean);
             if (once.transactional()) {
@@ -63,6 +76,17 @@ final class ScheduledMethodProcessor extends ScheduledAnnotationBeanPostProcesso
             }
         } else {
             super.processScheduled(scheduled, method, bean);
+        }
+    }
+
+    /** Applications call this method to cancel the tasks of a bean. Spring calls it at the end of a bean's scope. */
+    @Override
+    public void postProcessBeforeDestruction(Object bean, String beanName) {
+        super.postProcessBeforeDestruction(bean, beanName);
+        if (applicationRuns && !ScopedProxyUtils.isScopedTarget(beanName)) {
+            jobsByClass
+                    .getOrDefault(AopProxyUtils.ultimateTargetClass(bean), Set.of())
+                    .forEach(IgnoredCancel::warn);
         }
     }
 

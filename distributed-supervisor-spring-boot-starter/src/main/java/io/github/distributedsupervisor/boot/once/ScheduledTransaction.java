@@ -13,7 +13,7 @@ final class ScheduledTransaction extends ScheduledJob implements TransactionalJo
     private final Method method;
 
     ScheduledTransaction(List<Schedule> schedules, Jobs jobs, Class<?> beanClass, Method method) {
-        super(schedules, jobs::runInTransaction);
+        super(schedules, jobs.inTransaction());
         this.beanClass = beanClass;
         this.method = method;
     }

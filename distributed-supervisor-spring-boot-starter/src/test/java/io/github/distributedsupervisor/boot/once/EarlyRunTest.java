@@ -22,6 +22,7 @@ class EarlyRunTest {
         jobs.add(List.of(schedule));
 
         assertThatExceptionOfType(RunPutOffException.class).isThrownBy(() -> jobs.run(due, schedule));
-        assertThatExceptionOfType(RunPutOffException.class).isThrownBy(() -> jobs.runInTransaction(due, schedule));
+        assertThatExceptionOfType(RunPutOffException.class)
+                .isThrownBy(() -> jobs.inTransaction().run(due, schedule));
     }
 }

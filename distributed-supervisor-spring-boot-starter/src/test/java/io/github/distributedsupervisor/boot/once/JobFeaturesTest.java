@@ -8,6 +8,10 @@ import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.boot.applications.Applications;
 import jakarta.validation.ConstraintViolationException;
 import jakarta.validation.constraints.Size;
+import java.time.Clock;
+import java.time.OffsetDateTime;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
@@ -23,6 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.MDC;
+import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnExpression;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.task.ThreadPoolTaskSchedulerCustomizer;
@@ -34,8 +39,10 @@ import org.springframework.cache.annotation.EnableCaching;
 import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
+import org.springframework.context.annotation.Scope;
 import org.springframework.context.event.EventListener;
 import org.springframework.core.task.TaskDecorator;
 import org.springframework.jdbc.support.JdbcTransactionManager;
@@ -43,10 +50,12 @@ import org.springframework.resilience.annotation.EnableResilientMethods;
 import org.springframework.resilience.annotation.Retryable;
 import org.springframework.scheduling.TaskScheduler;
 import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
 import org.springframework.scheduling.annotation.SchedulingConfigurer;
 import org.springframework.scheduling.concurrent.ConcurrentTaskScheduler;
 import org.springframework.scheduling.concurrent.SimpleAsyncTaskScheduler;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
+import org.springframework.scheduling.config.ScheduledTask;
 import org.springframework.security.access.AccessDeniedException;
 import org.springframework.security.access.prepost.PreAuthorize;
 import org.springframework.security.authentication.TestingAuthenticationToken;
@@ -61,6 +70,7 @@ import org.springframework.transaction.annotation.EnableTransactionManagement;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.ErrorHandler;
+import org.springframework.util.StringUtils;
 import org.springframework.validation.annotation.Validated;
 import org.springframework.validation.beanvalidation.MethodValidationPostProcessor;
 
@@ -109,6 +119,93 @@ class JobFeaturesTest {
         await().until(() ->
                 SEEN.stream().filter(each -> each.startsWith(handled)).count() >= 2);
         assertThat(SEEN).contains("run of acme").doesNotContain("run of null");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, false", "true, false", "true, true"})
+    void cronUsesTheZoneOfTheSchedulersClock(boolean supervised, boolean configurer) {
+        ZoneOffset here = OffsetDateTime.now(ZoneId.systemDefault()).getOffset();
+        ZoneOffset far = ZoneOffset.ofHours(here.getTotalSeconds() > 0 ? -8 : 8);
+        int hour = OffsetDateTime.now(far).getHour();
+
+        applications.start(
+                supervised,
+                Zoned.class,
+                "zone=" + far,
+                "configurer=" + configurer,
+                "hours=" + hour + "," + (hour + 1) % 24);
+
+        awaitFirst("zoned");
+    }
+
+    static class Zoned {
+
+        @Bean
+        @ConditionalOnProperty(name = "configurer", havingValue = "false")
+        SimpleAsyncTaskScheduler scheduler(@Value("${zone}") String zone) {
+            return schedulerIn(zone);
+        }
+
+        @Bean
+        @ConditionalOnProperty(name = "configurer", havingValue = "true")
+        SchedulingConfigurer configurer(@Value("${zone}") String zone) {
+            return tasks -> tasks.setScheduler(schedulerIn(zone));
+        }
+
+        private static SimpleAsyncTaskScheduler schedulerIn(String zone) {
+            SimpleAsyncTaskScheduler scheduler = new SimpleAsyncTaskScheduler();
+            scheduler.setClock(Clock.system(ZoneId.of(zone)));
+            return scheduler;
+        }
+
+        @Scheduled(cron = "* * ${hours} * * *")
+        @OncePerCluster("zoned")
+        void run() {
+            SEEN.add("zoned");
+        }
+    }
+
+    @Test
+    void springsWaysToCancelATaskNameTheWayToStopAJob(CapturedOutput log) {
+        ConfigurableApplicationContext context = applications.start(Failing.class);
+        var tasks = context.getBean(ScheduledAnnotationBeanPostProcessor.class);
+        String warning = Failing.class.getName() + ".fail goes on running although it was cancelled";
+
+        tasks.getScheduledTasks().forEach(ScheduledTask::cancel);
+        assertThat(log).containsOnlyOnce(warning);
+
+        tasks.postProcessBeforeDestruction(context.getBean(Failing.class), "failing");
+        assertThat(StringUtils.countOccurrencesOf(log.getAll(), warning)).isEqualTo(2);
+
+        assertThat(context.getBean(DistributedSupervisor.class).operations().pauseSchedules("failing"))
+                .isTrue();
+    }
+
+    @Test
+    void theEndOfTheApplicationIsNoCancellation(CapturedOutput log) {
+        applications.start(Mixed.class).close();
+
+        assertThat(log).doesNotContain("although it was cancelled", "is a prototype");
+    }
+
+    static class Mixed extends Failing {
+        @Scheduled(fixedDelayString = "1d")
+        void onEachNode() {}
+    }
+
+    @Test
+    void aJobOfAPrototypeIsReported(CapturedOutput log) {
+        applications.start(PerTenant.class);
+
+        assertThat(log).contains("the method fail of the bean 'tenantJob' creates a new object");
+    }
+
+    static class PerTenant {
+        @Bean
+        @Scope("prototype")
+        Failing tenantJob() {
+            return new Failing();
+        }
     }
 
     static class Failing {
