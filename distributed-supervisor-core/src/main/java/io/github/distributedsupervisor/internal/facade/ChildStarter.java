@@ -24,7 +24,6 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Asks the coordinators of names to start children. */
@@ -32,26 +31,28 @@ final class ChildStarter {
 
     private final CoordinatorClient coordinators;
     private final ChildTypes types;
-    private final Predicate<String> runsHere;
+    private final Function<String, @Nullable StoredSpec> specIfHere;
+    private final IgnoredArguments ignored;
     private final Function<String, ChildRef> refs;
     private final SharedSpace space;
     private final SharedSpace.Part starting;
     private final Duration timeout;
 
     /**
-     * @param runsHere tells whether this node runs a child
+     * @param specIfHere returns null unless this node runs a child
      * @param space the memory for messages that this node sends; the arguments of starting children use it too
      */
     ChildStarter(
             CoordinatorClient coordinators,
             ChildTypes types,
-            Predicate<String> runsHere,
+            Function<String, @Nullable StoredSpec> specIfHere,
             Function<String, ChildRef> refs,
             SharedSpace space,
             Duration timeout) {
         this.coordinators = coordinators;
         this.types = types;
-        this.runsHere = runsHere;
+        this.specIfHere = specIfHere;
+        this.ignored = new IgnoredArguments(types);
         this.refs = refs;
         this.space = space;
         this.starting = space.part();
@@ -67,9 +68,12 @@ final class ChildStarter {
     CompletableFuture<ChildRef> getOrStart(ChildSpec spec, Executor completer) {
         String name = spec.name().orElseThrow();
         // a child of this node needs no request; it may end at this moment, but it could also end after a reply
-        return runsHere.test(name)
-                ? CompletableFuture.completedFuture(refs.apply(name))
-                : start(spec, true, coordinators::send, completer);
+        StoredSpec present = specIfHere.apply(name);
+        if (present == null) {
+            return start(spec, true, coordinators::send, completer);
+        }
+        ignored.compare(spec, present);
+        return CompletableFuture.completedFuture(refs.apply(name));
     }
 
     CompletableFuture<List<StartResult>> startAll(Collection<ChildSpec> specs, Executor completer) {
@@ -109,6 +113,9 @@ final class ChildStarter {
                 .whenCompleteAsync(
                         (reply, failure) -> {
                             starting.release(size);
+                            if (orGet && reply != null && reply.hasOtherArguments()) {
+                                ignored.report(spec, ref.name());
+                            }
                             answer(spec, ref, orGet, started, reply, failure);
                         },
                         completer);

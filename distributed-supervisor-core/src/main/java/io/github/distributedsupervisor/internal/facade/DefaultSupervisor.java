@@ -28,6 +28,7 @@ import io.github.distributedsupervisor.internal.history.FlightRecorder;
 import io.github.distributedsupervisor.internal.host.ChildDescriptions;
 import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
+import io.github.distributedsupervisor.internal.host.HostedChild;
 import io.github.distributedsupervisor.internal.messaging.Channels;
 import io.github.distributedsupervisor.internal.messaging.Messenger;
 import io.github.distributedsupervisor.internal.outbox.MessageSender;
@@ -36,6 +37,7 @@ import io.github.distributedsupervisor.internal.protocol.NodeRequest.ChildReques
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.RecordLookup;
+import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.support.CurrentChild;
 import io.github.distributedsupervisor.internal.support.ElasticExecutor;
 import io.github.distributedsupervisor.internal.support.EventDispatcher;
@@ -115,7 +117,7 @@ public final class DefaultSupervisor implements DistributedSupervisor {
         this.starter = new ChildStarter(
                 coordinators,
                 parts.types(),
-                this::runs,
+                this::specIfHere,
                 child -> {
                     once.requireNodesFor(child, false);
                     return ref(child);
@@ -128,8 +130,13 @@ public final class DefaultSupervisor implements DistributedSupervisor {
     }
 
     /** Whether this node runs the child, and no other node can have taken it over. */
-    private boolean runs(String child) {
-        return parts.context().leases().holds() && parts.host().hosts(child);
+    private @Nullable StoredSpec specIfHere(String child) {
+        HostedChild hosted = parts.host().find(child);
+        return hosted != null
+                        && parts.context().leases().holds()
+                        && parts.host().hosts(child)
+                ? hosted.record().spec()
+                : null;
     }
 
     @Override
