@@ -186,7 +186,12 @@ final class CallHandling {
                     return task != null ? task.run(receiver) : receiver.onCall(read);
                 }
                 case INVOKE, INVOKE_ONCE, SUBSCRIBE -> {
-                    return invoker.invoke(envelope, read, receiver, background);
+                    Runnable compareArguments = ChangedArguments.watch(parts, read);
+                    try {
+                        return invoker.invoke(envelope, read, receiver, background);
+                    } finally {
+                        compareArguments.run();
+                    }
                 }
                 case STREAM_SIGNAL -> reply = Reply.Refused.NOT_HERE;
                 case INVOKE_CAST -> ChildMethods.of(receiver.getClass()).invoke(receiver, read);

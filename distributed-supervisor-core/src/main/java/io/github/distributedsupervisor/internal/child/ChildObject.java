@@ -40,7 +40,7 @@ final class ChildObject {
     /** Derives the contexts that follow from the name, and gives them to this thread until the result is run. */
     Runnable deriveContexts(CallerContexts ofNode) {
         CallerContexts derived = ofNode.forChild(maker.type(), name);
-        Runnable leave = derived.enterDerived();
+        Runnable leave = derived.enterStep();
         contexts = derived;
         return leave;
     }

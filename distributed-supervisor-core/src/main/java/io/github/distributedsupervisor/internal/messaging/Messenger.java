@@ -48,6 +48,7 @@ public final class Messenger {
     private final TimeoutCauses causes;
     private final boolean expireCasts;
     public final DroppedCasts droppedCasts;
+    private final ExpiringKeys expiringKeys;
     private final UUID sender;
     private final boolean creates;
     private final Map<String, OnceMethod> onceMethods;
@@ -82,6 +83,7 @@ public final class Messenger {
         this.time = time;
         this.callbacks = callbacks;
         this.answerBytes = new AtomicLong();
+        this.expiringKeys = new ExpiringKeys();
         this.sender = UUID.randomUUID();
         this.creates = true;
         this.onceMethods = Map.of();
@@ -100,6 +102,7 @@ public final class Messenger {
         this.time = base.time;
         this.callbacks = base.callbacks;
         this.answerBytes = base.answerBytes;
+        this.expiringKeys = base.expiringKeys;
         this.sender = base.sender;
         this.creates = creates;
         this.onceMethods = onceMethods;
@@ -286,7 +289,11 @@ public final class Messenger {
         OnceMethod method = onceMethods.isEmpty() || call.kind() != Envelope.Kind.INVOKE
                 ? null
                 : onceMethods.get(call.message().signature());
-        return method == null ? null : new RepeatableCall(method, sender, context);
+        if (method == null) {
+            return null;
+        }
+        expiringKeys.check(method, call.message().signature());
+        return new RepeatableCall(method, sender, context);
     }
 
     public static Map<String, String> merged(Map<String, String> first, Map<String, String> overriding) {

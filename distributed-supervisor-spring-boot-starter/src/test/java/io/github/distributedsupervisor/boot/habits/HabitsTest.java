@@ -6,19 +6,27 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.ChildContext;
+import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.Due;
 import io.github.distributedsupervisor.EntityChild;
+import io.github.distributedsupervisor.RequestKey;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.SupervisedChild;
 import io.github.distributedsupervisor.SupervisedEntity;
+import io.github.distributedsupervisor.boot.DurableEvent;
 import io.github.distributedsupervisor.boot.DurableEventListener;
 import io.github.distributedsupervisor.boot.once.OncePerCluster;
 import io.github.distributedsupervisor.exception.RetryLaterException;
+import jakarta.annotation.PostConstruct;
+import jakarta.annotation.PreDestroy;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
@@ -54,6 +62,7 @@ import org.springframework.transaction.event.TransactionalEventListener;
 class HabitsTest {
 
     private static final List<String> SEEN = new CopyOnWriteArrayList<>();
+    private static volatile boolean logsInWhenCreated;
 
     @EnableAutoConfiguration
     @EnableScheduling
@@ -80,6 +89,12 @@ class HabitsTest {
             supervisor.entity(Till.class, "closed").pay();
         }
 
+        @Scheduled(initialDelayString = "1d", fixedDelayString = "1d")
+        @OncePerCluster("bills")
+        void bills() {
+            supervisor.entity(Till.class, "billed").bill("january");
+        }
+
         @Scheduled(fixedDelayString = "1d")
         @OncePerCluster("asks")
         void asksForRetry() {
@@ -95,6 +110,8 @@ class HabitsTest {
     record Saved(String reading) {}
 
     record Sold() {}
+
+    record Paid() {}
 
     static class Readings {
 
@@ -117,6 +134,11 @@ class HabitsTest {
         @TransactionalEventListener
         void afterCommit(Sold event) {
             supervisor.messages().to(Till.class, "total").count();
+        }
+
+        @DurableEventListener("paid")
+        void credit(Paid event) {
+            supervisor.entity(Till.class, "credited").credit(DurableEvent.id());
         }
 
         @DurableEventListener("sold")
@@ -164,6 +186,20 @@ class HabitsTest {
         public void restoreState(String state) {}
     }
 
+    @SupervisedChild("refusing")
+    static class RefusingChild implements Child {
+
+        @Override
+        public void onStart(ChildContext context) {
+            throw new IllegalStateException("the login has failed");
+        }
+
+        @PreDestroy
+        void unsubscribe() {
+            SEEN.add("unsubscribed");
+        }
+    }
+
     interface Till {
 
         void pay();
@@ -177,6 +213,16 @@ class HabitsTest {
         int total();
 
         boolean hasUser();
+
+        void check(List<String> errors);
+
+        int sizeOf(Map<String, List<String>> lines);
+
+        void credit(@RequestKey String key);
+
+        void refund(@RequestKey String key);
+
+        void bill(@RequestKey String key);
     }
 
     @SupervisedEntity("till")
@@ -187,6 +233,14 @@ class HabitsTest {
         TillChild(ApplicationEventPublisher events) {
             super(0);
             this.events = events;
+        }
+
+        @PostConstruct
+        void prepare() {
+            if (logsInWhenCreated) {
+                SecurityContextHolder.getContext().setAuthentication(new TestingAuthenticationToken("system", ""));
+                SEEN.add("user of creation");
+            }
         }
 
         @Override
@@ -213,6 +267,27 @@ class HabitsTest {
         public boolean hasUser() {
             return SecurityContextHolder.getContext().getAuthentication() != null;
         }
+
+        @Override
+        public void check(List<String> errors) {
+            errors.add("out of stock");
+        }
+
+        @Override
+        public int sizeOf(Map<String, List<String>> lines) {
+            return lines.size();
+        }
+
+        @Override
+        public void credit(String key) {
+            count();
+        }
+
+        @Override
+        public void refund(String key) {}
+
+        @Override
+        public void bill(String key) {}
 
         @Override
         public void pay() {
@@ -245,9 +320,11 @@ class HabitsTest {
     DistributedSupervisor supervisor;
 
     @ParameterizedTest
-    @ValueSource(strings = {"start", "timer", "reminder"})
+    @ValueSource(strings = {"creation", "start", "timer", "reminder"})
     void aUserThatBackgroundWorkSetsReachesNoOtherWork(String work) {
+        logsInWhenCreated = work.equals("creation");
         supervisor.entity(Till.class, work).total();
+        logsInWhenCreated = false;
         await().until(() -> SEEN.contains("user of " + work));
 
         for (int i = 0; i < 20; i++) {
@@ -287,6 +364,37 @@ class HabitsTest {
         supervisor.entity(Till.class, "seller").sell();
 
         await().until(supervisor.entity(Till.class, "total")::total, total -> total == 2);
+    }
+
+    @Test
+    void preDestroyRunsAfterAFailedStart() {
+        assertThatThrownBy(() -> supervisor.startChild(ChildSpec.of(RefusingChild.class)))
+                .hasMessageContaining("the login has failed");
+
+        await().until(() -> SEEN.contains("unsubscribed"));
+    }
+
+    @Test
+    void aChangeOfAnArgumentIsReported(CapturedOutput log) {
+        Till till = supervisor.entity(Till.class, "checked");
+
+        till.sizeOf(new HashMap<>(Map.of("tea", new ArrayList<>(List.of("green")), "milk", List.of())));
+        assertThat(log).doesNotContain("has changed an argument");
+
+        till.check(new ArrayList<>());
+        assertThat(log).contains("child 'till:checked' has changed an argument of check(");
+    }
+
+    @Test
+    void aRequestKeyIsReportedWhereRetriesCanOutlastIt(
+            CapturedOutput log, @Autowired ApplicationEventPublisher events) {
+        supervisor.entity(Till.class, "refunded").refund("from a request");
+        events.publishEvent(new Paid());
+        await().until(() -> supervisor.operations().runNow("bills", "fixedDelay PT24H"));
+
+        await().untilAsserted(() -> assertThat(log)
+                .contains("a durable listener calls credit(", "'bills' calls bill(", "is kept for 10 minutes")
+                .doesNotContain("calls refund("));
     }
 
     @Test

@@ -36,6 +36,7 @@ import org.springframework.cache.annotation.Cacheable;
 import org.springframework.cache.annotation.Caching;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.PayloadApplicationEvent;
+import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.context.event.EventListener;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -273,6 +274,18 @@ final class Entities {
 
         @Override
         public void onApplicationEvent(PayloadApplicationEvent<Tally> event) {}
+    }
+
+    @SupervisedChild("listening")
+    static class ListeningWorker implements Child {
+        @EventListener
+        void counted(Tally event) {}
+
+        @EventListener(Tally.class)
+        void withoutParameter() {}
+
+        @EventListener
+        void closed(ContextClosedEvent event) {}
     }
 
     @Cacheable("counts")

@@ -51,6 +51,14 @@ class EntityChecksTest {
     }
 
     @Test
+    void aWorkerThatWouldMissTheEventsOfOtherNodesIsNamed(CapturedOutput log) {
+        with("v0.5", Entities.ListeningWorker.class)
+                .run(context -> assertThat(log).doesNotContain("of the worker"));
+        with("v0.6", Entities.ListeningWorker.class)
+                .run(context -> assertThat(log).contains("The listeners [counted, withoutParameter] of the worker"));
+    }
+
+    @Test
     void unsavedFieldsAndTriggersAreNamedOnce(CapturedOutput log) {
         with("v0.6", Entities.Forgetful.class, Entities.OwnState.class, Entities.Triggered.class)
                 .run(context -> {

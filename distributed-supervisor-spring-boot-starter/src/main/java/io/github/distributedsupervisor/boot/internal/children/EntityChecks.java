@@ -12,6 +12,7 @@ import io.github.distributedsupervisor.internal.transactions.ChildClass;
 import io.github.distributedsupervisor.internal.transactions.CopiedTypes;
 import io.github.distributedsupervisor.internal.transactions.SupervisorOfTest;
 import io.github.distributedsupervisor.internal.transactions.UnsavedFields;
+import io.github.distributedsupervisor.operations.HistoryEvent;
 import io.github.distributedsupervisor.spi.ChildMailbox;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -71,6 +72,8 @@ public final class EntityChecks implements SmartInitializingSingleton, ChildFeat
                 checkPlaceholders(type);
                 checkCacheKeys(type);
                 checkTriggers(type, entry.factory().passivateAfter().isPresent());
+            } else if (hasNewDefaults()) {
+                checkListenersOfWorker(type);
             }
         }
     }
@@ -191,16 +194,40 @@ public final class EntityChecks implements SmartInitializingSingleton, ChildFeat
         }
     }
 
+    private static void checkListenersOfWorker(Class<?> type) {
+        Set<String> methods = namesOf(type, EntityChecks::listensToEventOfOneNode);
+        if (!methods.isEmpty()) {
+            LOGGER.warn(
+                    "The listeners {} of the worker {} get only the events that are published on its own node. To get"
+                            + " those of all nodes, let a listener on a bean call the worker.",
+                    methods,
+                    type.getName());
+        }
+    }
+
+    /** Each node publishes the events of Spring and of the supervisor by itself. */
+    private static boolean listensToEventOfOneNode(Method method) {
+        EventListener listener = AnnotatedElementUtils.findMergedAnnotation(method, EventListener.class);
+        return listener != null
+                && Stream.concat(Stream.of(listener.classes()), Stream.of(method.getParameterTypes()))
+                        .anyMatch(event ->
+                                event != HistoryEvent.class && !event.getName().startsWith("org.springframework."));
+    }
+
     private static Set<String> namesOf(Class<?> type, Predicate<Method> filter) {
         return MethodIntrospector.selectMethods(type, (ReflectionUtils.MethodFilter) filter::test).stream()
                 .map(Method::getName)
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
+    private boolean hasNewDefaults() {
+        return Defaults.parse(beanFactory.getBean(SupervisorProperties.class).defaults())
+                .includes(Defaults.V0_6);
+    }
+
     /** Fails the start, or with earlier defaults warns. */
     private void refuse(String description, String action) {
-        if (Defaults.parse(beanFactory.getBean(SupervisorProperties.class).defaults())
-                .includes(Defaults.V0_6)) {
+        if (hasNewDefaults()) {
             throw new InvalidSupervisorSetupException(description, action);
         }
         LOGGER.warn("{} {} 'defaults: v0.6' refuses this.", description, action);
