@@ -21,9 +21,8 @@ import org.jspecify.annotations.Nullable;
  * quarantine apply, the state is kept, and the child can continue on a node that can read it. So you can try a new
  * version on one node and go back.
  *
- * <p>With {@link Defaults#V0_6}, a child whose newest state has a higher version than its class does not return to the
- * older state, which can be weeks old. It starts on a node with that version, or is quarantined. To go back, raise the
- * version again and convert the state.
+ * <p>With {@link Defaults#V0_6}, a child never returns to the older state, which can be weeks old. It starts on a node
+ * that reads the newest state, or is quarantined. To go back, raise the version again and convert the state.
  *
  * <p>A {@link Durable} child keeps only its newest state, because the older one lacks calls that it has answered. It does
  * not start on a node that cannot read the newest state.
@@ -72,8 +71,8 @@ public interface Stateful<S> {
      *     cannot take, perhaps the whole state, is a {@link SavedObject}
      * @param version its version
      * @return a state of this version
-     * @throws IllegalStateException by default; the child then continues from its last state of this version, or does
-     *     not start if there is none or it is {@link Durable}
+     * @throws IllegalStateException by default; the child then does not start. With defaults before v0.6, a child that
+     *     is not {@link Durable} continues from its last state of this version, if it has one
      */
     default S upgradeState(Object state, int version) {
         throw new IllegalStateException("the state has version " + version + ", but "

@@ -19,9 +19,11 @@ class StateVersionTest {
 
     private final Queue<String> unreadable = new ConcurrentLinkedQueue<>();
     private int version = 1;
+    private Defaults defaults = TestCluster.NEWEST;
     private final TestCluster cluster = new TestCluster(builder -> {
         int versionHere = version;
-        return builder.childType("tally", arguments -> new Tally(versionHere))
+        return builder.defaults(defaults)
+                .childType("tally", arguments -> new Tally(versionHere))
                 .restartBackOff(new RestartBackOff(
                         Duration.ofMillis(10), 1, Duration.ofMillis(10), 0, RestartBackOff.DEFAULT.resetAfter()))
                 .listener(new SupervisorListener() {
@@ -103,6 +105,7 @@ class StateVersionTest {
 
     @Test
     void olderNodeUsesLastStateItCanRead() {
+        defaults = Defaults.V0_5; // with v0.6, the child waits for a node that reads its newest state
         addNode(1);
         startAndAdd();
         TestCluster.Node canary = addNode(2);

@@ -177,8 +177,8 @@ final class InstanceState {
     }
 
     /**
-     * Restores the newest state. If this version of the class cannot read it, restores the last state of the other
-     * version and keeps the newest one too. If neither can be read, the start fails, because a start without state
+     * Restores the newest state. If this version of the class cannot read it, defaults before v0.6 restore the last state of the other
+     * version and keep the newest one too. If neither can be read, the start fails, because a start without state
      * would overwrite the saved one.
      */
     private void restore(CapturedState kept, Stateful<?> stateful) throws Exception {
@@ -193,7 +193,7 @@ final class InstanceState {
             // old
             if (before == null
                     || child.isDurable()
-                    || isRefusedAsNewer(kept.newest(), stateful)
+                    || services.calls().defaults().includes(Defaults.V0_6)
                     || CapturedState.versionOf(kept.newest()) == stateful.stateVersion()) {
                 throw unreadable(e);
             }
@@ -206,22 +206,16 @@ final class InstanceState {
 
     /** Keeps a newer state from {@code upgradeState}, which was written before that version and would take it for an older one. */
     private void refuseNewer(byte[] state, Stateful<?> stateful) {
-        if (isRefusedAsNewer(state, stateful)) {
-            int version = CapturedState.versionOf(state);
+        int version = CapturedState.versionOf(state);
+        if (version > stateful.stateVersion() && services.calls().defaults().includes(Defaults.V0_6)) {
             throw new IllegalStateException("the state has version " + version + ", but "
                     + child.classOf(child.get()).getName() + " reads version " + stateful.stateVersion()
                     + "; to roll back, it needs a stateVersion above " + version);
         }
     }
 
-    private boolean isRefusedAsNewer(byte[] state, Stateful<?> stateful) {
-        return CapturedState.versionOf(state) > stateful.stateVersion()
-                && services.calls().defaults().includes(Defaults.V0_6);
-    }
-
     private void restoreOther(byte[] before, Throwable newestFailed) throws Exception {
         try {
-            refuseNewer(before, (Stateful<?>) child.get());
             CapturedState.restore((Stateful<?>) child.get(), before, true, services.codec());
         } catch (Throwable e) {
             ending.reportIfFatal(e);

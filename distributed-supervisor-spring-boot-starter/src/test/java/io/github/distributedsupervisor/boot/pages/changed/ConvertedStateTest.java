@@ -130,6 +130,9 @@ class ConvertedStateTest {
 
         @Override
         public Integer upgradeState(Object state, int version) {
+            if (ownVersion == 3 && version == 2) {
+                throw new ClassCastException("this conversion has forgotten version 2");
+            }
             return (Integer) state;
         }
     }
@@ -150,6 +153,10 @@ class ConvertedStateTest {
         assertThat(cursor.status()).contains(ChildStatus.RESTARTING);
 
         deployed.set(3);
+        cursor.advance(Duration.ofSeconds(1));
+        assertThat(cursor.status()).contains(ChildStatus.RESTARTING);
+
+        deployed.set(4);
         cursor.advance(Duration.ofMinutes(1));
         assertThat(cursor.<Integer>call("next")).isEqualTo(3);
     }
