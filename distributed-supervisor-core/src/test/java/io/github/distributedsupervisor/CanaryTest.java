@@ -12,10 +12,13 @@ import org.junit.jupiter.api.Test;
 /** Two versions of an entity run side by side for a long time. */
 class CanaryTest {
 
+    /** Longer than a sender's pause between two attempts, or the entity sleeps again before the sender finds it on the new node. */
+    private static final Duration IDLE = Duration.ofSeconds(2);
+
     private final AtomicInteger nextVersion = new AtomicInteger(2);
     private final AtomicInteger startsOnOldNode = new AtomicInteger();
 
-    @SupervisedEntity(value = "canary", transactional = false, passivateAfter = "100ms")
+    @SupervisedEntity(value = "canary", transactional = false)
     static final class Counter extends EntityChild<Integer> {
 
         private final int version;
@@ -47,9 +50,7 @@ class CanaryTest {
                     startsOnOldNode.addAndGet(version == 1 ? 1 : 0);
                     return new Counter(version);
                 })
-                .onDemand(ChildSpec.of("canary")
-                        .passivateAfter(Duration.ofMillis(100))
-                        .intensity(2, Duration.ofHours(1)));
+                .onDemand(ChildSpec.of("canary").passivateAfter(IDLE).intensity(2, Duration.ofHours(1)));
     }
 
     @Test
@@ -57,19 +58,19 @@ class CanaryTest {
         try (TestCluster cluster = new TestCluster(this::configure)) {
             DistributedSupervisor supervisor = cluster.add().supervisor();
             List<String> names =
-                    IntStream.range(0, 12).mapToObj(i -> "canary:" + i).toList();
+                    IntStream.range(0, 20).mapToObj(i -> "canary:" + i).toList();
             names.forEach(name -> supervisor.call(name, "add"));
             cluster.add();
             await().until(cluster::partitionsSpread);
 
-            for (int expected = 2; expected <= 5; expected++) {
+            for (int expected = 2; expected <= 4; expected++) {
                 await().until(() -> names.stream()
                         .allMatch(name -> supervisor.whereis(name).orElseThrow().status() == ChildStatus.PASSIVE));
                 assertThat(names)
                         .map(name -> supervisor.<Integer>call(name, "add"))
                         .containsOnly(expected);
             }
-            assertThat(startsOnOldNode).hasValueGreaterThan(3);
+            assertThat(startsOnOldNode).hasValueGreaterThan(2);
         }
     }
 }

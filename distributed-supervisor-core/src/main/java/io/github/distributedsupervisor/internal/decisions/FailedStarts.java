@@ -25,7 +25,8 @@ public final class FailedStarts {
      * no longer count. Each waking may go to such a node first, and they would add up to a quarantine.
      */
     public static RestartHistory afterStart(RestartHistory history) {
-        return isUnreadable(history.lastFailure()) ? history.recovered() : history;
+        boolean firstStartHere = history.recent().stream().allMatch(restart -> restart <= history.movedAt());
+        return firstStartHere && isUnreadable(history.lastFailure()) ? history.recovered() : history;
     }
 
     /**
