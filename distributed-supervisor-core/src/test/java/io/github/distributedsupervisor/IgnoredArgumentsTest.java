@@ -2,6 +2,8 @@ package io.github.distributedsupervisor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.LinkedHashSet;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class IgnoredArgumentsTest {
@@ -33,6 +35,18 @@ class IgnoredArgumentsTest {
 
             cluster.first().update(feed.args("new"));
             assertThat(cluster.first().<String>call("feed", "url")).isEqualTo("new");
+        }
+    }
+
+    @Test
+    void anotherOrderOfASetIsNoDifference() {
+        ChildSpec feed = ChildSpec.of("feed");
+        try (LogLines log = new LogLines();
+                TestCluster cluster = TestCluster.of(1, node -> node.childType("feed", arguments -> new Feed("")))) {
+            cluster.first().getOrStart("feed", feed.args(new LinkedHashSet<>(List.of("news", "sport", "weather"))));
+            cluster.first().getOrStart("feed", feed.args(new LinkedHashSet<>(List.of("sport", "weather", "news"))));
+
+            assertThat(log.with(WARNING)).isEmpty();
         }
     }
 }

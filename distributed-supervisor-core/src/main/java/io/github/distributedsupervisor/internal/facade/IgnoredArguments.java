@@ -1,10 +1,10 @@
 package io.github.distributedsupervisor.internal.facade;
 
 import io.github.distributedsupervisor.ChildSpec;
+import io.github.distributedsupervisor.internal.decisions.SpecChanges;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.support.LogText;
-import java.util.Arrays;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
@@ -26,8 +26,7 @@ final class IgnoredArguments {
 
     void compare(ChildSpec wanted, StoredSpec present) {
         try {
-            if (counts(wanted)
-                    && !Arrays.equals(types.stored(wanted, present.name()).arguments(), present.arguments())) {
+            if (counts(wanted) && SpecChanges.surelyHaveOtherArguments(types.stored(wanted, present.name()), present)) {
                 report(wanted, present.name());
             }
         } catch (RuntimeException e) {

@@ -9,6 +9,7 @@ import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.StopReason;
 import io.github.distributedsupervisor.SupervisedChild;
 import io.github.distributedsupervisor.SupervisedEntity;
+import io.github.distributedsupervisor.boot.NodeUpEvent;
 import io.micrometer.core.instrument.Counter;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
@@ -286,6 +287,9 @@ final class Entities {
 
         @EventListener
         void closed(ContextClosedEvent event) {}
+
+        @EventListener
+        void joined(NodeUpEvent event) {}
     }
 
     @Cacheable("counts")

@@ -3,6 +3,8 @@ package io.github.distributedsupervisor.boot.internal.children;
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.Stateful;
+import io.github.distributedsupervisor.boot.NodeDownEvent;
+import io.github.distributedsupervisor.boot.NodeUpEvent;
 import io.github.distributedsupervisor.boot.internal.listeners.Broker;
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
 import io.github.distributedsupervisor.boot.internal.settings.ProcessRole;
@@ -48,6 +50,9 @@ public final class EntityChecks implements SmartInitializingSingleton, ChildFeat
 
     /** The bean with which Spring Boot keeps an entity manager open for each request. */
     private static final String OPEN_IN_VIEW = "openEntityManagerInViewInterceptor";
+
+    private static final Set<Class<?>> EVENTS_OF_EACH_NODE =
+            Set.of(NodeUpEvent.class, NodeDownEvent.class, HistoryEvent.class);
 
     private final ConfigurableListableBeanFactory beanFactory;
     private final UnsavedFields fields = new UnsavedFields();
@@ -205,13 +210,13 @@ public final class EntityChecks implements SmartInitializingSingleton, ChildFeat
         }
     }
 
-    /** Each node publishes the events of Spring and of the supervisor by itself. */
+    /** Each node publishes Spring's events by itself. */
     private static boolean listensToEventOfOneNode(Method method) {
         EventListener listener = AnnotatedElementUtils.findMergedAnnotation(method, EventListener.class);
         return listener != null
                 && Stream.concat(Stream.of(listener.classes()), Stream.of(method.getParameterTypes()))
-                        .anyMatch(event ->
-                                event != HistoryEvent.class && !event.getName().startsWith("org.springframework."));
+                        .anyMatch(event -> !EVENTS_OF_EACH_NODE.contains(event)
+                                && !event.getName().startsWith("org.springframework."));
     }
 
     private static Set<String> namesOf(Class<?> type, Predicate<Method> filter) {
