@@ -1,5 +1,7 @@
 package io.github.distributedsupervisor.boot.once;
 
+import io.github.distributedsupervisor.Defaults;
+import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
 import io.github.distributedsupervisor.internal.support.LogText;
 import java.time.Duration;
 import java.util.HashSet;
@@ -50,7 +52,9 @@ final class JobLifecycle implements SmartLifecycle, SchedulingConfigurer {
     void handle(ApplicationContextEvent event) {
         if (event instanceof ContextRefreshedEvent) {
             ScheduledTaskRegistrar tasks = registrar;
-            beans.jobs().use(tasks == null ? null : tasks.getScheduler(), beanFactory);
+            Defaults defaults = Defaults.parse(
+                    beanFactory.getBean(SupervisorProperties.class).defaults());
+            beans.jobs().use(tasks == null ? null : tasks.getScheduler(), beanFactory, defaults);
             stopBeforeBeansOfJobs();
             start();
         } else if (event instanceof ContextStartedEvent) {

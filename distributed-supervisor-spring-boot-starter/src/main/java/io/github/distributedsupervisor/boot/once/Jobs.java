@@ -1,9 +1,12 @@
 package io.github.distributedsupervisor.boot.once;
 
+import io.github.distributedsupervisor.Defaults;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -28,10 +31,13 @@ final class Jobs implements ScheduledJob.Runner {
     }
 
     /** @param configured the scheduler to which Spring gives its scheduled methods */
-    void use(@Nullable TaskScheduler configured, BeanFactory beanFactory) {
+    void use(@Nullable TaskScheduler configured, BeanFactory beanFactory, Defaults defaults) {
         for (Schedule schedule : schedules) {
             TaskScheduler scheduler = JobScheduler.find(configured, schedule.scheduler(), beanFactory);
-            schedule.useZoneOf(scheduler.getClock());
+            // a mock in a test has no clock
+            Optional.ofNullable(scheduler.getClock())
+                    .map(Clock::getZone)
+                    .ifPresent(zone -> schedule.useZone(zone, defaults));
             schedulers.put(schedule, JobScheduler.of(scheduler));
         }
         chosen.complete(null);

@@ -51,7 +51,7 @@ import java.lang.annotation.Target;
  *   <li>Each method has a thread outside {@code child-threads}, so neither jobs nor children delay it.
  *       Different methods therefore run at the same time, even if Spring's scheduler has one thread. Only a scheduler
  *       that is neither Spring's nor based on an executor of the JDK runs them on its own threads.
- *   <li>A cron expression without a zone uses that of the scheduler's clock.
+ *   <li>With the defaults v0.6, a cron expression without a zone uses that of the scheduler's clock.
  *   <li>{@code ScheduledTask.cancel()} only logs a warning; call {@code SupervisorOperations.pauseSchedules} instead.
  *   <li>Each run writes to the cluster. A run of more than 30 s logs a warning.
  *   <li>With {@code distributed-supervisor.enabled: false}, each node runs everything.

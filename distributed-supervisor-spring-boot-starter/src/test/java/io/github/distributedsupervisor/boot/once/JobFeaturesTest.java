@@ -26,6 +26,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.mockito.Mockito;
 import org.slf4j.MDC;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnExpression;
@@ -133,9 +134,37 @@ class JobFeaturesTest {
                 Zoned.class,
                 "zone=" + far,
                 "configurer=" + configurer,
+                "distributed-supervisor.defaults=v0.6",
                 "hours=" + hour + "," + (hour + 1) % 24);
 
         awaitFirst("zoned");
+    }
+
+    @Test
+    void earlierDefaultsWarnOfTheSchedulersZone(CapturedOutput log) {
+        applications.start(Zoned.class, "zone=+17:17", "configurer=false", "hours=3");
+
+        assertThat(log).contains("although its scheduler has the zone +17:17");
+    }
+
+    @Test
+    void aMockedSchedulerLetsTheApplicationStart() {
+        assertThat(applications
+                        .start(Mocked.class, "distributed-supervisor.defaults=v0.6")
+                        .isRunning())
+                .isTrue();
+    }
+
+    static class Mocked {
+
+        @Bean
+        TaskScheduler scheduler() {
+            return Mockito.mock(TaskScheduler.class);
+        }
+
+        @Scheduled(cron = "@yearly")
+        @OncePerCluster("mocked")
+        void run() {}
     }
 
     static class Zoned {
