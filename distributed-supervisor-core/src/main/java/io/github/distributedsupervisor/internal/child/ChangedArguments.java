@@ -16,7 +16,6 @@ final class ChangedArguments {
 
     private static final int FIRST_CALLS = 100;
     private static final int ONE_IN = 1_009;
-    private static final Runnable NOTHING = () -> {};
 
     /** The numbers of calls, by the class of the child and the signature. */
     private static final ClassValue<Map<String, AtomicLong>> CALLS = new ClassValue<>() {
@@ -32,20 +31,21 @@ final class ChangedArguments {
     static Runnable watch(InstanceParts parts, Object call) {
         if (!(call instanceof Object[] values && values.length > 1 && values[0] instanceof String signature)
                 || !parts.services().calls().defaults().includes(Defaults.V0_6)) {
-            return NOTHING;
+            return () -> {};
         }
         long earlier = CALLS.get(parts.child().get().getClass())
                 .computeIfAbsent(signature, any -> new AtomicLong())
                 .getAndIncrement();
         byte[] before = earlier < FIRST_CALLS || earlier % ONE_IN == 0 ? encoded(parts, call) : null;
-        return before == null
-                ? NOTHING
-                : () -> {
-                    byte[] after = encoded(parts, call);
-                    if (after != null && !Arrays.equals(before, after)) {
-                        warn(parts, signature);
-                    }
-                };
+        if (before == null) {
+            return () -> {};
+        }
+        return () -> {
+            byte[] after = encoded(parts, call);
+            if (after != null && !Arrays.equals(before, after)) {
+                warn(parts, signature);
+            }
+        };
     }
 
     private static byte @Nullable [] encoded(InstanceParts parts, Object call) {
