@@ -52,8 +52,7 @@ final class JobLifecycle implements SmartLifecycle, SchedulingConfigurer {
     void handle(ApplicationContextEvent event) {
         if (event instanceof ContextRefreshedEvent) {
             ScheduledTaskRegistrar tasks = registrar;
-            Defaults defaults = Defaults.parse(
-                    beanFactory.getBean(SupervisorProperties.class).defaults());
+            Defaults defaults = SupervisorProperties.defaultsIn(beanFactory);
             beans.jobs().use(tasks == null ? null : tasks.getScheduler(), beanFactory, defaults);
             stopBeforeBeansOfJobs();
             start();

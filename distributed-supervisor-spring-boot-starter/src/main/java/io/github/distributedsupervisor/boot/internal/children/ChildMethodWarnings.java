@@ -52,8 +52,7 @@ public final class ChildMethodWarnings implements SmartInitializingSingleton {
         }
         String description = "The type of " + child.getName() + " is the text '" + type + "'. A placeholder is not"
                 + " resolved there, because the type is stored and must be the same on all nodes.";
-        if (Defaults.parse(beanFactory.getBean(SupervisorProperties.class).defaults())
-                .includes(Defaults.V0_4)) {
+        if (SupervisorProperties.defaultsIn(beanFactory).includes(Defaults.V0_4)) {
             throw new InvalidSupervisorSetupException(description, "Write the type itself in @SupervisedChild.");
         }
         LOGGER.warn("{} Write the type itself.", description);

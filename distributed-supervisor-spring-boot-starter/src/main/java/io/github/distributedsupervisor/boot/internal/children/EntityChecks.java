@@ -226,8 +226,7 @@ public final class EntityChecks implements SmartInitializingSingleton, ChildFeat
     }
 
     private boolean hasNewDefaults() {
-        return Defaults.parse(beanFactory.getBean(SupervisorProperties.class).defaults())
-                .includes(Defaults.V0_6);
+        return SupervisorProperties.defaultsIn(beanFactory).includes(Defaults.V0_6);
     }
 
     /** Fails the start, or with earlier defaults warns. */

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.BindHandler;
 import org.springframework.boot.context.properties.bind.Bindable;
@@ -142,6 +143,13 @@ public record SupervisorProperties(
         receiptsIgnore = List.copyOf(receiptsIgnore);
         children = List.copyOf(children);
         supervisors = Map.copyOf(supervisors);
+    }
+
+    /** An application with a supervisor bean of its own may lack these properties, and then has the oldest defaults. */
+    public static Defaults defaultsIn(BeanFactory beans) {
+        SupervisorProperties properties =
+                beans.getBeanProvider(SupervisorProperties.class).getIfAvailable();
+        return properties == null ? Defaults.V0_2 : Defaults.parse(properties.defaults());
     }
 
     /** Binds the properties as for their bean, and lets a handler see each of them. */
