@@ -18,8 +18,6 @@ import io.github.distributedsupervisor.boot.DurableEvent;
 import io.github.distributedsupervisor.boot.DurableEventListener;
 import io.github.distributedsupervisor.boot.once.OncePerCluster;
 import io.github.distributedsupervisor.exception.RetryLaterException;
-import jakarta.annotation.PostConstruct;
-import jakarta.annotation.PreDestroy;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,6 +31,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.DisposableBean;
+import org.springframework.beans.factory.InitializingBean;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.context.SpringBootTest;
@@ -187,15 +187,15 @@ class HabitsTest {
     }
 
     @SupervisedChild("refusing")
-    static class RefusingChild implements Child {
+    static class RefusingChild implements Child, DisposableBean {
 
         @Override
         public void onStart(ChildContext context) {
             throw new IllegalStateException("the login has failed");
         }
 
-        @PreDestroy
-        void unsubscribe() {
+        @Override
+        public void destroy() {
             SEEN.add("unsubscribed");
         }
     }
@@ -226,7 +226,7 @@ class HabitsTest {
     }
 
     @SupervisedEntity("till")
-    static class TillChild extends EntityChild<Integer> implements Till {
+    static class TillChild extends EntityChild<Integer> implements Till, InitializingBean {
 
         private final ApplicationEventPublisher events;
 
@@ -235,8 +235,8 @@ class HabitsTest {
             this.events = events;
         }
 
-        @PostConstruct
-        void prepare() {
+        @Override
+        public void afterPropertiesSet() {
             if (logsInWhenCreated) {
                 SecurityContextHolder.getContext().setAuthentication(new TestingAuthenticationToken("system", ""));
                 SEEN.add("user of creation");
@@ -367,7 +367,7 @@ class HabitsTest {
     }
 
     @Test
-    void preDestroyRunsAfterAFailedStart() {
+    void destructionCallbacksRunAfterAFailedStart() {
         assertThatThrownBy(() -> supervisor.startChild(ChildSpec.of(RefusingChild.class)))
                 .hasMessageContaining("the login has failed");
 
