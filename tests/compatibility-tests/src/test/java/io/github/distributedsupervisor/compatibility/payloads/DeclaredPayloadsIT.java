@@ -129,7 +129,9 @@ class DeclaredPayloadsIT {
         String order = "the JPA entities [" + Order.class.getName() + "]";
 
         CopiedTypes.checkState(Orders.class, Refused.class);
-        Stream.of(Orders.class.getMethods()).forEach(method -> CopiedTypes.checkParameters(Orders.class, method));
+        Stream.of(Orders.class.getMethods())
+                .forEach(
+                        method -> CopiedTypes.checkParameters(Orders.class, method, method.getGenericParameterTypes()));
 
         assertThat(log)
                 .containsOnlyOnce("contains " + order)
