@@ -56,12 +56,14 @@ public final class FailedStarts {
     }
 
     /** Whether a child may have moved because it could not start. A move for balance would fail again until the nodes change. */
-    static boolean keepsItsNode(ChildRecord record, ClusterView view, long now) {
+    static boolean keepsItsNode(ChildRecord record, ReconcileInput input) {
+        ClusterView view = input.view();
+        boolean mayHaveFled = input.limits().failedStartsMove() && mayRunAnywhere(record.spec(), view);
         ChildFailure last = record.history().lastFailure();
         return record.phase() == Phase.RUNNING
                 && last != null
-                && (isUnreadable(last) || (mayRunAnywhere(record.spec(), view) && hasMovedSince(record, last)))
-                && now - last.at().toEpochMilli() < view.stableMillis();
+                && (isUnreadable(last) || (mayHaveFled && hasMovedSince(record, last)))
+                && input.now() - last.at().toEpochMilli() < view.stableMillis();
     }
 
     /** Returns the node for a new child whose last start has failed on the given one. The nodes take turns. */

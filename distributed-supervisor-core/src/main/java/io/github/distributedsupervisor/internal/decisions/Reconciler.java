@@ -276,7 +276,7 @@ public final class Reconciler {
         return input.view().stableMillis() >= limits.stableAfterMillis()
                 && moves < limits.maxConcurrentMoves()
                 && hasStayed(input, record)
-                && !FailedStarts.keepsItsNode(record, input.view(), input.now())
+                && !FailedStarts.keepsItsNode(record, input)
                 && !input.view().anyLeaves();
     }
 
