@@ -26,6 +26,7 @@ class LongOutageTest {
     private static volatile String onlyGoodNode = "";
 
     private Defaults defaults = TestCluster.NEWEST;
+    private Duration delay = SOON;
 
     private final TestCluster cluster = new TestCluster(builder -> builder.defaults(defaults)
             .childType("poller", arguments -> new Poller())
@@ -33,7 +34,7 @@ class LongOutageTest {
             .onDemand(ChildSpec.of("poller").passivateAfter(Duration.ofHours(1)))
             .childType(Account.class)
             .childType("session", arguments -> new Session())
-            .restartBackOff(new RestartBackOff(SOON, 1, SOON, 0, Duration.ofMinutes(1))));
+            .restartBackOff(new RestartBackOff(delay, 1, delay, 0, Duration.ofMinutes(1))));
 
     private static void askProvider() {
         if (down) {
@@ -173,6 +174,31 @@ class LongOutageTest {
 
         assertThat(names).map(name -> supervisor.<Integer>call(name, "add")).containsOnly(2);
         await().during(TestCluster.SWEEP.multipliedBy(4)).until(() -> failures.get() <= names.size());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void bothAdvisedWaysEndTheWaitAfterAFailedStart(boolean stopsNode) {
+        delay = Duration.ofHours(1);
+        DistributedSupervisor supervisor = cluster.add().supervisor();
+        supervisor.startChild(ChildSpec.of("session").name("prices"));
+        supervisor.call("prices", "add");
+        try (LogLines log = new LogLines()) {
+            down = true;
+            supervisor.operations().restart("prices");
+            await().until(() -> !log.with("To end the wait, restart the child").isEmpty());
+        }
+        down = false;
+
+        if (stopsNode) {
+            onlyGoodNode = cluster.add().id();
+            supervisor.close();
+        } else {
+            supervisor.operations().restart("prices");
+        }
+
+        DistributedSupervisor last = cluster.nodes.get(cluster.nodes.size() - 1).supervisor();
+        assertThat(last.<Integer>call("prices", "add")).isEqualTo(2);
     }
 
     @Test

@@ -69,7 +69,9 @@ public final class FailureReports {
     void failedToStartAgain(String child, String type, ChildFailure failure) {
         warnings.warn(
                 List.of(type, failure.type()),
-                "child '" + child + "' failed to start again: " + failure.summary(),
+                "child '" + child + "' failed to start again: " + failure.summary()
+                        + ". The delay before its next start grows. To end the wait, restart the child in the console once the"
+                        + " cause is gone, or stop this node if the other nodes work",
                 null);
     }
 
