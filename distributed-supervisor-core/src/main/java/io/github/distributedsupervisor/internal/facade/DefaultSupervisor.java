@@ -129,7 +129,7 @@ public final class DefaultSupervisor implements DistributedSupervisor {
         this.operations = new DefaultOperations(parts, descriptions, this::terminateChild);
     }
 
-    /** Whether this node runs the child, and no other node can have taken it over. */
+    /** Returns null unless this node runs the child, and no other node can have taken it over. */
     private @Nullable StoredSpec specIfHere(String child) {
         HostedChild hosted = parts.host().find(child);
         return hosted != null
