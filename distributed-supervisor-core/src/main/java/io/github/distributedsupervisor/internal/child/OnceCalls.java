@@ -233,6 +233,22 @@ final class OnceCalls {
             cancel(call);
         } else {
             keep(call, KeptAnswer.of(reply, services.codec()));
+            warnOfKeptOutage(call, turn.failure());
+        }
+    }
+
+    /** The key stays used, because only the application knows whether the other system has done its part. */
+    private void warnOfKeptOutage(Begun call, @Nullable Throwable failure) {
+        if (call.id.isKey() && failure != null && ExceptionRules.isOfAnotherSystem(failure, services.calls())) {
+            parts.owner()
+                    .owner()
+                    .warnOnce(
+                            List.of(parts.child().maker.type(), failure.getClass(), "key"),
+                            "child '" + parts.name() + "' keeps a "
+                                    + failure.getClass().getName()
+                                    + " as the result of a request key, because a checked exception is a business exception."
+                                    + " Each retry with that key gets it again. If the method may run again, catch the"
+                                    + " exception and throw a RetryLaterException");
         }
     }
 

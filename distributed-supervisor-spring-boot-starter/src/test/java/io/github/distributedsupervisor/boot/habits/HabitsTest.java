@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -200,6 +201,10 @@ class HabitsTest {
         }
     }
 
+    static class Declined extends Exception {
+        private static final long serialVersionUID = 1;
+    }
+
     interface Till {
 
         void pay();
@@ -223,6 +228,10 @@ class HabitsTest {
         void refund(@RequestKey String key);
 
         void bill(@RequestKey String key);
+
+        int charge(@RequestKey String key) throws IOException, TimeoutException, Declined;
+
+        int chargeAsAdvised(@RequestKey String key);
     }
 
     @SupervisedEntity("till")
@@ -288,6 +297,29 @@ class HabitsTest {
 
         @Override
         public void bill(String key) {}
+
+        @Override
+        public int charge(String key) throws IOException, TimeoutException, Declined {
+            count();
+            if (SEEN.contains("charged " + key)) {
+                return state();
+            }
+            SEEN.add("charged " + key);
+            switch (key) {
+                case "slow" -> throw new TimeoutException("the bank is slow");
+                case "declined" -> throw new Declined();
+                default -> throw new IOException("the bank is down");
+            }
+        }
+
+        @Override
+        public int chargeAsAdvised(String key) {
+            try {
+                return charge(key);
+            } catch (IOException | TimeoutException | Declined e) {
+                throw new RetryLaterException("the bank has failed", e);
+            }
+        }
 
         @Override
         public void pay() {
@@ -395,6 +427,24 @@ class HabitsTest {
         await().untilAsserted(() -> assertThat(log)
                 .contains("a durable listener calls credit(", "'bills' calls bill(", "is kept for 10 minutes")
                 .doesNotContain("calls refund("));
+    }
+
+    @Test
+    void anOutageThatUsesUpARequestKeyIsReportedWithAWayThatWorks(CapturedOutput log) {
+        Till till = supervisor.entity(Till.class, "charged");
+        for (int attempt = 0; attempt < 2; attempt++) {
+            assertThatThrownBy(() -> till.charge("down")).isInstanceOf(IOException.class);
+            assertThatThrownBy(() -> till.charge("slow")).isInstanceOf(TimeoutException.class);
+            assertThatThrownBy(() -> till.charge("declined")).isInstanceOf(Declined.class);
+        }
+        assertThat(log.getAll())
+                .containsOnlyOnce("keeps a java.io.IOException as the result of a request key")
+                .containsOnlyOnce("keeps a java.util.concurrent.TimeoutException")
+                .doesNotContain("keeps a " + Declined.class.getName());
+
+        assertThatThrownBy(() -> till.chargeAsAdvised("advised")).isInstanceOf(RetryLaterException.class);
+        assertThat(till.chargeAsAdvised("advised")).isOne();
+        assertThat(till.chargeAsAdvised("advised")).isOne();
     }
 
     @Test
