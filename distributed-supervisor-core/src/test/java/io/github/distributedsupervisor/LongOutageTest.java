@@ -70,6 +70,9 @@ class LongOutageTest {
 
         @Override
         public Object onCall(Object message) {
+            if (message.equals("crash")) {
+                throw new IllegalStateException("as the test asks");
+            }
             return ++balance;
         }
 
@@ -174,6 +177,11 @@ class LongOutageTest {
 
         assertThat(names).map(name -> supervisor.<Integer>call(name, "add")).containsOnly(2);
         await().during(TestCluster.SWEEP.multipliedBy(4)).until(() -> failures.get() <= names.size());
+
+        int beforeCrashes = failures.get();
+        names.forEach(name ->
+                assertThatThrownBy(() -> supervisor.call(name, "crash")).hasMessageContaining("as the test asks"));
+        await().during(TestCluster.SWEEP.multipliedBy(4)).until(() -> failures.get() == beforeCrashes);
     }
 
     @ParameterizedTest

@@ -57,13 +57,16 @@ public final class FailedStarts {
 
     /** Whether a child may have moved because it could not start. A move for balance would fail again until the nodes change. */
     static boolean keepsItsNode(ChildRecord record, ReconcileInput input) {
-        ClusterView view = input.view();
-        boolean mayHaveFled = input.limits().failedStartsMove() && mayRunAnywhere(record.spec(), view);
+        long nodesChangedAt = input.now() - input.view().stableMillis();
         ChildFailure last = record.history().lastFailure();
-        return record.phase() == Phase.RUNNING
-                && last != null
-                && (isUnreadable(last) || (mayHaveFled && hasMovedSince(record, last)))
-                && input.now() - last.at().toEpochMilli() < view.stableMillis();
+        if (last == null || last.at().toEpochMilli() <= nodesChangedAt) {
+            return false;
+        }
+        // the last failure may be a later crash on the node that works
+        boolean mayHaveFled = input.limits().failedStartsMove()
+                && mayRunAnywhere(record.spec(), input.view())
+                && record.history().movedAt() > nodesChangedAt;
+        return mayHaveFled || (record.phase() == Phase.RUNNING && isUnreadable(last));
     }
 
     /** Returns the node for a new child whose last start has failed on the given one. The nodes take turns. */
@@ -75,9 +78,5 @@ public final class FailedStarts {
     /** Whether the application leaves the choice of the node to the library. */
     public static boolean mayRunAnywhere(StoredSpec spec, ClusterView view) {
         return spec.pin() == null && view.strategy() == PartitionOwnerPlacement.INSTANCE;
-    }
-
-    private static boolean hasMovedSince(ChildRecord record, ChildFailure failure) {
-        return record.history().movedAt() >= failure.at().toEpochMilli();
     }
 }

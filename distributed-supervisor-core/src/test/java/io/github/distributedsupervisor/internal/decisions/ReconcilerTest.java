@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.internal.decisions;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.distributedsupervisor.ChildFailure;
 import io.github.distributedsupervisor.Restart;
 import io.github.distributedsupervisor.Shutdown;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
@@ -9,6 +10,7 @@ import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.ReceiptFrame;
 import io.github.distributedsupervisor.internal.records.RestartHistory;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -35,6 +37,7 @@ class ReconcilerTest {
     private final Set<String> moving = new HashSet<>();
     private final Set<String> overdue = new HashSet<>();
     private long minResidencyMillis;
+    private boolean failedStartsMove;
     private String owner = "a";
     private long stableMillis = 10_000;
 
@@ -335,6 +338,20 @@ class ReconcilerTest {
         assertThat(decide()).hasSize(1);
     }
 
+    @ParameterizedTest
+    @CsvSource({"6000, false", "6000, true", "2000, false", "2000, true"})
+    void aChildThatMayHaveFledStaysUntilTheNodesChange(long failedMillisAgo, boolean backsOff) {
+        failedStartsMove = true;
+        ChildRecord moved = movedAt(NOW - 5_000);
+        RestartHistory history = moved.history()
+                .failed(new ChildFailure(Instant.ofEpochMilli(NOW - failedMillisAgo), 5, "Down", "", ""));
+        coordinated.add(backsOff ? moved.restarting(history, false, NOW) : moved.running(history, NOW));
+        assertThat(decide()).isEmpty();
+
+        stableMillis = 1_500;
+        assertThat(decide()).singleElement().isInstanceOf(Action.RequestRelease.class);
+    }
+
     private static ChildRecord movedAt(long time) {
         return record(Phase.RELEASED, null, 5).claimedBy("b", time).running(time);
     }
@@ -512,7 +529,7 @@ class ReconcilerTest {
                 moving,
                 overdue,
                 now,
-                new ReconcileInput.Limits(1_000, 2, 60_000, minResidencyMillis, 4_000, 2_000),
+                new ReconcileInput.Limits(1_000, 2, 60_000, minResidencyMillis, 4_000, 2_000, failedStartsMove),
                 PoisonSuspects.NONE);
     }
 
