@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.boot.early;
 
 import static io.github.distributedsupervisor.boot.Clusters.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.distributedsupervisor.ChildStatus;
@@ -147,6 +148,19 @@ class EarlyWorkTest {
                 .properties("distributed-supervisor.defaults=v0.6", "distributed-supervisor.cluster.type=database");
 
         assertThatThrownBy(() -> application.run().close()).hasMessageContainingAll("TrialChild", "trial.length");
+    }
+
+    @Test
+    void aNodeThatOnlySendsNeedsNoPropertyOfAnEntity() {
+        SpringApplicationBuilder application = new SpringApplicationBuilder(Application.class)
+                .web(WebApplicationType.NONE)
+                .properties(
+                        "distributed-supervisor.defaults=v0.6",
+                        "distributed-supervisor.cluster.type=database",
+                        "distributed-supervisor.node-name=web",
+                        "distributed-supervisor.nodes=worker");
+
+        assertThatCode(() -> application.run().close()).doesNotThrowAnyException();
     }
 
     static class EagerCaller {

@@ -94,9 +94,14 @@ public final class EntityChecks implements SmartInitializingSingleton, ChildFeat
         return target == null ? bean : targetOf(target);
     }
 
-    /** A singleton would fail the start too, which stops a rolling update. A client creates no entity, and a test slice may not. */
+    /**
+     * A singleton would fail the start too, which stops a rolling update. A client creates no entity. Neither may a test
+     * slice, or a node in a cluster that lists the nodes for its children.
+     */
     private void checkPlaceholders(Class<?> type) {
-        if (beanFactory.getBean(SupervisorProperties.class).role() == ProcessRole.CLIENT
+        SupervisorProperties properties = beanFactory.getBean(SupervisorProperties.class);
+        if (properties.role() == ProcessRole.CLIENT
+                || !properties.nodes().isEmpty()
                 || beanFactory.getBeanNamesForType(SupervisorOfTest.class, false, false).length > 0) {
             return;
         }

@@ -6,6 +6,7 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.springframework.beans.factory.ObjectFactory;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.QualifierAnnotationAutowireCandidateResolver;
@@ -19,6 +20,9 @@ import org.springframework.util.ReflectionUtils;
 /** Tries the {@code @Value} annotations of a class without creating an object. */
 final class InjectedValues {
 
+    /** Spring Boot sets these properties, such as {@code local.server.port}, only when its servers have started. */
+    private static final Pattern LATE_PROPERTY = Pattern.compile("\\$\\{local\\.[\\w.]+\\.port}");
+
     private InjectedValues() {}
 
     /** Throws Spring's exception for a property that is missing or has the wrong type. Evaluates no expression. */
@@ -26,6 +30,7 @@ final class InjectedValues {
         var annotations = new QualifierAnnotationAutowireCandidateResolver();
         for (DependencyDescriptor point : injectionPointsOf(type)) {
             if (annotations.getSuggestedValue(point) instanceof String text
+                    && !LATE_PROPERTY.matcher(text).find()
                     && !ObjectFactory.class.isAssignableFrom(point.getDependencyType())
                     && !String.valueOf(beans.resolveEmbeddedValue(text)).contains("#{")) {
                 beans.resolveDependency(point, null);

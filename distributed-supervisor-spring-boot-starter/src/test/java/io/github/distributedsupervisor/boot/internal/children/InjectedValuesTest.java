@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.ObjectProvider;
@@ -39,6 +40,21 @@ class InjectedValuesTest {
     record WithDefault(@Value("${limit:3}") Optional<Integer> limit) {}
 
     record InExpression(@Value("#{'${limit}'.split(',')}") List<String> limits) {}
+
+    record OwnAddress(
+            @Value("http://localhost:${local.server.port}/callback")
+            String callback,
+
+            @Value("${local.management.port}") int management) {}
+
+    @Test
+    void acceptsPortsThatSpringBootSetsLater() {
+        new ApplicationContextRunner()
+                .withBean(PropertySourcesPlaceholderConfigurer.class)
+                .run(context -> assertThat(catchThrowable(
+                                () -> InjectedValues.resolveAll(OwnAddress.class, context.getBeanFactory())))
+                        .isNull());
+    }
 
     @ParameterizedTest
     @ValueSource(
