@@ -35,7 +35,11 @@ public final class MissingUser implements EmptyContext {
     @Override
     public Runnable cleanUp() {
         SecurityContextHolderStrategy strategy = holder.get();
-        return strategy.getContext().getAuthentication() == null ? strategy::clearContext : () -> {};
+        if (strategy.getContext().getAuthentication() != null) {
+            return () -> {};
+        }
+        strategy.clearContext(); // the question has created a context, which new threads may inherit and would share
+        return strategy::clearContext;
     }
 
     @Override
@@ -46,7 +50,14 @@ public final class MissingUser implements EmptyContext {
             return cleanUp();
         }
         AtomicReference<@Nullable Exception> question = new AtomicReference<>();
+        Thread own = Thread.currentThread();
+        // as in plain Spring, threads that inherit share the context only if their parent has used it
+        ThreadLocal<SecurityContext> inherited =
+                ThreadLocal.withInitial(() -> question.get() == null ? strategy.createEmptyContext() : present);
         strategy.setDeferredContext(() -> {
+            if (!Thread.currentThread().equals(own)) {
+                return inherited.get();
+            }
             if (question.get() == null) {
                 question.set(new IllegalStateException("this code has asked"));
             }

@@ -115,14 +115,16 @@ public final class SecurityPropagator implements ContextPropagator {
     @Override
     public Runnable restore(@Nullable Object value) {
         SecurityContextHolderStrategy strategy = holder.get();
-        SecurityContext context = strategy.createEmptyContext();
-        if (value != null) {
+        if (value == null) {
+            strategy.clearContext(); // new threads may inherit an empty context, and would share it
+        } else {
+            SecurityContext context = strategy.createEmptyContext();
             Authentication user =
                     userOf(((List<?>) value).stream().map(String.class::cast).toList());
             context.setAuthentication(user);
             OF_MESSAGE.set(user);
+            strategy.setContext(context);
         }
-        strategy.setContext(context);
         return () -> {
             OF_MESSAGE.remove();
             strategy.clearContext();
