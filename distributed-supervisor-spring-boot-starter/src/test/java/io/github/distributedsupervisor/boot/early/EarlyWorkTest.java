@@ -151,16 +151,21 @@ class EarlyWorkTest {
     }
 
     @Test
-    void aNodeThatOnlySendsNeedsNoPropertyOfAnEntity() {
-        SpringApplicationBuilder application = new SpringApplicationBuilder(Application.class)
+    void onlyAListedNodeNeedsThePropertiesOfAnEntity() {
+        assertThatCode(() -> startAs("web")).doesNotThrowAnyException();
+        assertThatThrownBy(() -> startAs("worker")).hasMessageContaining("trial.length");
+    }
+
+    private static void startAs(String node) {
+        new SpringApplicationBuilder(Application.class)
                 .web(WebApplicationType.NONE)
                 .properties(
                         "distributed-supervisor.defaults=v0.6",
                         "distributed-supervisor.cluster.type=database",
-                        "distributed-supervisor.node-name=web",
-                        "distributed-supervisor.nodes=worker");
-
-        assertThatCode(() -> application.run().close()).doesNotThrowAnyException();
+                        "distributed-supervisor.node-name=" + node,
+                        "distributed-supervisor.nodes=worker")
+                .run()
+                .close();
     }
 
     static class EagerCaller {

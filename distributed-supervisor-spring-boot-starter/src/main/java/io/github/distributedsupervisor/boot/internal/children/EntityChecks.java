@@ -96,12 +96,12 @@ public final class EntityChecks implements SmartInitializingSingleton, ChildFeat
 
     /**
      * A singleton would fail the start too, which stops a rolling update. A client creates no entity. Neither may a test
-     * slice, or a node in a cluster that lists the nodes for its children.
+     * slice, or a node that only sends.
      */
     private void checkPlaceholders(Class<?> type) {
         SupervisorProperties properties = beanFactory.getBean(SupervisorProperties.class);
         if (properties.role() == ProcessRole.CLIENT
-                || !properties.nodes().isEmpty()
+                || mayOnlySend(properties)
                 || beanFactory.getBeanNamesForType(SupervisorOfTest.class, false, false).length > 0) {
             return;
         }
@@ -112,6 +112,12 @@ public final class EntityChecks implements SmartInitializingSingleton, ChildFeat
                     "The entity " + type.getName() + " cannot be created: " + e.getMessage() + ".",
                     "Set or correct that property, or give the placeholder a default.");
         }
+    }
+
+    /** The list may also contain the address of this node, which is not known yet. */
+    private static boolean mayOnlySend(SupervisorProperties properties) {
+        return !properties.nodes().isEmpty()
+                && properties.nodes().stream().noneMatch(node -> node.equals(properties.nodeName()));
     }
 
     private void checkOpenInView() {

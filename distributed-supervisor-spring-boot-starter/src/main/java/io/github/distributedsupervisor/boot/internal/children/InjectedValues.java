@@ -21,7 +21,7 @@ import org.springframework.util.ReflectionUtils;
 final class InjectedValues {
 
     /** Spring Boot sets these properties, such as {@code local.server.port}, only when its servers have started. */
-    private static final Pattern LATE_PROPERTY = Pattern.compile("\\$\\{local\\.[\\w.]+\\.port}");
+    private static final Pattern LATE_PROPERTY = Pattern.compile("placeholder 'local\\.[\\w.]+\\.port'");
 
     private InjectedValues() {}
 
@@ -30,10 +30,20 @@ final class InjectedValues {
         var annotations = new QualifierAnnotationAutowireCandidateResolver();
         for (DependencyDescriptor point : injectionPointsOf(type)) {
             if (annotations.getSuggestedValue(point) instanceof String text
-                    && !LATE_PROPERTY.matcher(text).find()
-                    && !ObjectFactory.class.isAssignableFrom(point.getDependencyType())
-                    && !String.valueOf(beans.resolveEmbeddedValue(text)).contains("#{")) {
+                    && !ObjectFactory.class.isAssignableFrom(point.getDependencyType())) {
+                resolve(text, point, beans);
+            }
+        }
+    }
+
+    private static void resolve(String text, DependencyDescriptor point, ConfigurableListableBeanFactory beans) {
+        try {
+            if (!String.valueOf(beans.resolveEmbeddedValue(text)).contains("#{")) {
                 beans.resolveDependency(point, null);
+            }
+        } catch (IllegalArgumentException e) {
+            if (!LATE_PROPERTY.matcher(String.valueOf(e.getMessage())).find()) {
+                throw e;
             }
         }
     }

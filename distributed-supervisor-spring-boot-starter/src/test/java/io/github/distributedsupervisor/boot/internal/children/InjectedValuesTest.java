@@ -45,12 +45,14 @@ class InjectedValuesTest {
             @Value("http://localhost:${local.server.port}/callback")
             String callback,
 
-            @Value("${local.management.port}") int management) {}
+            @Value("${local.management.port}") int management,
+            @Value("${own.url}") String indirect) {}
 
     @Test
     void acceptsPortsThatSpringBootSetsLater() {
         new ApplicationContextRunner()
                 .withBean(PropertySourcesPlaceholderConfigurer.class)
+                .withPropertyValues("own.url=http://localhost:${local.server.port}")
                 .run(context -> assertThat(catchThrowable(
                                 () -> InjectedValues.resolveAll(OwnAddress.class, context.getBeanFactory())))
                         .isNull());
