@@ -46,18 +46,11 @@ public final class MissingUser implements EmptyContext {
     public Runnable restore(@Nullable Object value) {
         SecurityContextHolderStrategy strategy = holder.get();
         SecurityContext present = strategy.getContext();
-        if (!warns.get() || present.getAuthentication() != null) {
+        if (!warns.get() || present.getAuthentication() != null || isInherited(strategy)) {
             return cleanUp();
         }
         AtomicReference<@Nullable Exception> question = new AtomicReference<>();
-        Thread own = Thread.currentThread();
-        // as in plain Spring, threads that inherit share the context only if their parent has used it
-        ThreadLocal<SecurityContext> inherited =
-                ThreadLocal.withInitial(() -> question.get() == null ? strategy.createEmptyContext() : present);
         strategy.setDeferredContext(() -> {
-            if (!Thread.currentThread().equals(own)) {
-                return inherited.get();
-            }
             if (question.get() == null) {
                 question.set(new IllegalStateException("this code has asked"));
             }
@@ -74,5 +67,10 @@ public final class MissingUser implements EmptyContext {
                         question.get());
             }
         };
+    }
+
+    /** New threads would share the context that notices a question, so this mode gets no warning. Its class is not public. */
+    private static boolean isInherited(SecurityContextHolderStrategy strategy) {
+        return strategy.getClass().getName().endsWith(".InheritableThreadLocalSecurityContextHolderStrategy");
     }
 }

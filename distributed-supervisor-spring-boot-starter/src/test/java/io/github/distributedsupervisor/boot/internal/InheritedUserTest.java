@@ -60,6 +60,18 @@ class InheritedUserTest {
         }
     }
 
+    @ParameterizedTest
+    @MethodSource("work")
+    void aThreadOfAThreadInheritsItsUser(Supplier<Runnable> enter) throws Exception {
+        Runnable leave = enter.get();
+        try {
+            assertThat(onNewThread(() -> logIn("ann") + " " + onNewThread(InheritedUserTest::user)))
+                    .isEqualTo("ann ann");
+        } finally {
+            leave.run();
+        }
+    }
+
     private static String logIn(String name) {
         STRATEGY.getContext().setAuthentication(new TestingAuthenticationToken(name, ""));
         return user();
