@@ -101,14 +101,10 @@ public record ExceptionRules(Subject subject, ChildClass traits, Set<String> ofS
         if (attempt.work() == WorkKind.RUN && containsFailures()) {
             return endsRun(failure);
         }
-        boolean retried = attempt.work() == WorkKind.MESSAGE && has(Defaults.V0_6) && isOfAnotherSystem(failure, calls);
-        return (isChecked(failure) && !retried) || isListed(failure) || isDeclared(attempt.method(), failure);
-    }
-
-    /** Recognizes a checked exception from outside the application, such as an {@code IOException}. */
-    static boolean isOfAnotherSystem(Throwable failure, CallRules calls) {
-        return isChecked(failure)
+        boolean ofAnotherSystem = attempt.work() == WorkKind.MESSAGE
+                && has(Defaults.V0_6)
                 && !calls.writer().classes().isOfApplication(failure.getClass().getName());
+        return (isChecked(failure) && !ofAnotherSystem) || isListed(failure) || isDeclared(attempt.method(), failure);
     }
 
     /** Whether an exception ends the reminder of an entity, instead of causing a retry. */

@@ -12,12 +12,14 @@ import io.github.distributedsupervisor.internal.protocol.Envelope;
 import io.github.distributedsupervisor.internal.protocol.Reply;
 import io.github.distributedsupervisor.internal.state.Receipts;
 import io.github.distributedsupervisor.internal.support.FailureText;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -239,7 +241,7 @@ final class OnceCalls {
 
     /** The key stays used, because only the application knows whether the other system has done its part. */
     private void warnOfKeptOutage(Begun call, @Nullable Throwable failure) {
-        if (call.id.isKey() && failure != null && ExceptionRules.isOfAnotherSystem(failure, services.calls())) {
+        if (call.id.isKey() && (failure instanceof IOException || failure instanceof TimeoutException)) {
             parts.owner()
                     .owner()
                     .warnOnce(
