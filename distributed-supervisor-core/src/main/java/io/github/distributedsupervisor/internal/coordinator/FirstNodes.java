@@ -53,7 +53,7 @@ final class FirstNodes {
     ChildRecord withReason(ChildRecord created, @Nullable ChildRecord tombstone, ClusterView view) {
         ChildFailure failure = tombstone == null ? null : tombstone.history().lastFailure();
         return failure != null && hasFailed(tombstone) && hasAlternative(created.spec(), view)
-                ? created.movedAfter(FailureText.withoutStack(failure), created.changedAt())
+                ? created.movedAfter(FailedStarts.marked(FailureText.withoutStack(failure)), created.changedAt())
                 : created;
     }
 

@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.internal.coordinator;
 
-import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
 import io.github.distributedsupervisor.internal.decisions.Action;
@@ -160,8 +159,7 @@ final class Pass {
                         RecordUpkeep.TOMBSTONE_MILLIS,
                         settings.minResidency().toMillis(),
                         SWEEPS_AHEAD * sweepMillis,
-                        sweepMillis,
-                        settings.behaviour().defaults().includes(Defaults.V0_6)),
+                        sweepMillis),
                 new PoisonSuspects(
                         parts.lost().hostsOf(coordinated, view), parts.lost().deathsWith(suspects), suspects));
         List<Action> actions = Reconciler.decide(

@@ -14,7 +14,20 @@ public final class FailedStarts {
 
     private static final String FAILURE = "io.github.distributedsupervisor.exception.ChildStateUnreadableException";
 
+    /** The last line of a stack trace. Every release can read it, unlike a new field of the record. */
+    private static final String IN_START = "\n(thrown while the child was starting)";
+
     private FailedStarts() {}
+
+    /** Marks the failure of a start after which the child tries another node. */
+    public static ChildFailure marked(ChildFailure failure) {
+        return new ChildFailure(
+                failure.at(), failure.incarnation(), failure.type(), failure.message(), failure.stack() + IN_START);
+    }
+
+    private static boolean isOfStart(ChildFailure failure) {
+        return isUnreadable(failure) || failure.stack().endsWith(IN_START);
+    }
 
     public static boolean isUnreadable(@Nullable ChildFailure failure) {
         return failure != null && failure.type().equals(FAILURE);
@@ -55,18 +68,20 @@ public final class FailedStarts {
         return null;
     }
 
-    /** Whether a child may have moved because it could not start. A move for balance would fail again until the nodes change. */
+    /**
+     * Whether a child has failed to start since the nodes last changed, and has then found a node that works. A move for
+     * balance would fail again.
+     */
     static boolean keepsItsNode(ChildRecord record, ReconcileInput input) {
-        long nodesChangedAt = input.now() - input.view().stableMillis();
         ChildFailure last = record.history().lastFailure();
-        if (last == null || last.at().toEpochMilli() <= nodesChangedAt) {
+        if (last == null || (record.phase() != Phase.RUNNING && isOfStart(last))) {
             return false;
         }
-        // the last failure may be a later crash on the node that works
-        boolean mayHaveFled = input.limits().failedStartsMove()
-                && mayRunAnywhere(record.spec(), input.view())
-                && record.history().movedAt() > nodesChangedAt;
-        return mayHaveFled || (record.phase() == Phase.RUNNING && isUnreadable(last));
+        ClusterView view = input.view();
+        return record.history().lastFailures().stream()
+                .filter(failure -> input.now() - failure.at().toEpochMilli() < view.stableMillis())
+                .anyMatch(failure ->
+                        isUnreadable(failure) || (isOfStart(failure) && mayRunAnywhere(record.spec(), view)));
     }
 
     /** Returns the node for a new child whose last start has failed on the given one. The nodes take turns. */

@@ -43,7 +43,6 @@ public record ReconcileInput(
      * @param minResidencyMillis how long a child that has moved stays before it may be moved again to balance the nodes
      * @param wakeAheadMillis how long before its next run a sleeping child is woken, so that the run is on time
      * @param sweepMillis the interval of the sweeps
-     * @param failedStartsMove whether a child tries another node after any failed start
      */
     public record Limits(
             long stableAfterMillis,
@@ -51,25 +50,5 @@ public record ReconcileInput(
             long tombstoneMillis,
             long minResidencyMillis,
             long wakeAheadMillis,
-            long sweepMillis,
-            boolean failedStartsMove) {
-
-        /** For the defaults before v0.6. */
-        public Limits(
-                long stableAfterMillis,
-                int maxConcurrentMoves,
-                long tombstoneMillis,
-                long minResidencyMillis,
-                long wakeAheadMillis,
-                long sweepMillis) {
-            this(
-                    stableAfterMillis,
-                    maxConcurrentMoves,
-                    tombstoneMillis,
-                    minResidencyMillis,
-                    wakeAheadMillis,
-                    sweepMillis,
-                    false);
-        }
-    }
+            long sweepMillis) {}
 }

@@ -101,15 +101,17 @@ record CrashRestarts(RestartBackOff backOff, Defaults defaults, Time time) {
             ChildRecord record, boolean isEntity, boolean inStart, @Nullable ChildFailure failure, long ranMillis) {
         RestartIntensity intensity = record.spec().intensity();
         int failures = RestartDelay.failuresAfter(backOff, record.history().failures(), ranMillis);
-        RestartHistory history = record.history().restarted(failures, failure, intensity, time.epochMillis());
+        ChildFailure ofStart =
+                inStart && failure != null && defaults.includes(Defaults.V0_6) ? FailedStarts.marked(failure) : null;
+        RestartHistory history = record.history()
+                .restarted(failures, ofStart != null ? ofStart : failure, intensity, time.epochMillis());
         long delay = RestartDelay.millis(backOff, record.name(), failures);
         boolean unreadable = FailedStarts.isUnreadable(failure);
         boolean endless = defaults.includes(Defaults.V0_6) && intensity.equals(RestartIntensity.DEFAULT) && !unreadable;
         if (endangersNodes(failure, history) || (history.exceeds(intensity) && !endless)) {
             return new Decision(history, Next.QUARANTINE, 0, Rollbacks.NONE);
         }
-        boolean moves = unreadable || (inStart && failure != null && defaults.includes(Defaults.V0_6));
-        Next next = moves ? Next.MOVE : Next.RESTART;
+        Next next = unreadable || ofStart != null ? Next.MOVE : Next.RESTART;
         if (!endless || !isEntity) { // a worker may work by itself, and so must not wait for a message
             return new Decision(history, next, delay, Rollbacks.NONE);
         }

@@ -37,7 +37,6 @@ class ReconcilerTest {
     private final Set<String> moving = new HashSet<>();
     private final Set<String> overdue = new HashSet<>();
     private long minResidencyMillis;
-    private boolean failedStartsMove;
     private String owner = "a";
     private long stableMillis = 10_000;
 
@@ -339,14 +338,23 @@ class ReconcilerTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"6000, false", "6000, true", "2000, false", "2000, true"})
-    void aChildThatMayHaveFledStaysUntilTheNodesChange(long failedMillisAgo, boolean backsOff) {
-        failedStartsMove = true;
+    @CsvSource({
+        "start, RUNNING, true",
+        "start crash, RUNNING, true",
+        "start crash, RESTARTING, true",
+        "start start, RESTARTING, false",
+        "crash, RUNNING, false",
+        "crash, RESTARTING, false"
+    })
+    void onlyAChildThatHasFoundANodeThatWorksStaysUntilTheNodesChange(String failures, Phase phase, boolean stays) {
         ChildRecord moved = movedAt(NOW - 5_000);
-        RestartHistory history = moved.history()
-                .failed(new ChildFailure(Instant.ofEpochMilli(NOW - failedMillisAgo), 5, "Down", "", ""));
-        coordinated.add(backsOff ? moved.restarting(history, false, NOW) : moved.running(history, NOW));
-        assertThat(decide()).isEmpty();
+        ChildFailure crash = new ChildFailure(Instant.ofEpochMilli(NOW - 6_000), 5, "Down", "", "");
+        RestartHistory history = moved.history();
+        for (String kind : failures.split(" ", -1)) {
+            history = history.failed(kind.equals("start") ? FailedStarts.marked(crash) : crash);
+        }
+        coordinated.add(phase == Phase.RUNNING ? moved.running(history, NOW) : moved.restarting(history, false, NOW));
+        assertThat(decide()).hasSize(stays ? 0 : 1);
 
         stableMillis = 1_500;
         assertThat(decide()).singleElement().isInstanceOf(Action.RequestRelease.class);
@@ -529,7 +537,7 @@ class ReconcilerTest {
                 moving,
                 overdue,
                 now,
-                new ReconcileInput.Limits(1_000, 2, 60_000, minResidencyMillis, 4_000, 2_000, failedStartsMove),
+                new ReconcileInput.Limits(1_000, 2, 60_000, minResidencyMillis, 4_000, 2_000),
                 PoisonSuspects.NONE);
     }
 
