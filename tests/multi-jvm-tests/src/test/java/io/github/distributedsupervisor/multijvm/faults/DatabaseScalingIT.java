@@ -14,9 +14,12 @@ class DatabaseScalingIT {
 
     private static final Duration TOLERANCE = Duration.ofSeconds(15);
 
+    /** Hazelcast assigns partitions by chance. Of 100 children, one of five nodes too often gets less than half its share. */
+    private static final int CHILDREN_OF_FIVE = 500;
+
     @Test
     void scalesToZeroAndBackWithNewAddresses() throws Exception {
-        try (DatabaseCluster cluster = DatabaseCluster.create("scaling", 7)) {
+        try (DatabaseCluster cluster = DatabaseCluster.create("scaling", 7, CHILDREN_OF_FIVE)) {
             cluster.start(0);
             cluster.awaitActive(0);
             cluster.startChildren(0);
@@ -49,7 +52,7 @@ class DatabaseScalingIT {
 
     @Test
     void oneOfFiveThatStartedAtOnceOutlivesTheOthers() throws Exception {
-        try (DatabaseCluster cluster = DatabaseCluster.create("four-of-five", 5)) {
+        try (DatabaseCluster cluster = DatabaseCluster.create("four-of-five", 5, CHILDREN_OF_FIVE)) {
             cluster.start(0, 1, 2, 3, 4);
             long ready = System.nanoTime();
             cluster.awaitActive(0, 1, 2, 3, 4);
