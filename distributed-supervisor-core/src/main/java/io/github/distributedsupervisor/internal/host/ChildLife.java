@@ -166,6 +166,7 @@ final class ChildLife {
 
     private void startFirstProcess(HostedChild child) {
         children.noteSleep(child);
+        child.firstStartMillis = time.millis();
         startProcess(child);
     }
 
@@ -327,7 +328,8 @@ final class ChildLife {
 
     private void backOff(HostedChild child, CrashRestarts.Decision decision) {
         boolean quorum = parts.settings().quorum().isOn();
-        write(child, record -> record.restarting(decision.history(), quorum, time.epochMillis()), () -> {
+        RestartHistory history = decision.history().hostedFor(time.millis() - child.firstStartMillis);
+        write(child, record -> record.restarting(history, quorum, time.epochMillis()), () -> {
             if (child.leaving()) {
                 return; // it was fenced while the crash was written, and nobody would stop a new instance
             }

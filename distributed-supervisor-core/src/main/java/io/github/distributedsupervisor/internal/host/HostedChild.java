@@ -60,6 +60,9 @@ public final class HostedChild {
     /** The incarnation with which the child was woken by one change of its row; otherwise 0. */
     final long wokenIncarnation;
 
+    /** When its first process on this node began to start. */
+    long firstStartMillis;
+
     /** When it began to handle messages; {@link #NOT_OPEN} when it does not. */
     private long openedAtMillis = NOT_OPEN;
     /** The final record of a child that leaves. Saved directly in the store if the grid ends before it is written. */

@@ -349,14 +349,8 @@ public record ChildRecord(
      *     host that is cut off must not overtake the node that has claimed the child
      */
     public ChildRecord restarting(RestartHistory newHistory, boolean quorum, long now) {
-        PoisonSuspicion suspicion =
-                ranWell(now) ? PoisonSuspicion.NONE : history.suspicion().withoutTrust();
         return change(Phase.RESTARTING, host, null, now)
-                .with(
-                        nextIncarnation(incarnation, quorum ? 0 : now),
-                        established,
-                        state,
-                        newHistory.suspected(suspicion));
+                .with(nextIncarnation(incarnation, quorum ? 0 : now), established, state, newHistory);
     }
 
     /** Puts the child into quarantine. It does not run until it is released. */

@@ -9,14 +9,14 @@ import org.jspecify.annotations.Nullable;
  * @param deaths how many nodes have died in this way since the child last ran well
  * @param node the last of these nodes; null when there is none
  * @param ranMillis how long the child had run on that node when it died; 0 when it was still starting
- * @param trusted true when the child has just left a node where it ran well; the next death is then not counted
+ * @param trusted true when the child did no harm before its last move, sleep or restart; the next death is then not counted
  */
 public record PoisonSuspicion(int deaths, @Nullable String node, long ranMillis, boolean trusted) {
 
     /** No deaths are counted. */
     public static final PoisonSuspicion NONE = new PoisonSuspicion(0, null, 0, false);
 
-    /** The child has left a node where it ran well. */
+    /** The child did no harm before its last move, sleep or restart. */
     public static final PoisonSuspicion TRUSTED = new PoisonSuspicion(0, null, 0, true);
 
     /**
@@ -45,7 +45,7 @@ public record PoisonSuspicion(int deaths, @Nullable String node, long ranMillis,
         return ranMillis + NOTICE_MILLIS;
     }
 
-    /** Removes the trust, which is valid for one start only. */
+    /** Removes the trust, which is valid for one death only. */
     PoisonSuspicion withoutTrust() {
         return trusted ? NONE : this;
     }

@@ -90,6 +90,14 @@ public record RestartHistory(
                 movedAt);
     }
 
+    /**
+     * For a restart on a node that has had the child for this long, and is still alive. A child that often rolls back or
+     * crashes has always just started, and would otherwise be blamed for each death of its node.
+     */
+    public RestartHistory hostedFor(long millis) {
+        return millis < PoisonSuspicion.WELL_MILLIS ? this : suspected(PoisonSuspicion.TRUSTED);
+    }
+
     RestartHistory suspected(PoisonSuspicion newSuspicion) {
         return new RestartHistory(restarts, failures, recent, lastFailures, newSuspicion, movedAt);
     }

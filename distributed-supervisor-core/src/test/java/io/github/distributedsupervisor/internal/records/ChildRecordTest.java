@@ -222,6 +222,20 @@ class ChildRecordTest {
     }
 
     @Test
+    void longStayClearsSuspicionHoweverOftenTheChildRestarts() {
+        ChildRecord elsewhere =
+                suspected(TestRecords.created(1)).claimedBy("node-b", 2).running(3);
+        ChildRecord early = elsewhere.restarting(elsewhere.history().hostedFor(WELL - 1), false, 4);
+        ChildRecord late = elsewhere.restarting(elsewhere.history().hostedFor(WELL), false, 4);
+
+        assertThat(early.history().suspicion().deaths()).isEqualTo(1);
+        assertThat(late.history().suspicion()).isEqualTo(PoisonSuspicion.TRUSTED);
+        // the trust ends with the death of the host, so a child that begins to kill its nodes is still found
+        assertThat(late.claimedBy("node-c", 6).history().suspicion()).isEqualTo(PoisonSuspicion.NONE);
+        assertThat(late.running(5).claimedBy("node-c", 6).history().suspicion()).isEqualTo(PoisonSuspicion.NONE);
+    }
+
+    @Test
     void longRunClearsSuspicion() {
         ChildRecord elsewhere =
                 suspected(TestRecords.created(1)).claimedBy("node-b", 2).running(3);
@@ -232,17 +246,6 @@ class ChildRecordTest {
                         .history()
                         .suspicion())
                 .isEqualTo(PoisonSuspicion.TRUSTED);
-        assertThat(elsewhere
-                        .restarting(elsewhere.history(), false, 3 + WELL)
-                        .history()
-                        .suspicion())
-                .isEqualTo(PoisonSuspicion.NONE);
-        assertThat(elsewhere
-                        .restarting(elsewhere.history(), false, 2 + WELL)
-                        .history()
-                        .suspicion()
-                        .deaths())
-                .isEqualTo(1);
         // its host died, but the child was not suspected
         assertThat(elsewhere.claimedBy("node-c", 4).history().suspicion()).isEqualTo(PoisonSuspicion.NONE);
     }
