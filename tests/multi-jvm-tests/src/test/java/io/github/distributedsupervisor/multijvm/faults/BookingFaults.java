@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.github.distributedsupervisor.TimeLimits;
+import io.github.distributedsupervisor.internal.records.PoisonSuspicion;
 import io.github.distributedsupervisor.multijvm.bookings.BookingApplication;
 import io.github.distributedsupervisor.multijvm.bookings.Point;
 import io.github.distributedsupervisor.multijvm.faults.BookingClients.Call;
@@ -69,7 +70,9 @@ final class BookingFaults {
         patiently("the row of " + turn).until(() -> bookings.rowsOf(turn) > 0);
     }
 
+    /** Waits first, because a child that has just started at each of two kills may be quarantined, as the manual says. */
     void kill(String kind, Point point) throws Exception {
+        Thread.sleep(2 * PoisonSuspicion.WELL_MILLIS); // the runs before and after its last rollback count separately
         Caught turn = catchTurn(kind, point);
         assertThat(bookings.rowsOf(turn)).as("rows before the kill").isEqualTo(point == Point.AFTER_COMMIT ? 1 : 0);
         cluster.node(turn.node()).kill();
