@@ -328,7 +328,9 @@ final class ChildLife {
 
     private void backOff(HostedChild child, CrashRestarts.Decision decision) {
         boolean quorum = parts.settings().quorum().isOn();
-        RestartHistory history = decision.history().hostedFor(time.millis() - child.firstStartMillis);
+        RestartHistory history = decision.next() == CrashRestarts.Next.MOVE
+                ? decision.history() // a failed start says nothing about what the child does to a node where it starts
+                : decision.history().hostedFor(time.millis() - child.firstStartMillis);
         write(child, record -> record.restarting(history, quorum, time.epochMillis()), () -> {
             if (child.leaving()) {
                 return; // it was fenced while the crash was written, and nobody would stop a new instance

@@ -64,6 +64,9 @@
  * after running well, or is a job with {@code fastFailover} between two runs. The suspects are started in eight groups,
  * one after the other. Starting one at a time would take minutes, and groups of growing size would cost more nodes.
  *
+ * <p>A restart after a rollback or crash counts like such a move if the child's first start on the node is 2 s ago. A
+ * child whose start keeps failing stays a suspect, because its record does not tell a back-off from a start.
+ *
  * <p>The time of a death is that of Hazelcast's event, or of the first lease request that the node has missed,
  * whichever is earlier. With a later time, the culprit would seem to have run for long enough on a busy machine. A
  * child that kills its node after more than 2 s is not found.
