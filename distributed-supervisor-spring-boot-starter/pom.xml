@@ -488,6 +488,7 @@
               <systemPropertyVariables>
                 <logging.level.root>error</logging.level.root>
                 <logging.level.io.github.distributedsupervisor.internal.transactions>warn</logging.level.io.github.distributedsupervisor.internal.transactions>
+                <logging.level.io.github.distributedsupervisor.internal.outbox.MessageCounts>warn</logging.level.io.github.distributedsupervisor.internal.outbox.MessageCounts>
                 <logging.level.io.github.distributedsupervisor.boot>warn</logging.level.io.github.distributedsupervisor.boot>
               </systemPropertyVariables>
             </configuration>
