@@ -68,7 +68,7 @@ final class WatchedPool extends HikariDataSource {
         if (method.getName().equals("prepareStatement")
                 && arguments[0] instanceof String sql
                 && sql.contains("DELETE")
-                && sql.contains("due_since = ? AND due_at = 0")
+                && sql.contains("receiver = ? AND due_since = ?")
                 && Boolean.getBoolean(BookingApplication.WITH_LISTENERS)) {
             reach(Point.BEFORE_ROW); // a listener has only the row of its event
             if (Boolean.getBoolean(BookingApplication.WITHOUT_DELETION_CHECK)) {
