@@ -306,13 +306,13 @@ final class ChildLife {
     }
 
     private void restart(HostedChild child, @Nullable ChildFailure failure) {
+        long now = time.millis();
         CrashRestarts.Decision decision = restarts.decide(
                 child.record(),
                 child.process().isEntity(),
-                child.is(Stage.STARTING),
+                new CrashRestarts.Life(child.is(Stage.STARTING), child.ends(now), now - child.firstStartMillis),
                 child.process().instanceEnd(),
                 failure,
-                child.ends(time.millis()),
                 child.rollbacks);
         child.rollbacks = decision.rollbacks();
         switch (decision.next()) {
@@ -328,10 +328,7 @@ final class ChildLife {
 
     private void backOff(HostedChild child, CrashRestarts.Decision decision) {
         boolean quorum = parts.settings().quorum().isOn();
-        RestartHistory history = decision.next() == CrashRestarts.Next.MOVE
-                ? decision.history() // a failed start says nothing about what the child does to a node where it starts
-                : decision.history().hostedFor(time.millis() - child.firstStartMillis);
-        write(child, record -> record.restarting(history, quorum, time.epochMillis()), () -> {
+        write(child, record -> record.restarting(decision.history(), quorum, time.epochMillis()), () -> {
             if (child.leaving()) {
                 return; // it was fenced while the crash was written, and nobody would stop a new instance
             }

@@ -42,6 +42,15 @@ record CrashRestarts(RestartBackOff backOff, Defaults defaults, Time time) {
         QUARANTINE
     }
 
+    /**
+     * The life of the instance that has ended.
+     *
+     * @param inStart whether it ended before its start was complete
+     * @param ranMillis for how long it handled messages
+     * @param hostedMillis the time since the first instance on this node began to start
+     */
+    record Life(boolean inStart, long ranMillis, long hostedMillis) {}
+
     /** The new history of the child, what becomes of the child, and the delay of a restart. */
     record Decision(RestartHistory history, Next next, long delayMillis, Rollbacks rollbacks) {}
 
@@ -76,14 +85,14 @@ record CrashRestarts(RestartBackOff backOff, Defaults defaults, Time time) {
     Decision decide(
             ChildRecord record,
             boolean isEntity,
-            boolean inStart,
+            Life life,
             InstanceEnd end,
             @Nullable ChildFailure failure,
-            long ranMillis,
             Rollbacks earlier) {
+        long ranMillis = life.ranMillis();
         long allMillis = earlier.ranMillis() + ranMillis;
         if (failure == null || end.counts()) {
-            return counted(record, isEntity, inStart, failure, allMillis);
+            return counted(record, isEntity, life, failure, allMillis);
         }
         int setbacks = 0;
         long pause =
@@ -94,15 +103,17 @@ record CrashRestarts(RestartBackOff backOff, Defaults defaults, Time time) {
             pause = Math.min(RestartDelay.millis(RestartBackOff.DEFAULT, record.name(), setbacks), SETBACK_MILLIS);
         }
         RestartHistory history = end.reported() ? record.history().restartedUncounted(failure) : record.history();
-        return new Decision(history, Next.RESTART, pause, new Rollbacks(allMillis, setbacks, pause));
+        return new Decision(
+                history.hostedFor(life.hostedMillis()), Next.RESTART, pause, new Rollbacks(allMillis, setbacks, pause));
     }
 
     private Decision counted(
-            ChildRecord record, boolean isEntity, boolean inStart, @Nullable ChildFailure failure, long ranMillis) {
+            ChildRecord record, boolean isEntity, Life life, @Nullable ChildFailure failure, long ranMillis) {
         RestartIntensity intensity = record.spec().intensity();
         int failures = RestartDelay.failuresAfter(backOff, record.history().failures(), ranMillis);
-        ChildFailure ofStart =
-                inStart && failure != null && defaults.includes(Defaults.V0_6) ? FailedStarts.marked(failure) : null;
+        ChildFailure ofStart = life.inStart() && failure != null && defaults.includes(Defaults.V0_6)
+                ? FailedStarts.marked(failure)
+                : null;
         RestartHistory history = record.history()
                 .restarted(failures, ofStart != null ? ofStart : failure, intensity, time.epochMillis());
         long delay = RestartDelay.millis(backOff, record.name(), failures);
@@ -111,17 +122,17 @@ record CrashRestarts(RestartBackOff backOff, Defaults defaults, Time time) {
         if (endangersNodes(failure, history) || (history.exceeds(intensity) && !endless)) {
             return new Decision(history, Next.QUARANTINE, 0, Rollbacks.NONE);
         }
-        Next next = unreadable || ofStart != null ? Next.MOVE : Next.RESTART;
-        if (!endless || !isEntity) { // a worker may work by itself, and so must not wait for a message
-            return new Decision(history, next, delay, Rollbacks.NONE);
-        }
-        if (history.exceeds(intensity) && record.spec().passivateMillis() > 0) {
-            return new Decision(history, Next.SLEEP, 0, Rollbacks.NONE);
+        if (endless && isEntity) { // a worker may work by itself, and so must not wait for a message
+            if (history.exceeds(intensity) && record.spec().passivateMillis() > 0) {
+                return new Decision(history, Next.SLEEP, 0, Rollbacks.NONE);
+            }
+            delay = backOff.equals(RestartBackOff.DEFAULT) ? Math.min(delay, LONGEST_ENTITY_DELAY_MILLIS) : delay;
         }
         return new Decision(
-                history,
-                next,
-                backOff.equals(RestartBackOff.DEFAULT) ? Math.min(delay, LONGEST_ENTITY_DELAY_MILLIS) : delay,
+                // a failed start says nothing about what the child does to a node where it starts
+                life.inStart() ? history : history.hostedFor(life.hostedMillis()),
+                unreadable || ofStart != null ? Next.MOVE : Next.RESTART,
+                delay,
                 Rollbacks.NONE);
     }
 

@@ -1,0 +1,62 @@
+package io.github.distributedsupervisor.internal.host;
+
+import static io.github.distributedsupervisor.internal.records.PoisonSuspicion.WELL_MILLIS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.distributedsupervisor.ChildFailure;
+import io.github.distributedsupervisor.Defaults;
+import io.github.distributedsupervisor.Restart;
+import io.github.distributedsupervisor.RestartBackOff;
+import io.github.distributedsupervisor.Shutdown;
+import io.github.distributedsupervisor.internal.child.InstanceEnd;
+import io.github.distributedsupervisor.internal.host.CrashRestarts.Life;
+import io.github.distributedsupervisor.internal.host.CrashRestarts.Rollbacks;
+import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.records.PoisonSuspicion;
+import io.github.distributedsupervisor.internal.records.StoredSpec;
+import io.github.distributedsupervisor.internal.support.Time;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.UUID;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** What a restart does to the suspicion that a child has killed its last node. */
+class CrashRestartsTest {
+
+    private static final ChildFailure FAILURE = new ChildFailure(Instant.EPOCH, 1, "a.B", "failed", "at a.B.c");
+    private static final StoredSpec SPEC =
+            new StoredSpec("room", "room-1", new byte[0], Restart.PERMANENT, Shutdown.timeout(Duration.ofSeconds(1)));
+    private static final ChildRecord SUSPECT = ChildRecord.create(SPEC, null, "node-a", new UUID(1, 1), 1)
+            .claimedBy("node-b", 2)
+            .suspected(0, FAILURE, 3)
+            .claimedBy("node-c", 4);
+
+    @ParameterizedTest
+    @EnumSource(InstanceEnd.Kind.class)
+    void longStayOnTheNodeGivesTrustHoweverShortTheLastInstanceWas(InstanceEnd.Kind kind) {
+        InstanceEnd end = new InstanceEnd(kind, true, InstanceEnd.Warning.NONE);
+
+        for (Defaults defaults : Defaults.values()) {
+            assertThat(after(defaults, new Life(false, 1, WELL_MILLIS), end)).isEqualTo(PoisonSuspicion.TRUSTED);
+            assertThat(after(defaults, new Life(false, 1, WELL_MILLIS - 1), end).deaths())
+                    .isOne();
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(Defaults.class)
+    void slowStartThatFailsKeepsTheSuspicion(Defaults defaults) {
+        PoisonSuspicion suspicion = after(defaults, new Life(true, 0, 10 * WELL_MILLIS), InstanceEnd.CRASH);
+
+        assertThat(suspicion.deaths()).isOne();
+        assertThat(suspicion.trusted()).isFalse();
+    }
+
+    private static PoisonSuspicion after(Defaults defaults, Life life, InstanceEnd end) {
+        return new CrashRestarts(RestartBackOff.DEFAULT, defaults, Time.SYSTEM)
+                .decide(SUSPECT, false, life, end, FAILURE, Rollbacks.NONE)
+                .history()
+                .suspicion();
+    }
+}
