@@ -19,7 +19,7 @@ public final class CopiedTypes {
 
     private CopiedTypes() {}
 
-    public static void checkState(Class<?> entity, Type state) {
+    public static void checkState(Class<?> entity, Type... state) {
         Set<Class<?>> parts = DataTypes.partsOf(state);
         List<String> rows = rowsAmong(parts);
         if (!rows.isEmpty()) {

@@ -2,7 +2,6 @@ package io.github.distributedsupervisor.boot.internal.children;
 
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.Defaults;
-import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.boot.NodeDownEvent;
 import io.github.distributedsupervisor.boot.NodeUpEvent;
 import io.github.distributedsupervisor.boot.internal.listeners.Broker;
@@ -18,7 +17,6 @@ import io.github.distributedsupervisor.operations.HistoryEvent;
 import io.github.distributedsupervisor.spi.ChildMailbox;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
-import java.lang.reflect.Type;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
@@ -35,7 +33,6 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.cache.interceptor.CacheOperationSource;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.event.EventListener;
-import org.springframework.core.GenericTypeResolver;
 import org.springframework.core.MethodIntrospector;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.util.ClassUtils;
@@ -138,9 +135,9 @@ public final class EntityChecks implements SmartInitializingSingleton, ChildFeat
                     .toList();
             methods.forEach(method -> checkInnerKeys(type, method));
             if (ChildClass.of(type).entity()) {
-                CopiedTypes.checkState(
-                        type, GenericTypeResolver.resolveType(Stateful.class.getTypeParameters()[0], type));
-                methods.forEach(method -> CopiedTypes.checkParameters(type, method, parametersOf(method, type)));
+                CopiedTypes.checkState(type, DeclaredTypes.ofState(type));
+                methods.forEach(
+                        method -> CopiedTypes.checkParameters(type, method, DeclaredTypes.ofParameters(method, type)));
             }
         } catch (TypeNotPresentException | LinkageError e) {
             LOGGER.debug("Cannot inspect the types of {}", type.getName(), e); // a library may lack an optional class
@@ -148,19 +145,13 @@ public final class EntityChecks implements SmartInitializingSingleton, ChildFeat
     }
 
     private void checkInnerKeys(Class<?> type, Method method) {
-        List<String> classes = CopiedTypes.withInnerKey(parametersOf(method, type));
+        List<String> classes = CopiedTypes.withInnerKey(DeclaredTypes.ofParameters(method, type));
         if (!classes.isEmpty()) {
             refuse(
                     "The method " + method.getName() + " of " + type.getName() + " takes " + classes
                             + ", in which @RequestKey has no effect. A retry would take effect twice.",
                     "Move @RequestKey to a parameter of the interface's method.");
         }
-    }
-
-    private static Type[] parametersOf(Method method, Class<?> entity) {
-        return Stream.of(method.getGenericParameterTypes())
-                .map(parameter -> GenericTypeResolver.resolveType(parameter, entity))
-                .toArray(Type[]::new);
     }
 
     private void checkCacheKeys(Class<?> type) {
