@@ -57,7 +57,10 @@ import java.time.Duration;
  *
  * <p>When a child ends, the messages that it has sent to itself are deleted, even those without a delay. So the
  * deadline of a paid order cannot cancel a new order with the same id. A failed message of another sender is refused
- * when its receiver ends. The other messages go to the next child with that name.
+ * when its receiver ends, even after a {@code RetryLaterException} or on a node that lacks its method. The other
+ * messages go to the next child with that name. With the defaults {@code v0.6}, so does a message whose last failure
+ * was a conflict, a time limit, a lost connection or an unavailable receiver, unless it has used more than three
+ * attempts.
  *
  * <p>If a node lacks the method of a message or cannot read its arguments, or the receiver is in quarantine, the
  * message is tried every few seconds. It uses up no attempt, and the later ones wait.

@@ -6,8 +6,8 @@ import io.github.distributedsupervisor.exception.ChildUnavailableException;
 import io.github.distributedsupervisor.internal.calls.MessageContent;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
 import io.github.distributedsupervisor.internal.outbox.MessageParts;
-import io.github.distributedsupervisor.internal.outbox.WaitingMessages;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.transactions.MessageFailure;
 import io.github.distributedsupervisor.internal.transactions.MessageTable;
 import io.github.distributedsupervisor.internal.transactions.RetryRules;
@@ -31,10 +31,14 @@ record LocalDelivery(LocalChildren children, ChildTypes types, MessageRows rows)
     private static final int MOST_PAUSES = 110;
 
     /** What a node does with the messages of a child that ends. */
-    static void ended(MessageTable table, ChildRecord child) {
+    static void ended(MessageTable table, ChildRecord child, Defaults defaults, Time time) {
         table.deleteOwn(Map.of(child.startId(), child.name()));
-        table.failedOf(child.name())
-                .forEach(message -> table.fail(message, WaitingMessages.afterEnd(message), child.incarnation()));
+        for (StoredMessage message : table.failedOf(child.name())) {
+            RetryRules rules = RetryRules.of(message, table, defaults, time);
+            if (!rules.outlivesItsReceiver()) {
+                table.fail(message, rules.receiverEnded(), child.incarnation());
+            }
+        }
     }
 
     void advance(Duration duration) {
@@ -90,7 +94,7 @@ record LocalDelivery(LocalChildren children, ChildTypes types, MessageRows rows)
                 fail(
                         first,
                         RetryRules.of(first, table(), defaults, children.world.time())
-                                .untried(String.valueOf(e.getMessage())));
+                                .unreached(String.valueOf(e.getMessage())));
             } catch (RuntimeException answerOfStart) {
                 fail(first, MessageFailure.refusal(first, answerOfStart.toString()));
             }

@@ -170,8 +170,9 @@ final class LocalNode implements SendingNode {
     }
 
     private void ended(ChildRecord child) {
-        if (settings().behaviour().defaults().includes(Defaults.V0_5) && child.transactional()) {
-            LocalDelivery.ended(table, child);
+        Defaults defaults = settings().behaviour().defaults();
+        if (defaults.includes(Defaults.V0_5) && child.transactional()) {
+            LocalDelivery.ended(table, child, defaults, time());
         }
     }
 

@@ -170,7 +170,7 @@ final class MessageDelivery implements Work {
     /** @param reply what a call with this request key would get */
     private Admission withKnownKey(@Nullable Reply reply) {
         if (reply instanceof Reply.Failed failed && failed.type().equals(Rejection.FULL.type())) {
-            note(rules().untried("its receiver " + failed.message()));
+            note(rules().untried(RetryRules.ITS_RECEIVER + failed.message()));
             return Admission.SKIPPED;
         }
         if (reply instanceof Reply.Failed failed && !failed.type().equals(Rejection.NOT_KEPT.type())) {
@@ -254,7 +254,7 @@ final class MessageDelivery implements Work {
         if (parts.ending().wasInterrupted() || parts.owner().owner().outage() != null) {
             return;
         }
-        MessageFailure noted = next(ended, "its receiver " + ended.why());
+        MessageFailure noted = next(ended, RetryRules.ITS_RECEIVER + ended.why());
         if (save(noted) && noted.status() == FailedMessage.Status.DEAD_LETTER) {
             report(noted);
         }

@@ -50,7 +50,7 @@ final class Undelivered {
                 doubtful.forEach(this::giveUp);
                 return nextOf(receiver);
             } else if (reply instanceof Reply.Invalid) {
-                waits(receiver, "its receiver is not transactional on the node that runs it");
+                waits(receiver, "it is not transactional on the node that runs it");
             } else if (failure instanceof ChildUnavailableException) {
                 waits(receiver, String.valueOf(failure.getMessage()));
             }
@@ -99,7 +99,7 @@ final class Undelivered {
                 .ifPresent(first -> parts.fail(
                         first,
                         RetryRules.of(first, parts.table(), parts.defaults(), time)
-                                .untried(cause),
+                                .unreached(cause),
                         MessageTable.ANY_INCARNATION));
     }
 }

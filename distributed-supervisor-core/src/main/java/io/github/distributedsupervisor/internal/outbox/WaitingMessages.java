@@ -8,7 +8,7 @@ import io.github.distributedsupervisor.internal.support.Batches;
 import io.github.distributedsupervisor.internal.support.LimitedWarnings;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.Portions;
-import io.github.distributedsupervisor.internal.transactions.MessageFailure;
+import io.github.distributedsupervisor.internal.transactions.RetryRules;
 import io.github.distributedsupervisor.internal.transactions.StoredMessage;
 import java.time.Duration;
 import java.util.List;
@@ -122,21 +122,13 @@ public final class WaitingMessages {
                         Runnable::run);
     }
 
-    /** What becomes of a failed message when its receiver ends. */
-    public static MessageFailure afterEnd(StoredMessage message) {
-        MessageFailure failure = Objects.requireNonNull(message.failure());
-        return new MessageFailure(
-                failure.attempts(),
-                MessageFailure.REFUSED,
-                "its receiver has ended after this failure: " + failure.cause());
-    }
-
     private void setAside(StoredMessage message, ChildRecord child) {
-        MessageFailure refusal = afterEnd(message);
-        if (!MessageContent.isToItself(message)) {
-            parts.fail(message, refusal, child.incarnation());
-        } else {
-            parts.table().fail(message, refusal, child.incarnation());
+        RetryRules rules = RetryRules.of(
+                message, parts.table(), parts.defaults(), parts.context().time());
+        if (MessageContent.isToItself(message)) {
+            parts.table().fail(message, rules.receiverEnded(), child.incarnation());
+        } else if (!rules.outlivesItsReceiver()) {
+            parts.fail(message, rules.receiverEnded(), child.incarnation());
         }
     }
 }

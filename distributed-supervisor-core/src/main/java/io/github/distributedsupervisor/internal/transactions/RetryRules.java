@@ -4,6 +4,7 @@ import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.internal.support.Time;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.regex.Matcher;
@@ -21,11 +22,20 @@ public record RetryRules(StoredMessage message, MessagePolicy policy, Defaults d
     /** After so many nodes have failed during its attempts, a message is a dead letter. */
     public static final int MOST_LOSSES = 3;
 
+    /**
+     * Begins the cause of a failure that does not come from the message, such as a conflict or a lost connection. Other nodes read
+     * it from the row, so its wording must not change.
+     */
+    public static final String ITS_RECEIVER = "its receiver ";
+
     /** Such a message waits for a deployment or an operator, which take longer anyway. */
     private static final long UNTRIED_MILLIS = 3_000;
 
     /** Conflicts are usual, and a delay lasts at least until the next sweep. */
     private static final int RETRIED_AT_ONCE = 3;
+
+    /** A message that has used more attempts on conflicts and time limits probably causes them itself. */
+    private static final int EXCUSED_ATTEMPTS = 3;
 
     /** Shortens a delay by up to this share, so that messages which have failed together do not return together. */
     private static final double JITTER = 0.25;
@@ -78,13 +88,34 @@ public record RetryRules(StoredMessage message, MessagePolicy policy, Defaults d
 
     /** It could not be tried, which changes none of its counts. */
     public MessageFailure untried(String cause) {
-        String counts =
-                earlier(LOSSES).or(() -> earlier(IN_A_ROW)).map(Matcher::group).orElse("");
-        return free(UNTRIED_MILLIS, counts + cause);
+        return free(UNTRIED_MILLIS, counts() + cause);
+    }
+
+    /** Its receiver could not be reached or started. */
+    public MessageFailure unreached(String cause) {
+        return untried(ITS_RECEIVER + "is unavailable: " + cause);
     }
 
     public MessageFailure deadLetter(String cause) {
         return new MessageFailure(message.attempts() + 1, MessageFailure.NEVER, cause);
+    }
+
+    /** Whether this failed message is probably sound, and so goes to the next child with its receiver's name like the others. */
+    public boolean outlivesItsReceiver() {
+        MessageFailure last = Objects.requireNonNull(message.failure());
+        return defaults.includes(Defaults.V0_6)
+                && last.retryAt() != MessageFailure.NEVER
+                && last.attempts() <= EXCUSED_ATTEMPTS
+                && last.cause().startsWith(counts() + ITS_RECEIVER);
+    }
+
+    /** Refuses a failed message whose receiver ends, so that it holds back no message to the next child with that name. */
+    public MessageFailure receiverEnded() {
+        MessageFailure last = Objects.requireNonNull(message.failure());
+        return new MessageFailure(
+                last.attempts(),
+                MessageFailure.REFUSED,
+                ITS_RECEIVER + "has ended after this failure: " + last.cause());
     }
 
     // ---- a message that may kill its node
@@ -133,6 +164,10 @@ public record RetryRules(StoredMessage message, MessagePolicy policy, Defaults d
         return earlier(IN_A_ROW)
                 .map(note -> new Streak(Integer.parseInt(note.group(1)) + 1, Instant.parse(note.group(2))))
                 .orElseGet(() -> new Streak(1, Instant.ofEpochMilli(now)));
+    }
+
+    private String counts() {
+        return earlier(LOSSES).or(() -> earlier(IN_A_ROW)).map(Matcher::group).orElse("");
     }
 
     private Optional<Matcher> earlier(Pattern counts) {

@@ -50,6 +50,30 @@ class RetryRulesTest {
     }
 
     @Test
+    void theEndOfItsReceiverRefusesOnlyAMessageThatMayBeAtFault() {
+        RetryRules first = rules(1, null, Defaults.V0_6);
+        String conflict = RetryRules.ITS_RECEIVER + "has met a conflict";
+        List<MessageFailure> timeouts = retries(Defaults.V0_6, rules -> rules.failedTransiently(conflict, false));
+
+        assertThat(List.of(
+                        first.failedTransiently(conflict, true),
+                        timeouts.get(2),
+                        first.notBegun(RetryRules.ITS_RECEIVER + "has got no connection"),
+                        first.unreached("a standby"),
+                        after(first.beforeAttempt(1)).unreached("a standby")))
+                .allMatch(sound -> rules(1, sound, Defaults.V0_6).outlivesItsReceiver())
+                .noneMatch(sound -> rules(1, sound, Defaults.V0_5).outlivesItsReceiver());
+        assertThat(List.of(
+                        timeouts.get(3),
+                        first.crashed("a bug"),
+                        first.retryLater("not paid yet", null),
+                        first.untried("no such method"),
+                        first.failedFatally(0, "no memory"),
+                        first.deadLetter(conflict)))
+                .noneMatch(own -> rules(1, own, Defaults.V0_6).outlivesItsReceiver());
+    }
+
+    @Test
     void anOutageIsRetriedForAWeekAndLeavesAllAttempts() {
         List<MessageFailure> all = retries(Defaults.V0_5, rules -> rules.retryLater("down", null));
 

@@ -224,13 +224,13 @@ abstract class BadDaysContract extends ShopUnderTest {
         await().until(() -> supervisor.whereis("wallet:" + id).isEmpty());
     }
 
-    private void endOrder(boolean byItself) {
+    private void end(String type, boolean byItself) {
         if (byItself) {
-            call("order").close();
+            call(type).close();
         } else {
-            supervisor.terminateChild("order:" + id);
+            supervisor.terminateChild(type + ":" + id);
         }
-        await().until(() -> supervisor.whereis("order:" + id).isEmpty());
+        await().until(() -> supervisor.whereis(type + ":" + id).isEmpty());
     }
 
     /** The row comes back, as if the node had died before it could delete it. */
@@ -243,7 +243,7 @@ abstract class BadDaysContract extends ShopUnderTest {
                 .values()
                 .toArray();
 
-        endOrder(byItself);
+        end("order", byItself);
 
         awaitNoMessage();
         jdbc.update("insert into supervised_message (" + columns + ") values (?, ?, ?, ?, ?, ?)", row);
@@ -262,7 +262,7 @@ abstract class BadDaysContract extends ShopUnderTest {
         send("order").deposit(13);
         awaitDeadLetters(1);
 
-        endOrder(byItself);
+        end("order", byItself);
         send("order").deposit(1);
 
         await().until(() -> call("order").balance() == 1);
@@ -270,6 +270,58 @@ abstract class BadDaysContract extends ShopUnderTest {
             assertThat(failed.status()).isEqualTo(FailedMessage.Status.REFUSED);
             assertThat(failed.cause()).contains("its receiver has ended", "cannot book 13");
         });
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "conflict, true, 14",
+        "timeout, true, 14",
+        "timeout, false, 14",
+        "crash, true, 1",
+        "retry later, false, 1"
+    })
+    void onlyItsOwnFailureKeepsAMessageFromTheSuccessor(String failure, boolean byItself, long balance) {
+        providerDoes((node, address) -> {
+            throw switch (failure) {
+                case "conflict" -> new CannotAcquireLockException("locked");
+                case "timeout" -> new QueryTimeoutException("too slow");
+                case "crash" -> new IllegalStateException("a bug");
+                default -> new RetryLaterException("not paid yet");
+            };
+        });
+        send("purse").deposit(13);
+        awaitDelayedRetry();
+        providerDoes((node, address) -> {});
+
+        end("purse", byItself);
+        send("purse").deposit(1);
+        jdbc.update("update supervised_message set retry_at = 1 where retry_at > 1");
+
+        await().until(() -> operations.backlog().due() == 0);
+        assertThat(call("purse").balance()).isEqualTo(balance);
+        assertThat(operations.failed(9)).hasSize(balance == 1 ? 1 : 0);
+    }
+
+    @Test
+    void aFailedMessageToItselfHoldsBackNoSuccessor() {
+        providerDoes((node, address) -> {
+            throw new QueryTimeoutException("too slow");
+        });
+        call("purse").depositLater(Duration.ofMillis(1), 13);
+        awaitDelayedRetry();
+        providerDoes((node, address) -> {});
+
+        end("purse", true);
+        send("purse").deposit(1);
+
+        awaitNoMessage();
+        assertThat(call("purse").balance()).isOne();
+    }
+
+    private void awaitDelayedRetry() {
+        await().untilAsserted(
+                        () -> assertThat(jdbc.queryForList("select id from supervised_message where retry_at > 1"))
+                                .isNotEmpty());
     }
 
     @Test

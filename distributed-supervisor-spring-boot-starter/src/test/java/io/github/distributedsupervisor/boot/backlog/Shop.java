@@ -104,7 +104,7 @@ class Shop {
     @SupervisedChild(value = "order", onDemand = true, passivateAfter = "10m")
     static class OrderChild implements Wallet, Child, Stateful<Saved> {
         private Saved state = new Saved(0, "");
-        private ChildContext context;
+        ChildContext context;
 
         @Override
         public void onStart(ChildContext started) {
@@ -126,7 +126,7 @@ class Shop {
             context.supervisor()
                     .messages()
                     .after(delay)
-                    .to("order", context.id(), Wallet.class)
+                    .to(context.name().substring(0, context.name().indexOf(':')), context.id(), Wallet.class)
                     .deposit(amount);
         }
 
@@ -173,6 +173,17 @@ class Shop {
 
     @SupervisedChild(value = "wallet", onDemand = true, expireAfter = "300ms")
     static class WalletChild extends OrderChild {}
+
+    /** Asks the provider before each deposit. */
+    @SupervisedChild(value = "purse", onDemand = true)
+    static class PurseChild extends OrderChild {
+        @Override
+        @Transactional
+        public void deposit(long amount) {
+            provider.accept("", context.id());
+            super.deposit(amount);
+        }
+    }
 
     static List<String> properties(List<String> database, String... own) {
         Stream<String> usual = Stream.of(

@@ -57,6 +57,8 @@ abstract class ShopUnderTest {
                         "messages.max-attempts=3",
                         "messages.initial-delay=10ms",
                         "messages.max-delay=100ms",
+                        "messages.types.purse.initial-delay=1h",
+                        "messages.types.purse.max-delay=1h",
                         "messages.types.text-message.concurrency=2",
                         "messages.types.text-message.max-attempts=1"));
         // the build hides these warnings on PostgreSQL
