@@ -11,6 +11,7 @@ import io.github.distributedsupervisor.boot.programs.Accounts.Account;
 import io.github.distributedsupervisor.boot.programs.Attempt.ListedException;
 import io.github.distributedsupervisor.boot.programs.Step.Ending;
 import io.github.distributedsupervisor.exception.ChildInvocationException;
+import io.github.distributedsupervisor.exception.OutcomeUnknownException;
 import io.github.distributedsupervisor.internal.records.PoisonSuspicion;
 import io.github.distributedsupervisor.test.SupervisorCluster;
 import java.time.Duration;
@@ -44,7 +45,10 @@ class RestartsAndLostNodesTest {
             cluster.kill(host);
 
             DistributedSupervisor survivor = cluster.supervisor(1 - host);
-            assertThat(survivor.child(CHILD, Account.class).balance()).isEqualTo(5);
+            Account moved = survivor.child(CHILD, Account.class);
+            Clusters.await()
+                    .ignoreException(OutcomeUnknownException.class) // sent before the survivor has noticed the kill
+                    .untilAsserted(() -> assertThat(moved.balance()).isEqualTo(5));
             assertThat(survivor.whereis(CHILD).orElseThrow().failures())
                     .extracting(ChildFailure::type)
                     .doesNotContain("node lost");
