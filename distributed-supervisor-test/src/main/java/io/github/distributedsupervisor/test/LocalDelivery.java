@@ -5,9 +5,9 @@ import io.github.distributedsupervisor.exception.ChildStartException;
 import io.github.distributedsupervisor.exception.ChildUnavailableException;
 import io.github.distributedsupervisor.internal.calls.MessageContent;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
+import io.github.distributedsupervisor.internal.host.FailureReports;
 import io.github.distributedsupervisor.internal.outbox.MessageParts;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
-import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.transactions.MessageFailure;
 import io.github.distributedsupervisor.internal.transactions.MessageTable;
 import io.github.distributedsupervisor.internal.transactions.RetryRules;
@@ -21,7 +21,7 @@ import java.util.Objects;
 import java.util.stream.LongStream;
 
 /** Hints the receivers of durable messages when a test asks for it. Used by one thread at a time. */
-record LocalDelivery(LocalChildren children, ChildTypes types, MessageRows rows) {
+record LocalDelivery(LocalChildren children, ChildTypes types, MessageRows rows, FailureReports reports) {
 
     private static final int MOST_ROUNDS = 100_000;
 
@@ -31,12 +31,12 @@ record LocalDelivery(LocalChildren children, ChildTypes types, MessageRows rows)
     private static final int MOST_PAUSES = 110;
 
     /** What a node does with the messages of a child that ends. */
-    static void ended(MessageTable table, ChildRecord child, Defaults defaults, Time time) {
-        table.deleteOwn(Map.of(child.startId(), child.name()));
-        for (StoredMessage message : table.failedOf(child.name())) {
-            RetryRules rules = RetryRules.of(message, table, defaults, time);
+    void ended(ChildRecord child) {
+        table().deleteOwn(Map.of(child.startId(), child.name()));
+        for (StoredMessage message : table().failedOf(child.name())) {
+            RetryRules rules = rulesOf(message);
             if (!rules.outlivesItsReceiver()) {
-                table.fail(message, rules.receiverEnded(), child.incarnation());
+                fail(message, rules.receiverEnded(), child.incarnation());
             }
         }
     }
@@ -90,13 +90,9 @@ record LocalDelivery(LocalChildren children, ChildTypes types, MessageRows rows)
             try {
                 hintAt(first);
             } catch (ChildStartException | ChildUnavailableException e) {
-                Defaults defaults = children.world.settings().behaviour().defaults();
-                fail(
-                        first,
-                        RetryRules.of(first, table(), defaults, children.world.time())
-                                .unreached(String.valueOf(e.getMessage())));
+                fail(first, rulesOf(first).unreached(String.valueOf(e.getMessage())), MessageTable.ANY_INCARNATION);
             } catch (RuntimeException answerOfStart) {
-                fail(first, MessageFailure.refusal(first, answerOfStart.toString()));
+                refuse(first, answerOfStart.toString());
             }
         });
     }
@@ -105,7 +101,7 @@ record LocalDelivery(LocalChildren children, ChildTypes types, MessageRows rows)
         boolean creates = MessageContent.onlyFor(first) == null;
         ProbedLife life = children.receiver(first.receiver(), creates).orElse(null);
         if (life == null && creates) {
-            fail(first, MessageFailure.refusal(first, "there is no such child, and its type does not start on demand"));
+            refuse(first, "there is no such child, and its type does not start on demand");
         } else if (life == null) {
             table().drop(first);
         } else if (life.takesMessages()) {
@@ -116,8 +112,19 @@ record LocalDelivery(LocalChildren children, ChildTypes types, MessageRows rows)
         }
     }
 
-    private void fail(StoredMessage message, MessageFailure failure) {
-        table().fail(message, failure, MessageTable.ANY_INCARNATION);
+    private RetryRules rulesOf(StoredMessage message) {
+        Defaults defaults = children.world.settings().behaviour().defaults();
+        return RetryRules.of(message, table(), defaults, children.world.time());
+    }
+
+    private void refuse(StoredMessage message, String cause) {
+        fail(message, MessageFailure.refusal(message, cause), MessageTable.ANY_INCARNATION);
+    }
+
+    private void fail(StoredMessage message, MessageFailure failure, long incarnation) {
+        if (table().fail(message, failure, incarnation)) {
+            reports.failed(MessageParts.describe(types, message, failure));
+        }
     }
 
     List<FailedMessage> failed() {

@@ -9,12 +9,14 @@ import io.github.distributedsupervisor.internal.child.Observing;
 import io.github.distributedsupervisor.internal.codec.DefaultCodec;
 import io.github.distributedsupervisor.internal.codec.ValueRules;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
+import io.github.distributedsupervisor.internal.host.FailureReports;
 import io.github.distributedsupervisor.internal.host.HostedChild;
 import io.github.distributedsupervisor.internal.messaging.CallerTransactions;
 import io.github.distributedsupervisor.internal.node.NodePlan;
 import io.github.distributedsupervisor.internal.outbox.SendingNode;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.support.EventDispatcher;
+import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.transactions.MessagePolicies;
@@ -115,7 +117,8 @@ final class LocalNode implements SendingNode {
             current = new LocalDelivery(
                     new LocalChildren(world, types, first.children(), application.strict()),
                     types,
-                    first.messages().copy());
+                    first.messages().copy(),
+                    new FailureReports(LogText.logger(LocalDelivery.class), world.time(), events));
         }
         return current;
     }
@@ -170,9 +173,8 @@ final class LocalNode implements SendingNode {
     }
 
     private void ended(ChildRecord child) {
-        Defaults defaults = settings().behaviour().defaults();
-        if (defaults.includes(Defaults.V0_5) && child.transactional()) {
-            LocalDelivery.ended(table, child, defaults, time());
+        if (settings().behaviour().defaults().includes(Defaults.V0_5) && child.transactional()) {
+            delivery().ended(child);
         }
     }
 

@@ -29,7 +29,7 @@ public final class FailureReports {
     private final GroupedWarnings warnings;
     private final EventDispatcher events;
 
-    FailureReports(Logger log, Time time, EventDispatcher events) {
+    public FailureReports(Logger log, Time time, EventDispatcher events) {
         this.warnings = new GroupedWarnings(log, time);
         this.log = log;
         this.events = events;

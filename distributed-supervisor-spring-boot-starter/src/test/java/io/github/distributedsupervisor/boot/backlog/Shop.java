@@ -8,6 +8,7 @@ import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.SupervisedChild;
 import io.github.distributedsupervisor.boot.DurableEventListener;
 import io.github.distributedsupervisor.exception.RetryLaterException;
+import io.github.distributedsupervisor.internal.transactions.MessageTable;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -126,7 +127,7 @@ class Shop {
             context.supervisor()
                     .messages()
                     .after(delay)
-                    .to(context.name().substring(0, context.name().indexOf(':')), context.id(), Wallet.class)
+                    .to(MessageTable.typeOf(context.name()), context.id(), Wallet.class)
                     .deposit(amount);
         }
 
