@@ -59,8 +59,8 @@ import java.time.Duration;
  * deadline of a paid order cannot cancel a new order with the same id. A failed message of another sender is refused
  * when its receiver ends, even after a {@code RetryLaterException} or on a node that lacks its method. The other
  * messages go to the next child with that name. With the defaults {@code v0.6}, so does a message whose last failure
- * was a conflict, a time limit, a lost connection or an unavailable receiver, unless it has used more than three
- * attempts.
+ * was an unavailable receiver, or a conflict, a time limit or a lost connection of the database, unless it has used
+ * more than three attempts. The timeout of an HTTP request or of a call to another child is the message's own failure.
  *
  * <p>If a node lacks the method of a message or cannot read its arguments, or the receiver is in quarantine, the
  * message is tried every few seconds. It uses up no attempt, and the later ones wait.
@@ -141,7 +141,8 @@ public interface DurableMessages {
     }
 
     /**
-     * Lets messages wait. They arrive up to a sweep late, and in no order with other messages.
+     * Lets messages wait. They arrive up to a sweep late, and in no order with other messages. A failing message that was
+     * sent earlier to the same receiver still holds them back.
      *
      * @param delay the time from the send on; not negative
      * @return a sender with this delay
