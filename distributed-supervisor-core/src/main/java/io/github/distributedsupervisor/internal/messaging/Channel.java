@@ -128,10 +128,12 @@ final class Channel {
         }
     }
 
+    /** Frees what the message has used before it tells the sender, who may send the next one at once. */
     private void finish(Pending pending, @Nullable Reply reply, @Nullable RuntimeException failure) {
-        if (channels.finish(pending, reply, failure)) {
+        if (pending.markDone()) {
             space.release(pending.size());
             channels.requests.countWaiting(pending, -1);
+            channels.finish(pending, reply, failure);
         }
     }
 

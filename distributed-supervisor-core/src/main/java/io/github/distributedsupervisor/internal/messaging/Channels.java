@@ -150,18 +150,14 @@ public final class Channels {
                 : channels.computeIfAbsent(ChildSpec.checkName(name), each -> new Channel(each, this));
     }
 
-    /** Passes the result to the sender. Returns false when the sender has already got a result. */
-    boolean finish(Pending pending, @Nullable Reply reply, @Nullable RuntimeException failure) {
-        boolean first = true;
+    /** Frees the place of a message that is done, and passes its result to the sender. */
+    void finish(Pending pending, @Nullable Reply reply, @Nullable RuntimeException failure) {
+        inFlight.decrementAndGet();
         try {
-            first = pending.finish(reply, failure);
+            pending.tellSender(reply, failure);
         } catch (Throwable e) {
             FatalError.survived(LOG, "passing a result to the sender of a message", e);
         }
-        if (first) {
-            inFlight.decrementAndGet();
-        }
-        return first;
     }
 
     void countLateReply() {

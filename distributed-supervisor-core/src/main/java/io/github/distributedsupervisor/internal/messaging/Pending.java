@@ -112,16 +112,16 @@ final class Pending {
         return done.get();
     }
 
-    /** Passes the result to the sender. Only the first result counts; returns false for later ones. */
-    boolean finish(@Nullable Reply reply, @Nullable RuntimeException failure) {
-        if (!done.compareAndSet(false, true)) {
-            return false;
-        }
+    /** Returns true only for the first result, which is the one that counts. */
+    boolean markDone() {
+        return done.compareAndSet(false, true);
+    }
+
+    void tellSender(@Nullable Reply reply, @Nullable RuntimeException failure) {
         if (repeatable != null) {
             repeatable.close();
         }
         result.accept(reply, failure);
-        return true;
     }
 
     /** Moves the messages whose deadline has passed to another list. */

@@ -260,6 +260,30 @@ class ChannelsTest {
     }
 
     @Test
+    void aSenderThatHasItsResultFindsTheCapacityFree() {
+        Channels narrow = network.channels(1, 1);
+        long before = narrow.capacity().space().used();
+        long[] usedAtResult = {-1};
+        narrow.send(
+                "room",
+                new Pending(
+                        Envelope.Kind.CALL,
+                        Payload.of("first", new PlainCodec()),
+                        List.of(),
+                        time.nanos() + PATIENCE.toNanos(),
+                        Map.of(),
+                        (reply, failure) -> {
+                            usedAtResult[0] = narrow.capacity().space().used();
+                            narrow.send("room", network.pending("second", PATIENCE));
+                        }));
+
+        network.accept("first");
+
+        assertThat(usedAtResult[0]).isEqualTo(before);
+        assertThat(network.newlySent()).containsExactly("node-1 first 0", "node-1 second 1");
+    }
+
+    @Test
     void refusedMessageUsesNoCapacity() {
         send("a", "b", "c", "d");
         for (int i = 0; i < 10; i++) {
