@@ -197,6 +197,9 @@ public interface SupervisorOperations {
      * called; a run that has begun is finished. The pause is kept when the child restarts or moves and, with a {@link
      * ChildStore}, when all nodes stop.
      *
+     * <p>A new job plans its schedules in the background, after the application is ready. Until then, for example in an
+     * {@code ApplicationRunner}, this method logs a warning and returns false.
+     *
      * @param name the name of the child
      * @return false when there is no such child, or it has no schedules and reminders
      * @throws ChildUnavailableException when this was not done in time; it may still happen

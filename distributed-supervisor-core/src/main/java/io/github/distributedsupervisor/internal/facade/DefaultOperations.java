@@ -22,6 +22,7 @@ import io.github.distributedsupervisor.internal.protocol.NodeRequest.Query;
 import io.github.distributedsupervisor.internal.protocol.NodeRequest.Query.Listing;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
+import io.github.distributedsupervisor.internal.support.LimitedWarnings;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.support.Time;
@@ -82,6 +83,7 @@ final class DefaultOperations implements SupervisorOperations {
     private final CoordinatorClient coordinators;
     private final Settings settings;
     private final Predicate<String> terminate;
+    private final LimitedWarnings warnings;
     final ChildUpdater updater;
 
     /** @param terminate ends the child with this name, and tells whether there was one */
@@ -93,6 +95,7 @@ final class DefaultOperations implements SupervisorOperations {
                 parts.directory(), new PartitionInternals(parts.context().hazelcast()));
         this.coordinators = parts.coordinators();
         this.settings = parts.context().settings();
+        this.warnings = new LimitedWarnings(LOG, parts.context().time(), 10, Duration.ofMinutes(1));
         this.updater = new ChildUpdater(parts, this, coordinators, settings);
     }
 
@@ -349,7 +352,14 @@ final class DefaultOperations implements SupervisorOperations {
 
     @Override
     public boolean pauseSchedules(String name) {
-        return done(new ChildRequest.Pause(ChildSpec.checkName(name)));
+        boolean done = done(new ChildRequest.Pause(ChildSpec.checkName(name)));
+        if (!done && parts.types().declares(name)) {
+            warnings.warn(
+                    "node '" + parts.directory().localNode().name() + "' has not paused '" + name
+                            + "', because that child has ended or has no schedules. A new job plans its schedules only after the"
+                            + " application is ready, so pause it later. To keep a job off from the start, use @Scheduled(cron = \"-\")");
+        }
+        return done;
     }
 
     @Override

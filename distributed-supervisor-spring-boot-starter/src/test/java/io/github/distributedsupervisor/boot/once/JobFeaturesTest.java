@@ -29,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.mockito.Mockito;
 import org.slf4j.MDC;
 import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.ApplicationRunner;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnExpression;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.task.ThreadPoolTaskSchedulerCustomizer;
@@ -206,8 +207,28 @@ class JobFeaturesTest {
         tasks.postProcessBeforeDestruction(context.getBean(Failing.class), "failing");
         assertThat(StringUtils.countOccurrencesOf(log.getAll(), warning)).isEqualTo(2);
 
-        assertThat(context.getBean(DistributedSupervisor.class).operations().pauseSchedules("failing"))
-                .isTrue();
+        await().until(() ->
+                context.getBean(DistributedSupervisor.class).operations().pauseSchedules("failing"));
+    }
+
+    static class PausedTooEarly extends Failing {
+        @Bean
+        ApplicationRunner pause(DistributedSupervisor supervisor) {
+            return arguments -> SEEN.add("paused: " + supervisor.operations().pauseSchedules("failing"));
+        }
+    }
+
+    @Test
+    void aPauseBeforeANewJobHasItsSchedulesIsReported(CapturedOutput log) {
+        DistributedSupervisor supervisor =
+                applications.start(PausedTooEarly.class).getBean(DistributedSupervisor.class);
+
+        awaitFirst("paused: false");
+        assertThat(log).containsOnlyOnce("has not paused 'failing'");
+        await().until(() -> supervisor.operations().pauseSchedules("failing"));
+
+        assertThat(supervisor.operations().pauseSchedules("misspelt")).isFalse();
+        assertThat(log).doesNotContain("has not paused 'misspelt'");
     }
 
     @Test
