@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.distributedsupervisor.exception.StreamEndedException.Reason;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.Flow;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.SubmissionPublisher;
 import java.util.stream.IntStream;
@@ -107,7 +108,9 @@ class SlowSubscribersTest {
     @Test
     void childThatWaitsForItsPublisherIsNeverStuck() {
         Stage stage = theatre.start(1);
-        SubmissionPublisher<Integer> publisher = new SubmissionPublisher<>();
+        // with the common pool, submit may deliver the elements itself instead of waiting
+        SubmissionPublisher<Integer> publisher =
+                new SubmissionPublisher<>(task -> new Thread(task).start(), Flow.defaultBufferSize());
         Flux<Object> shared = stage.stream(script(child -> JdkFlowAdapter.flowPublisherToFlux(publisher)));
         String burst = script(child -> Flux.range(0, 5_000).subscribe(publisher::submit));
         Viewer viewer = Viewer.of(shared, 5_000);
