@@ -8,10 +8,7 @@ import io.github.distributedsupervisor.exception.ChildUnavailableException;
 import io.github.distributedsupervisor.exception.MailboxFullException;
 import io.github.distributedsupervisor.exception.OutcomeUnknownException;
 import io.github.distributedsupervisor.exception.SupervisorException;
-import io.github.distributedsupervisor.internal.child.PlainCodec;
 import io.github.distributedsupervisor.internal.messaging.HandDrivenNetwork.Sent;
-import io.github.distributedsupervisor.internal.protocol.Envelope;
-import io.github.distributedsupervisor.internal.protocol.Payload;
 import io.github.distributedsupervisor.internal.protocol.Reply;
 import java.time.Duration;
 import java.util.List;
@@ -211,14 +208,7 @@ class ChannelsTest {
     @Test
     void refusalAfterTimeoutCountsAsLate() {
         channels.send(
-                "room",
-                new Pending(
-                        Envelope.Kind.CALL,
-                        Payload.of("first", new PlainCodec()),
-                        List.of(),
-                        time.nanos() + PATIENCE.toNanos(),
-                        Map.of(),
-                        (reply, failure) -> network.reply("second", OUT_OF_ORDER)));
+                "room", network.pending("first", PATIENCE, (reply, failure) -> network.reply("second", OUT_OF_ORDER)));
         send("second");
         time.pass(PATIENCE.plus(A_PAUSE));
 
@@ -264,18 +254,10 @@ class ChannelsTest {
         Channels narrow = network.channels(1, 1);
         long before = narrow.capacity().space().used();
         long[] usedAtResult = {-1};
-        narrow.send(
-                "room",
-                new Pending(
-                        Envelope.Kind.CALL,
-                        Payload.of("first", new PlainCodec()),
-                        List.of(),
-                        time.nanos() + PATIENCE.toNanos(),
-                        Map.of(),
-                        (reply, failure) -> {
-                            usedAtResult[0] = narrow.capacity().space().used();
-                            narrow.send("room", network.pending("second", PATIENCE));
-                        }));
+        narrow.send("room", network.pending("first", PATIENCE, (reply, failure) -> {
+            usedAtResult[0] = narrow.capacity().space().used();
+            narrow.send("room", network.pending("second", PATIENCE));
+        }));
 
         network.accept("first");
 

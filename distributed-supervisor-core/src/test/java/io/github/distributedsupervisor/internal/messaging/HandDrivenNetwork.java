@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -64,12 +65,15 @@ final class HandDrivenNetwork implements Channels.Wire, Whereabouts {
     }
 
     Pending pending(String text, Duration timeout) {
-        long deadline = time.nanos() + timeout.toNanos();
-        Payload payload = Payload.of(text, CODEC);
-        return new Pending(Envelope.Kind.CALL, payload, List.of(), deadline, Map.of(), (reply, failure) -> {
+        return pending(text, timeout, (reply, failure) -> {
             Object before = outcomes.put(text, reply != null ? reply : failure);
             assertThat(before).as("an earlier outcome of " + text).isNull();
         });
+    }
+
+    Pending pending(String text, Duration timeout, BiConsumer<Reply, RuntimeException> result) {
+        long deadline = time.nanos() + timeout.toNanos();
+        return new Pending(Envelope.Kind.CALL, Payload.of(text, CODEC), List.of(), deadline, Map.of(), result);
     }
 
     static CompletableFuture<Found> completed(Found found) {

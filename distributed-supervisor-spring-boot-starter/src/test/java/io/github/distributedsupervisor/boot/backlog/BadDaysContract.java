@@ -26,6 +26,7 @@ import java.util.function.LongSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.dao.CannotAcquireLockException;
@@ -273,33 +274,22 @@ abstract class BadDaysContract extends ShopUnderTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "conflict, true, 14",
-        "timeout, true, 14",
-        "timeout, false, 14",
-        "crash, true, 1",
-        "retry later, false, 1"
-    })
-    void onlyItsOwnFailureKeepsAMessageFromTheSuccessor(String failure, boolean byItself, long balance) {
+    @MethodSource(FailureBeforeEnd.ALL)
+    void onlyItsOwnFailureKeepsAMessageFromTheSuccessor(FailureBeforeEnd given) {
         providerDoes((node, address) -> {
-            throw switch (failure) {
-                case "conflict" -> new CannotAcquireLockException("locked");
-                case "timeout" -> new QueryTimeoutException("too slow");
-                case "crash" -> new IllegalStateException("a bug");
-                default -> new RetryLaterException("not paid yet");
-            };
+            throw given.failure();
         });
         send("purse").deposit(13);
         awaitDelayedRetry();
         providerDoes((node, address) -> {});
 
-        end("purse", byItself);
+        end("purse", given.byItself());
         send("purse").deposit(1);
         jdbc.update("update supervised_message set retry_at = 1 where retry_at > 1");
 
         await().until(() -> operations.backlog().due() == 0);
-        assertThat(call("purse").balance()).isEqualTo(balance);
-        assertThat(operations.failed(9)).hasSize(balance == 1 ? 1 : 0);
+        assertThat(call("purse").balance()).isEqualTo(given.balance());
+        assertThat(operations.failed(9)).hasSize(given.balance() == 1 ? 1 : 0);
     }
 
     @Test

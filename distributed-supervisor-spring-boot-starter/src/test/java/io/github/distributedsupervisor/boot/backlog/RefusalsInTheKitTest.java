@@ -7,7 +7,6 @@ import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.SupervisedChild;
 import io.github.distributedsupervisor.boot.MessageSetAsideEvent;
 import io.github.distributedsupervisor.boot.backlog.Shop.Wallet;
-import io.github.distributedsupervisor.exception.RetryLaterException;
 import io.github.distributedsupervisor.operations.FailedMessage;
 import io.github.distributedsupervisor.operations.FailedMessage.Status;
 import io.github.distributedsupervisor.test.AutoConfigureTestSupervisor;
@@ -19,14 +18,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.event.EventListener;
-import org.springframework.dao.CannotAcquireLockException;
-import org.springframework.dao.QueryTimeoutException;
 import org.springframework.test.annotation.DirtiesContext;
 
 /** A test without a cluster gets the same results as the real nodes of {@link BadDaysContract}. */
@@ -74,30 +71,19 @@ class RefusalsInTheKitTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "conflict, true, 14",
-        "timeout, true, 14",
-        "timeout, false, 14",
-        "crash, true, 1",
-        "retry later, false, 1"
-    })
-    void onlyItsOwnFailureKeepsAMessageFromTheSuccessor(String failure, boolean byItself, long balance) {
+    @MethodSource(FailureBeforeEnd.ALL)
+    void onlyItsOwnFailureKeepsAMessageFromTheSuccessor(FailureBeforeEnd given) {
         Wallet calls = supervisor.entity("purse", "1", Wallet.class);
         Wallet messages = supervisor.messages().to("purse", "1", Wallet.class);
         Shop.provider = (node, address) -> {
-            throw switch (failure) {
-                case "conflict" -> new CannotAcquireLockException("locked");
-                case "timeout" -> new QueryTimeoutException("too slow");
-                case "crash" -> new IllegalStateException("a bug");
-                default -> new RetryLaterException("not paid yet");
-            };
+            throw given.failure();
         };
         messages.deposit(13);
         test.advance(Duration.ofSeconds(10));
         assertThat(test.failedMessages()).hasSize(1);
         Shop.provider = (node, address) -> {};
 
-        if (byItself) {
+        if (given.byItself()) {
             calls.close();
         } else {
             supervisor.terminateChild("purse:1");
@@ -105,8 +91,8 @@ class RefusalsInTheKitTest {
         messages.deposit(1);
         test.advance(Duration.ofHours(2));
 
-        assertThat(calls.balance()).isEqualTo(balance);
-        assertThat(test.failedMessages()).hasSize(balance == 1 ? 1 : 0);
+        assertThat(calls.balance()).isEqualTo(given.balance());
+        assertThat(test.failedMessages()).hasSize(given.balance() == 1 ? 1 : 0);
         awaitAnAlertForEachFailedMessage();
     }
 
