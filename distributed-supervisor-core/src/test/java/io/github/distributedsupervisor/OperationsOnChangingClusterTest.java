@@ -109,21 +109,21 @@ class OperationsOnChangingClusterTest {
     @Test
     void drainedNodeThatIsLeftAloneNamesTheRemedy() {
         try (TestCluster cluster = TestCluster.of(2, builder -> builder.callTimeout(Duration.ofSeconds(1)))) {
-            cluster.startCounters(1);
+            cluster.startCounters(20);
+            await().until(cluster::settledWherePlaced);
             DistributedSupervisor first = cluster.first();
-            String child = first.children().keySet().iterator().next();
+            // a node that is left alone before it has given up a child cancels its drain
+            assertThat(first.localChildren()).isNotEmpty();
             SupervisorNode drained = first.nodes().get(0);
             first.operations().drain(drained);
-            await().until(() -> first.operations().local().leaving()
-                    && first.localChildren().isEmpty()
-                    && cluster.allRunning());
+            await().until(() -> first.localChildren().isEmpty() && cluster.allRunning());
 
             cluster.nodes.get(1).supervisor().close();
 
             await().untilAsserted(() ->
-                    assertThatThrownBy(() -> first.call(child, "get")).hasMessageContaining("'undrain'"));
+                    assertThatThrownBy(() -> first.call("counter-0", "get")).hasMessageContaining("'undrain'"));
             first.operations().undrain(drained);
-            await().until(() -> first.localChildren().size() == 1);
+            await().until(() -> first.localChildren().size() == 20);
         }
     }
 
