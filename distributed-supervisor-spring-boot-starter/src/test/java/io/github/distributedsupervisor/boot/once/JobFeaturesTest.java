@@ -12,6 +12,7 @@ import java.time.Clock;
 import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
@@ -229,6 +230,30 @@ class JobFeaturesTest {
 
         assertThat(supervisor.operations().pauseSchedules("misspelt")).isFalse();
         assertThat(log).doesNotContain("has not paused 'misspelt'");
+    }
+
+    static class Switched {
+        @Scheduled(cron = "${cron}")
+        @OncePerCluster("switched")
+        void switched() {
+            SEEN.add("switched");
+        }
+
+        @Scheduled(cron = "* * * * * *")
+        @OncePerCluster("other")
+        void other() {
+            SEEN.add("other");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, -, false", "true, -, false", "false, * * * * * *, true", "true, * * * * * *, true"})
+    void aDashKeepsAJobOffFromTheStart(boolean supervised, String cron, boolean runs) {
+        applications.start(supervised, Switched.class, "cron=" + cron);
+
+        await().until(() -> Collections.frequency(SEEN, "other") >= 3 && (!runs || SEEN.contains("switched")));
+
+        assertThat(SEEN.contains("switched")).isEqualTo(runs);
     }
 
     @Test
