@@ -112,7 +112,7 @@ class OperationsOnChangingClusterTest {
             cluster.startCounters(20);
             await().until(cluster::settledWherePlaced);
             DistributedSupervisor first = cluster.first();
-            // a node that is left alone before it has given up a child cancels its drain
+            // without a child to give up, the next wait could end before the drain has begun
             assertThat(first.localChildren()).isNotEmpty();
             SupervisorNode drained = first.nodes().get(0);
             first.operations().drain(drained);

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.boot.applications.Applications;
+import io.github.distributedsupervisor.operations.SupervisorOperations;
 import jakarta.validation.ConstraintViolationException;
 import jakarta.validation.constraints.Size;
 import java.time.Clock;
@@ -30,7 +31,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.mockito.Mockito;
 import org.slf4j.MDC;
 import org.springframework.beans.factory.annotation.Value;
-import org.springframework.boot.ApplicationRunner;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnExpression;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.task.ThreadPoolTaskSchedulerCustomizer;
@@ -43,6 +43,7 @@ import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.SmartLifecycle;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Scope;
@@ -212,10 +213,26 @@ class JobFeaturesTest {
                 context.getBean(DistributedSupervisor.class).operations().pauseSchedules("failing"));
     }
 
-    static class PausedTooEarly extends Failing {
-        @Bean
-        ApplicationRunner pause(DistributedSupervisor supervisor) {
-            return arguments -> SEEN.add("paused: " + supervisor.operations().pauseSchedules("failing"));
+    /** Starts after the supervisor, and before the context is refreshed and jobs may plan their schedules. */
+    static class PausedTooEarly extends Failing implements SmartLifecycle {
+        private final SupervisorOperations operations;
+
+        PausedTooEarly(DistributedSupervisor supervisor) {
+            operations = supervisor.operations();
+        }
+
+        @Override
+        public void start() {
+            SEEN.add("misspelt: " + operations.pauseSchedules("misspelt"));
+            SEEN.add("paused: " + operations.pauseSchedules("failing"));
+        }
+
+        @Override
+        public void stop() {}
+
+        @Override
+        public boolean isRunning() {
+            return false;
         }
     }
 
@@ -224,12 +241,9 @@ class JobFeaturesTest {
         DistributedSupervisor supervisor =
                 applications.start(PausedTooEarly.class).getBean(DistributedSupervisor.class);
 
-        awaitFirst("paused: false");
-        assertThat(log).containsOnlyOnce("has not paused 'failing'");
+        awaitFirst("misspelt: false", "paused: false");
+        assertThat(log).containsOnlyOnce("has not paused 'failing'").doesNotContain("has not paused 'misspelt'");
         await().until(() -> supervisor.operations().pauseSchedules("failing"));
-
-        assertThat(supervisor.operations().pauseSchedules("misspelt")).isFalse();
-        assertThat(log).doesNotContain("has not paused 'misspelt'");
     }
 
     static class Switched {
