@@ -197,8 +197,8 @@ public interface SupervisorOperations {
      * called; a run that has begun is finished. The pause is kept when the child restarts or moves and, with a {@link
      * ChildStore}, when all nodes stop.
      *
-     * <p>A new job plans its schedules in the background, after the application is ready. Until then, for example in an
-     * {@code ApplicationRunner}, this method logs a warning and returns false.
+     * <p>A new job plans its schedules in the background, so a call from an {@code ApplicationRunner} can come too early.
+     * This method then returns false, and logs a warning if this node declares the job. Repeat the call until it returns true.
      *
      * @param name the name of the child
      * @return false when there is no such child, or it has no schedules and reminders

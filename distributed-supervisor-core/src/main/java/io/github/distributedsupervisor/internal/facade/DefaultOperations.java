@@ -354,10 +354,10 @@ final class DefaultOperations implements SupervisorOperations {
     public boolean pauseSchedules(String name) {
         boolean done = done(new ChildRequest.Pause(ChildSpec.checkName(name)));
         if (!done && parts.types().declares(name)) {
-            warnings.warn(
-                    "node '" + parts.directory().localNode().name() + "' has not paused '" + name
-                            + "', because that child has ended or has no schedules. A new job plans its schedules only after the"
-                            + " application is ready, so pause it later. To keep a job off from the start, use @Scheduled(cron = \"-\")");
+            warnings.warn("node '" + parts.directory().localNode().name() + "' has not paused '" + name
+                    + "', because that child is not running or has no schedules. A new job plans its schedules in the"
+                    + " background, so repeat the call until it returns true; the job may run before then. To keep a"
+                    + " job off from the start, use @Scheduled(cron = \"-\")");
         }
         return done;
     }
