@@ -198,7 +198,8 @@ public interface SupervisorOperations {
      * ChildStore}, when all nodes stop.
      *
      * <p>A new job plans its schedules in the background, so a call from an {@code ApplicationRunner} can come too early.
-     * This method then returns false, and logs a warning if this node declares the job. Repeat the call until it returns true.
+     * This method then returns false, and logs a warning if this node declares the job. Repeat the call for a few seconds
+     * at most, because it stays false for a job that has ended. Any job can begin a run before a runner pauses it.
      *
      * @param name the name of the child
      * @return false when there is no such child, or it has no schedules and reminders

@@ -356,7 +356,7 @@ final class DefaultOperations implements SupervisorOperations {
         if (!done && parts.types().declares(name)) {
             warnings.warn("node '" + parts.directory().localNode().name() + "' has not paused '" + name
                     + "', because that child is not running or has no schedules. A new job plans its schedules in the"
-                    + " background, so repeat the call until it returns true; the job may run before then. To keep a"
+                    + " background, so repeat the call for a few seconds; the job may run meanwhile. To keep a"
                     + " job off from the start, use @Scheduled(cron = \"-\")");
         }
         return done;
