@@ -19,13 +19,17 @@ class PauseIT {
     @Test
     void replacedInstancesHandleNothingAfterPause() throws Exception {
         Random random = new Random(Scenario.SEED);
-        try (FaultCluster cluster = Scenario.named("pause").withQuorum().start()) {
+        Scenario scenario = Scenario.named("pause").withQuorum();
+        try (FaultCluster cluster = scenario.start()) {
             cluster.startChildren();
             cluster.loadAll(random.nextLong());
             long fewestRefused = Long.MAX_VALUE;
             for (int round = 1; round <= ROUNDS; round++) {
                 int victim = random.nextInt(cluster.size());
                 cluster.awaitSpread();
+                // TAKEN_OVER is for a node whose lease all others have confirmed. They can refuse a node that has just
+                // joined for 4/3 of a lease, and report this nowhere; see the package quorum.
+                Thread.sleep(scenario.lease.multipliedBy(2).toMillis());
                 long refused = cluster.ledger().refused();
                 cluster.pause(victim);
                 Thread.sleep(PAUSE_MILLIS);
