@@ -38,6 +38,11 @@
  * no new child is created either, because the lost node may have created one of the same name. A node that has just
  * started knows no earlier renewals, and so acts as if it had just confirmed every lease.
  *
+ * <p>The promise covers every node that is not a member at that time, and nodes also make it when they start. So they
+ * can refuse a node that joins within the next 4/3 of a lease. If this node is lost before they have confirmed it, they
+ * wait for 4/3 of a lease after its removal, however long it has been silent. A refused request cannot count as a
+ * confirmation: the node learns nothing from the refusal, and may still renew its lease with a smaller quorum.
+ *
  * <p>A node that is cut off still has its lease for a moment, and what it writes then may be lost. So checkpoints,
  * starts, terminations and the actions of operators are answered only after the lease was confirmed once more. A read
  * that began without a lease is retried when the lease is back.
