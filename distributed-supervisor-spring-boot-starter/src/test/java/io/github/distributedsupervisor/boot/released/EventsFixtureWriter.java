@@ -180,11 +180,13 @@ final class EventsFixtureWriter {
     }
 
     public static void main(String[] arguments) throws Exception {
+        write(Path.of(arguments[0]), mode("v0.5"));
+    }
+
+    static void write(Path directory, String... mode) throws Exception {
         Awaitility.doNotCatchUncaughtExceptionsByDefault(); // a node passes fatal errors on
         FixtureWriter.writeWithBeans(
-                Path.of(arguments[0]),
-                node -> assertThatCode(() -> ship(node)).doesNotThrowAnyException(),
-                mode("v0.5"));
+                directory, node -> assertThatCode(() -> ship(node)).doesNotThrowAnyException(), mode);
     }
 
     private static void ship(ApplicationContext node) throws Refused {
