@@ -58,7 +58,6 @@ final class NodeCommands {
             case "start" -> start(Integer.parseInt(words[1]), Integer.parseInt(words[2]));
             case "status" -> status();
             case "build" -> "released=" + (isReleased() ? 1 : 0);
-            case "unconverted" -> "records=" + supervisor.operations().unconvertedRecords();
             case "safe" -> "safe=" + (hazelcast.getPartitionService().isClusterSafe() ? 1 : 0);
             case "load", "load-commits" ->
                 load(

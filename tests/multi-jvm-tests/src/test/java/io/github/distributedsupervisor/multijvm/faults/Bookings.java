@@ -52,7 +52,7 @@ final class Bookings implements AutoCloseable {
         sql.query(BookingSql.of(cluster.database.url()).tables());
         cluster.addOption("-Dspring.main.sources=" + BookingApplication.class.getName());
         cluster.addOption("-D" + BookingApplication.SOCKETS + "=" + sockets);
-        Stream.of("call-timeout=10s", "restart.max-restarts=0", "cluster.heartbeat-timeout=8s", "defaults=v0.6")
+        Stream.of("call-timeout=10s", "restart.max-restarts=0", "cluster.heartbeat-timeout=8s")
                 .forEach(setting -> cluster.addOption("-Ddistributed-supervisor." + setting));
     }
 

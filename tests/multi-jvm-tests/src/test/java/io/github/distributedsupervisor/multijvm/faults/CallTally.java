@@ -1,7 +1,5 @@
 package io.github.distributedsupervisor.multijvm.faults;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -44,17 +42,6 @@ record CallTally(List<NodeProcess> nodes, Path directory, List<String> names) {
             }
         }
         return acknowledged;
-    }
-
-    /** Each acknowledged increment was counted, and none twice. Only one whose outcome is unknown may count in addition. */
-    void assertCountedOnce(Map<String, Long> counts) throws IOException {
-        long surplus = 0;
-        for (Map.Entry<String, Long> each : acknowledged().entrySet()) {
-            assertThat(counts.get(each.getKey())).as(each.getKey()).isGreaterThanOrEqualTo(each.getValue());
-            surplus += counts.get(each.getKey()) - each.getValue();
-        }
-        assertThat(calls().get("failed")).as("failed calls").isZero();
-        assertThat(surplus).isLessThanOrEqualTo(calls().get("unknown"));
     }
 
     private static void addNumbers(Path file, Map<String, Long> numbers) throws IOException {

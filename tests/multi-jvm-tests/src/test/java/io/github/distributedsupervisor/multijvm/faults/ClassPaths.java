@@ -1,5 +1,7 @@
 package io.github.distributedsupervisor.multijvm.faults;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.File;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -9,13 +11,8 @@ import java.util.stream.Stream;
 /** The class paths with which nodes are launched. */
 final class ClassPaths {
 
-    /** The jars that {@code .ci/release} builds. */
-    static final Path RELEASE = Path.of("../../.releases", System.getProperty("faults.release", "f4f6c828"));
-
-    static final Path BEFORE_ROWS = Path.of("../../.releases/2260b4f0");
-    static final Path BEFORE_TRANSACTIONS = Path.of("../../.releases/bf1dc271");
-    static final Path BEFORE_LISTENERS = Path.of("../../.releases/129bf865");
-    static final Path LAST_RELEASE = Path.of("../../.releases/ee0d7997");
+    /** The jars of 0.6.0, which {@code .ci/release} builds. */
+    private static final Path LAST_RELEASE = Path.of("../../.releases/96f325e4");
 
     /** What the accounts example brings along. Spring Boot would set it up in all other nodes too. */
     private static final String JPA =
@@ -35,10 +32,11 @@ final class ClassPaths {
         return join(entries().map(each -> each.matches(".*/hazelcast-[0-9.]+\\.jar") ? jar.toString() : each));
     }
 
-    /** The core and the starter of a release, and the libraries of that core. */
-    static String withRelease(Path jars) {
+    /** The core and the starter of the last release, and the libraries of that core. */
+    static String withLastRelease() {
+        assertThat(LAST_RELEASE).as("the jars that .ci/release builds").isDirectory();
         return join(Stream.concat(
-                Stream.of(jars.toAbsolutePath() + File.separator + "*"),
+                Stream.of(LAST_RELEASE.toAbsolutePath() + File.separator + "*"),
                 entries().filter(each -> !each.matches(".*distributed-supervisor-(core|spring-boot-starter).*"))));
     }
 

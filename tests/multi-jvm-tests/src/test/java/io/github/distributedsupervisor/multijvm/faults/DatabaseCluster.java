@@ -3,22 +3,17 @@ package io.github.distributedsupervisor.multijvm.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.github.distributedsupervisor.Defaults;
-import io.github.distributedsupervisor.RecordsUnderTest;
 import io.github.distributedsupervisor.multijvm.faults.Referee.Gap;
 import io.github.distributedsupervisor.multijvm.faults.Referee.Overlap;
 import io.github.distributedsupervisor.operations.NodeRole.Kind;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * A {@link FaultCluster} of {@link DatabaseNode}s whose database lists the nodes that may run children. Each node is
@@ -31,7 +26,10 @@ final class DatabaseCluster implements AutoCloseable {
 
     private static final Duration PATIENCE = Duration.ofSeconds(90);
     private static final Duration POLL = Duration.ofMillis(200);
-    private static final List<String> RECORDS = List.of("-D" + RecordsUnderTest.SETTING);
+
+    /** The set-up that the last release recommends. */
+    private static final List<String> OF_LAST_RELEASE =
+            List.of("defaults=v0.6", "cluster.type=database", "cluster.name=shop", "store.initialize-schema=always");
 
     final FaultNetwork network;
     final FaultDatabase database;
@@ -41,8 +39,7 @@ final class DatabaseCluster implements AutoCloseable {
     private final List<String> options = new ArrayList<>();
     private Duration tolerance = DEFAULT_TOLERANCE;
     private int jobs;
-    private boolean implied;
-    private List<String> recordsSetting = RECORDS;
+    private List<String> setUp = OF_LAST_RELEASE;
 
     private DatabaseCluster(Scenario scenario, FaultNetwork network, FaultDatabase database) throws IOException {
         this.scenario = scenario;
@@ -90,32 +87,15 @@ final class DatabaseCluster implements AutoCloseable {
         options.add(option);
     }
 
-    /** The nodes that are launched from now on have these defaults, v0.4 or later, and no setting that they imply. */
-    void useDefaults(Defaults defaults) {
-        addOption("-Ddistributed-supervisor.defaults=" + defaults);
-        implied = RecordsUnderTest.IN_DATABASE;
-    }
-
-    void useHeap(String most) {
-        scenario.heap(most);
-    }
-
-    void useRelease(Path jars) {
-        processes.useRelease(jars);
-        boolean knowsRows = List.of(
-                        ClassPaths.BEFORE_TRANSACTIONS, ClassPaths.BEFORE_LISTENERS, ClassPaths.LAST_RELEASE)
-                .contains(jars);
-        recordsSetting = knowsRows ? RECORDS : List.of();
+    /** The nodes that are launched from now on are of the last release, in its recommended set-up. */
+    void useLastRelease() {
+        processes.useLastRelease();
+        setUp = OF_LAST_RELEASE;
     }
 
     void useTheBuild() {
         processes.useTheBuild();
-        recordsSetting = RECORDS;
-    }
-
-    /** Until {@link #useTheBuild} is called. */
-    void omitRecordsSetting() {
-        recordsSetting = List.of();
+        setUp = OF_LAST_RELEASE;
     }
 
     /** Whether the list says that the rows own the children. */
@@ -135,42 +115,24 @@ final class DatabaseCluster implements AutoCloseable {
     /** Launches these nodes at once, and waits until their applications have started. */
     void start(int... indexes) throws Exception {
         for (int index : indexes) {
-            launch(
-                    index,
-                    "cluster.type=database",
+            List<String> settings = new ArrayList<>(setUp);
+            settings.addAll(List.of(
                     "cluster.interface=auto",
                     "cluster.outage-tolerance=" + tolerance.toSeconds() + "s",
-                    "cluster.lock-directory=" + processes.directory().resolve("locks-" + index));
+                    "cluster.lock-directory=" + processes.directory().resolve("locks-" + index)));
+            launch(index, settings);
         }
         awaitReady(indexes);
     }
 
-    /** Like {@link #start}, but the nodes have a list of addresses, and use the database only as their store. */
-    void startWithAddresses(int... indexes) throws Exception {
-        List<String> members = IntStream.of(indexes).mapToObj(network::address).toList();
-        for (int index : indexes) {
-            launch(
-                    index,
-                    "cluster.interface=" + network.address(index),
-                    "cluster.members=" + String.join(",", members));
-        }
-        awaitReady(indexes);
-    }
-
-    private void launch(int index, String... settings) throws IOException {
-        List<String> all = new ArrayList<>();
-        if (!implied) {
-            all.addAll(recordsSetting);
-            all.add("-Ddistributed-supervisor.store.type=jdbc");
-        }
-        all.addAll(List.of(
+    private void launch(int index, List<String> settings) throws IOException {
+        List<String> all = new ArrayList<>(List.of(
+                "-Dspring.application.name=shop",
                 "-Dspring.main.web-application-type=none",
                 "-Dmanagement.health.supervisor-readiness.enabled=true",
-                "-Dspring.datasource.url=" + database.url()));
-        Stream.concat(
-                        Stream.of("store.initialize-schema=always", "cluster.name=shop", "node-name=node-" + index),
-                        Stream.of(settings))
-                .forEach(setting -> all.add("-Ddistributed-supervisor." + setting));
+                "-Dspring.datasource.url=" + database.url(),
+                "-Ddistributed-supervisor.node-name=node-" + index));
+        settings.forEach(setting -> all.add("-Ddistributed-supervisor." + setting));
         all.addAll(options);
         processes.launch(index, DatabaseNode.class, all);
     }
@@ -315,9 +277,7 @@ final class DatabaseCluster implements AutoCloseable {
         assertThat(verdict.regressions()).isEmpty();
         assertThat(states.storedAfter(Long.MIN_VALUE)).as("stored checkpoints").isPositive();
         assertThat(states.lostCheckpoints()).isEmpty();
-        assertThat(isMarked())
-                .as("whether the rows own the children")
-                .isEqualTo(RecordsUnderTest.IN_DATABASE && !recordsSetting.isEmpty());
+        assertThat(isMarked()).as("whether the rows own the children").isTrue();
     }
 
     @Override

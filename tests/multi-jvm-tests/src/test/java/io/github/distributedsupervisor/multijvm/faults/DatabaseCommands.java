@@ -50,7 +50,6 @@ final class DatabaseCommands {
             return switch (words[0]) {
                 case "role" -> role();
                 case "member" -> member();
-                case "accept" -> "accepted=" + supervisor.operations().acceptLostNodes();
                 case "commit-all" -> commitAll(Integer.parseInt(words[1]));
                 case "try-call" -> tryCall(words[1]);
                 case "record" -> tallies.record(Long.parseLong(words[1]));
@@ -61,9 +60,6 @@ final class DatabaseCommands {
                             Integer.parseInt(words[3]),
                             Integer.parseInt(words[4]),
                             words.length > 5 ? Duration.ofSeconds(Long.parseLong(words[5])) : TallyCalls.PATIENCE);
-                case "entries" ->
-                    "entries="
-                            + hazelcast.getMap(supervisor.name() + ".children").size();
                 case "local-with" ->
                     "local="
                             + supervisor.localChildren().keySet().stream()

@@ -2,7 +2,6 @@ package io.github.distributedsupervisor.multijvm.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.distributedsupervisor.RecordsUnderTest;
 import io.github.distributedsupervisor.TimeLimits;
 import io.github.distributedsupervisor.multijvm.faults.JobRuns.Counts;
 import io.github.distributedsupervisor.multijvm.faults.JobRuns.Fault;
@@ -13,9 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 
 /**
  * Twenty scheduled methods run once on two nodes that are killed and split. The same methods run with ShedLock on the
@@ -25,11 +22,8 @@ class DatabaseJobsIT {
 
     private static final int ROUNDS = Scenario.rounds(2);
     private static final Duration BETWEEN_FAULTS = Duration.ofSeconds(5);
-    /** A node learns of its drop at its next beat, and the test a moment later. */
-    private static final Duration DROP_NOTICED = Duration.ofSeconds(1);
 
     private final List<Fault> kills = new ArrayList<>();
-    private final List<Fault> drops = new ArrayList<>();
 
     @Test
     void eachRunHappensOnce() throws Exception {
@@ -37,7 +31,6 @@ class DatabaseJobsIT {
     }
 
     @Test
-    @DisabledIfSystemProperty(named = RecordsUnderTest.PROPERTY, matches = "memory")
     void fastFailoverLeavesOnlyShortGaps() throws Exception {
         JobRuns runs = runThroughFaults("fast-jobs", JobNode.Failover.FAST);
         Predicate<String> own = job -> job.startsWith(JobNode.ONCE);
@@ -79,24 +72,20 @@ class DatabaseJobsIT {
         cluster.load(victim);
     }
 
-    /** The loser may begin a run until it learns of its drop. With records in memory, the end of that run is not saved, so it is repeated. */
-    private void split(DatabaseCluster cluster) throws Exception {
+    private static void split(DatabaseCluster cluster) throws Exception {
         runUndisturbed(cluster);
         cluster.network.split(0);
         int loser = cluster.awaitStandbyAmong(0, 1);
-        long dropped = System.nanoTime();
-        drops.add(new Fault(cluster.node(loser).id(), dropped - DROP_NOTICED.toNanos(), dropped));
         cluster.awaitAllRunningOn(1 - loser);
         cluster.network.heal();
     }
 
     /** With ShedLock only a cron expression gives a run a due time, so only those jobs are compared. */
     private JobRuns judgeJobs(FaultCluster processes) throws IOException {
-        List<Fault> faults = Stream.concat(kills.stream(), drops.stream()).toList();
-        JobRuns runs = JobRuns.read(processes.directory(), RecordsUnderTest.IN_DATABASE ? kills : faults);
+        JobRuns runs = JobRuns.read(processes.directory(), kills);
         Counts once = runs.count(job -> job.startsWith(JobNode.ONCE));
         String name = processes.scenario() + "-runs";
-        String verdict = "SCENARIO " + name + " faults=" + faults.size() + " " + once
+        String verdict = "SCENARIO " + name + " faults=" + 2 * ROUNDS + " " + once
                 + "\nSCENARIO " + name + "-cron " + cronRuns(runs, JobNode.ONCE)
                 + "\nSCENARIO " + name + "-cron-shedlock " + cronRuns(runs, JobNode.LOCKED);
         System.out.println(verdict);
@@ -104,11 +93,7 @@ class DatabaseJobsIT {
         assertThat(once.runs()).isPositive();
         assertThat(once.twice()).isZero();
         assertThat(once.skipped()).isEmpty();
-        // a drop excuses a repetition, but no overlap
-        assertThat(JobRuns.read(processes.directory(), kills)
-                        .count(job -> job.startsWith(JobNode.ONCE))
-                        .overlaps())
-                .isZero();
+        assertThat(once.overlaps()).isZero();
         return runs;
     }
 

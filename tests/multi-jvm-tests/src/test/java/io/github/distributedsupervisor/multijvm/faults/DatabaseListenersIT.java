@@ -7,7 +7,6 @@ import static io.github.distributedsupervisor.multijvm.bookings.Point.IN_METHOD;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.github.distributedsupervisor.RecordsUnderTest;
 import io.github.distributedsupervisor.multijvm.bookings.BookingApplication;
 import io.github.distributedsupervisor.multijvm.faults.BookingClients.Call;
 import io.github.distributedsupervisor.multijvm.faults.BookingClients.How;
@@ -19,7 +18,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 
 /** Each committed event has one effect of a transactional listener and at least one run of a plain one, and no other event arrives. */
-@DisabledIfSystemProperty(named = RecordsUnderTest.PROPERTY, matches = "memory")
 class DatabaseListenersIT {
 
     private static final int EVENTS = Integer.getInteger("faults.keyed", 20_000);

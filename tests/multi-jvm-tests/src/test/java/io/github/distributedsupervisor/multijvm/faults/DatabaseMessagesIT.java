@@ -8,7 +8,6 @@ import static io.github.distributedsupervisor.multijvm.bookings.Point.IN_METHOD;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.github.distributedsupervisor.RecordsUnderTest;
 import io.github.distributedsupervisor.multijvm.bookings.BookingApplication;
 import io.github.distributedsupervisor.multijvm.faults.BookingClients.Call;
 import io.github.distributedsupervisor.multijvm.faults.BookingClients.How;
@@ -31,7 +30,6 @@ import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
  * unchanged. When the application's pool turns the deletion of a message into a statement without effect, the checks
  * must fail.
  */
-@DisabledIfSystemProperty(named = RecordsUnderTest.PROPERTY, matches = "memory")
 class DatabaseMessagesIT {
 
     private static final int TRANSFERS = Integer.getInteger("faults.keyed", 20_000);

@@ -3,7 +3,6 @@ package io.github.distributedsupervisor.multijvm.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.github.distributedsupervisor.RecordsUnderTest;
 import org.junit.jupiter.api.Test;
 
 /** A replica that cannot reach the active one is out of service, but never the last one. */
@@ -28,10 +27,8 @@ class DatabaseReadinessIT {
             cluster.node(1).kill();
             await().until(() -> cluster.isReady(2));
             assertThat(cluster.role(2)).containsKey("STANDBY");
-            if (RecordsUnderTest.IN_DATABASE) { // long before the tolerance has passed
-                cluster.awaitRole(2, role -> role.containsKey("WAITING"));
-                assertThat(cluster.isReady(2)).isTrue();
-            }
+            cluster.awaitRole(2, role -> role.containsKey("WAITING")); // long before the tolerance has passed
+            assertThat(cluster.isReady(2)).isTrue();
         }
     }
 }

@@ -2,15 +2,13 @@ package io.github.distributedsupervisor.multijvm.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.multijvm.bookings.BookingApplication;
 import org.junit.jupiter.api.Test;
 
-/** Two replicas under load go from the last release to this build, then to its defaults, and straight back. */
+/** Two replicas under load go from the last release to this build, and back. */
 class DatabaseRollbackIT {
 
-    private static final int ADDRESSES = 8;
-    private static final Defaults OF_RELEASE = Defaults.V0_5;
+    private static final int ADDRESSES = 6;
 
     @Test
     void callsRemindersAndJobsTakeEffectOnce() throws Exception {
@@ -46,27 +44,17 @@ class DatabaseRollbackIT {
     private static void updateAndRollBack(Bookings bookings, Runnable load) throws Exception {
         DatabaseCluster cluster = bookings.cluster;
         BookingFaults deployments = new BookingFaults(bookings);
-        useTheRelease(cluster);
+        cluster.useLastRelease();
         bookings.start(load);
         assertReleased(bookings, true);
 
         cluster.useTheBuild();
         deployments.update();
-        cluster.useDefaults(Defaults.V0_6);
-        deployments.update();
         assertReleased(bookings, false);
 
-        useTheRelease(cluster);
+        cluster.useLastRelease();
         deployments.update();
         assertReleased(bookings, true);
-    }
-
-    private static void useTheRelease(DatabaseCluster cluster) {
-        assertThat(ClassPaths.LAST_RELEASE)
-                .as("the jars that .ci/release builds")
-                .isDirectory();
-        cluster.useRelease(ClassPaths.LAST_RELEASE);
-        cluster.useDefaults(OF_RELEASE);
     }
 
     private static void assertReleased(Bookings bookings, boolean released) throws InterruptedException {

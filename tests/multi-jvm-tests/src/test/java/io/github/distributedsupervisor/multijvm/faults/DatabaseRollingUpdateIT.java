@@ -2,89 +2,81 @@ package io.github.distributedsupervisor.multijvm.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.distributedsupervisor.Defaults;
-import java.nio.file.Path;
+import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** Two replicas of a release are replaced under calls as a Deployment does it: a new one starts, an old one stops. */
+/**
+ * Two replicas of the last release, in its recommended set-up, are replaced under calls by this build, and then by the
+ * release again. As in a Deployment, a new one starts before an old one stops. No call is made twice.
+ */
 class DatabaseRollingUpdateIT {
 
-    /** In the recommended set-up. A node with the newest defaults meets both builds with the earlier ones. */
-    @Test
-    void fromTheLastRelease() throws Exception {
-        updateAndRaiseDefaults(ClassPaths.LAST_RELEASE, Defaults.V0_5);
-    }
+    /** Each node makes this many calls before and after each replacement. */
+    private static final int CALLS = 20;
 
     @Test
-    void fromTheReleaseBeforeListeners() throws Exception {
-        updateAndRaiseDefaults(ClassPaths.BEFORE_LISTENERS, Defaults.V0_4);
-    }
+    void updateFromTheLastReleaseAndBackFailsNoCall() throws Exception {
+        try (DatabaseCluster cluster = DatabaseCluster.create("rolling-update", 6)) {
+            cluster.useLastRelease();
+            cluster.start(0, 1);
+            assertReleased(cluster, true, 0, 1);
+            cluster.awaitActive(0, 1);
+            cluster.startChildren(0);
+            cluster.load(0, 1);
 
-    private static void updateAndRaiseDefaults(Path release, Defaults ofRelease) throws Exception {
-        try (DatabaseCluster cluster = clusterOf(release, 5)) {
-            cluster.useDefaults(ofRelease);
-            startRelease(cluster);
-
+            cluster.useTheBuild();
             replace(cluster, 0);
-            cluster.useDefaults(Defaults.V0_6);
             replace(cluster, 1);
+            assertReleased(cluster, false, 2, 3);
+
+            cluster.useLastRelease();
             replace(cluster, 2);
+            replace(cluster, 3);
+            assertReleased(cluster, true, 4, 5);
 
-            judge(cluster);
+            cluster.judge(1);
+            assertThat(cluster.states().statesNotKept()).isEmpty();
+            assertEachCallCountedOnce(cluster, 5);
         }
     }
 
-    @Test
-    void fromTheReleaseBeforeTransactions() throws Exception {
-        updateWithoutDefaults(ClassPaths.BEFORE_TRANSACTIONS);
-    }
-
-    @Test
-    void fromTheReleaseBeforeRows() throws Exception {
-        updateWithoutDefaults(ClassPaths.BEFORE_ROWS);
-    }
-
-    private static void updateWithoutDefaults(Path release) throws Exception {
-        try (DatabaseCluster cluster = clusterOf(release, 4)) {
-            startRelease(cluster);
-            replace(cluster, 0);
-            replace(cluster, 1);
-            judge(cluster);
-        }
-    }
-
-    private static DatabaseCluster clusterOf(Path release, int addresses) throws Exception {
-        assertThat(release).as("the jars that .ci/release builds").isDirectory();
-        DatabaseCluster cluster = DatabaseCluster.create("update-from-" + release.getFileName(), addresses);
-        cluster.useRelease(release);
-        return cluster;
-    }
-
-    private static void startRelease(DatabaseCluster cluster) throws Exception {
-        cluster.start(0, 1);
-        for (int node = 0; node < 2; node++) {
-            assertThat(cluster.node(node).ask("build")).containsEntry("released", 1L);
-        }
-        cluster.awaitActive(0, 1);
-        cluster.startChildren(0);
-        cluster.load(0, 1);
-    }
-
-    /** Replaces the older of two nodes with one of this build. */
+    /** Replaces the older of two nodes. */
     private static void replace(DatabaseCluster cluster, int old) throws Exception {
-        cluster.useTheBuild();
         cluster.start(old + 2);
-        assertThat(cluster.node(old + 2).ask("build")).containsEntry("released", 0L);
         cluster.awaitActive(old, old + 1, old + 2);
         cluster.load(old + 2);
+        awaitCalls(cluster, old, old + 1, old + 2);
         cluster.processes.stop(old);
         cluster.awaitSpreadOver(old + 1, old + 2);
+        awaitCalls(cluster, old + 1, old + 2);
         cluster.commitAll(old + 1);
     }
 
-    /** No state was lost, and no child ran twice. */
-    private static void judge(DatabaseCluster cluster) throws Exception {
-        cluster.judge(1);
-        assertThat(cluster.states().statesNotKept()).isEmpty();
+    private static void awaitCalls(DatabaseCluster cluster, int... indexes) throws InterruptedException {
+        Map<Integer, Long> before = new TreeMap<>();
+        for (int index : indexes) {
+            before.put(index, cluster.node(index).ask("status").get("ok"));
+        }
+        before.forEach((index, ok) -> cluster.processes.awaitStatus(index, status -> status.get("ok") >= ok + CALLS));
+    }
+
+    private static void assertReleased(DatabaseCluster cluster, boolean released, int... indexes)
+            throws InterruptedException {
+        for (int index : indexes) {
+            assertThat(cluster.node(index).ask("build")).containsEntry("released", released ? 1L : 0L);
+        }
+    }
+
+    /** Beside the load, each child was called once at the start and once after each of the four replacements. */
+    private static void assertEachCallCountedOnce(DatabaseCluster cluster, int survivor) throws Exception {
+        CallTally tally = cluster.processes.tally();
+        assertThat(tally.calls())
+                .containsEntry("failed", 0L)
+                .containsEntry("unavailable", 0L)
+                .containsEntry("unknown", 0L);
+        Map<String, Long> expected = tally.acknowledged();
+        expected.replaceAll((child, calls) -> calls + 5);
+        assertThat(tally.counts(cluster.node(survivor))).isEqualTo(expected);
     }
 }

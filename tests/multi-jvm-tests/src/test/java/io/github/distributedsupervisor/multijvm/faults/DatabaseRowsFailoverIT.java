@@ -3,17 +3,14 @@ package io.github.distributedsupervisor.multijvm.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.github.distributedsupervisor.RecordsUnderTest;
 import io.github.distributedsupervisor.TimeLimits;
 import io.github.distributedsupervisor.operations.NodeRole.Kind;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 
 /** Durable counters with {@code fastFailover} are soon back, and no replaced instance answers for them. */
-@DisabledIfSystemProperty(named = RecordsUnderTest.PROPERTY, matches = "memory")
 class DatabaseRowsFailoverIT {
 
     private static final int ROUNDS = Scenario.rounds(1);
@@ -133,38 +130,6 @@ class DatabaseRowsFailoverIT {
                     afterAll,
                     Duration.ofSeconds(15));
         }
-    }
-
-    @Test
-    void olderNodeWaitsAndDoesNotKeepThePromise() throws Exception {
-        assertThat(ClassPaths.BEFORE_TRANSACTIONS)
-                .as("the jars that .ci/release builds")
-                .isDirectory();
-        try (DatabaseCluster cluster = DatabaseCluster.create("rows-failover-update", 2, 0)) {
-            Tallies tallies = fastTallies(cluster);
-            cluster.useRelease(ClassPaths.BEFORE_TRANSACTIONS);
-            cluster.start(0);
-            assertThat(cluster.node(0).ask("build")).containsEntry("released", 1L);
-            cluster.awaitActive(0);
-            cluster.useTheBuild();
-            cluster.start(1);
-            cluster.awaitActive(0, 1);
-            startAwake(cluster, tallies, 0, 1);
-            await().untilAsserted(() -> assertThat(promises(cluster))
-                    .isEqualTo(cluster.role(1).get("local"))
-                    .isPositive());
-
-            long killed = System.nanoTime();
-            cluster.node(1).kill();
-
-            assertThat(untilAllAnswer(cluster, 0, killed)).isGreaterThan(DatabaseCluster.LEASE);
-            assertThat(promises(cluster)).isZero();
-        }
-    }
-
-    private static long promises(DatabaseCluster cluster) throws Exception {
-        return cluster.database.number(
-                "select count(*) from supervised_child where position('~fast-failover' in content) > 0");
     }
 
     /** Each counter is 1 afterwards, and each node runs some. */

@@ -2,13 +2,10 @@ package io.github.distributedsupervisor.multijvm.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.distributedsupervisor.RecordsUnderTest;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 
 /** Both nodes read and increment durable counters that fall asleep and wake, while nodes, network and database fail. */
-@DisabledIfSystemProperty(named = RecordsUnderTest.PROPERTY, matches = "memory")
 class DatabaseRowsHistoryIT {
 
     private static final int ROUNDS = Scenario.rounds(2);
@@ -32,7 +29,7 @@ class DatabaseRowsHistoryIT {
                 kill(cluster, tallies);
             }
             awaitWhole(cluster, tallies);
-            assertThat(servers.list()).startsWith(RecordsUnderTest.EMPTY_LIST);
+            assertThat(servers.list()).startsWith("~rows ");
             tallies.assertLinearizable();
         }
     }

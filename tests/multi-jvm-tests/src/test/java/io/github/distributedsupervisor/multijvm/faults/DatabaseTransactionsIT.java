@@ -8,7 +8,6 @@ import static io.github.distributedsupervisor.multijvm.bookings.Point.IN_METHOD;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.github.distributedsupervisor.RecordsUnderTest;
 import io.github.distributedsupervisor.TimeLimits;
 import io.github.distributedsupervisor.multijvm.bookings.BookingApplication;
 import io.github.distributedsupervisor.multijvm.faults.BookingClients.Call;
@@ -47,7 +46,6 @@ import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
  * that counted as a crash would quarantine a child and fail them. They shorten {@code cluster.heartbeat-timeout} to 8
  * s.
  */
-@DisabledIfSystemProperty(named = RecordsUnderTest.PROPERTY, matches = "memory")
 class DatabaseTransactionsIT {
 
     private static final int CALLS = Integer.getInteger("faults.keyed", 20_000);

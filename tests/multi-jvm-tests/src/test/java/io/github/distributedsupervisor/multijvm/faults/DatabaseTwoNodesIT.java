@@ -3,7 +3,6 @@ package io.github.distributedsupervisor.multijvm.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.TimeLimits;
 import io.github.distributedsupervisor.operations.NodeRole.Kind;
 import java.nio.file.Files;
@@ -28,7 +27,6 @@ class DatabaseTwoNodesIT {
     @Test
     void childrenReturnAndNeverRunTwice() throws Exception {
         try (DatabaseCluster cluster = DatabaseCluster.create("two-nodes", 2)) {
-            cluster.useDefaults(Defaults.V0_6);
             cluster.start(0, 1);
             cluster.awaitActive(0, 1);
             cluster.startChildren(0);

@@ -54,37 +54,4 @@ class DatabaseUpgradeIT {
         assertThat(newMinor).isNotEqualTo(oldMinor);
         return cluster.awaySince(began, "from 5." + oldMinor + " to 5." + newMinor);
     }
-
-    /** The steps: roll out the new settings, then call {@code acceptLostNodes()} on one node. */
-    @Test
-    void switchesTheStoredClusterOfTheReleaseToTheDatabase() throws Exception {
-        assertThat(ClassPaths.RELEASE).as("the jars that .ci/release builds").isDirectory();
-        try (DatabaseCluster cluster = DatabaseCluster.create("switch", 4, CHILDREN)) {
-            cluster.useRelease(ClassPaths.RELEASE);
-            cluster.startWithAddresses(0, 1);
-            assertThat(cluster.node(0).ask("build")).containsEntry("released", 1L);
-            cluster.processes.awaitStatus(0, status -> status.get("nodes") == 2);
-            cluster.startChildren(0);
-            cluster.load(0, 1);
-
-            cluster.useTheBuild();
-            long began = System.nanoTime();
-            for (int i = 0; i < 2; i++) {
-                cluster.start(2 + i);
-                cluster.assertStay(Kind.STANDBY, DatabaseCluster.LEASE, 2 + i);
-                assertThat(cluster.isReady(2 + i)).isTrue();
-                cluster.processes.stop(i);
-            }
-            cluster.assertStay(Kind.STANDBY, DatabaseCluster.LEASE, 2, 3);
-
-            long accepted = System.nanoTime();
-            cluster.node(2).ask("accept");
-            cluster.awaitAllRunningOn(2, 3);
-            Duration untilRunning = Duration.ofNanos(System.nanoTime() - accepted);
-            cluster.awaySince(began, "from " + ClassPaths.RELEASE.getFileName());
-            cluster.judge(1);
-            assertThat(cluster.states().statesNotKept()).isEmpty();
-            TimeLimits.check("until all run after the operator's step", untilRunning, Duration.ofSeconds(15));
-        }
-    }
 }

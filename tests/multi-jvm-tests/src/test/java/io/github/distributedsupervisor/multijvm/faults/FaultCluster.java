@@ -58,12 +58,6 @@ final class FaultCluster implements AutoCloseable {
     static FaultCluster start(Scenario scenario) throws Exception {
         FaultCluster cluster = new FaultCluster(scenario);
         try {
-            if (scenario.hazelcast != null) {
-                cluster.useHazelcast(scenario.hazelcast);
-            }
-            if (scenario.release != null) {
-                cluster.useRelease(scenario.release);
-            }
             cluster.launchAll();
         } catch (Throwable e) {
             cluster.close();
@@ -112,9 +106,9 @@ final class FaultCluster implements AutoCloseable {
         classPath = ClassPaths.withHazelcast(jar);
     }
 
-    /** Nodes that are launched from now on use a release, and its libraries. */
-    void useRelease(Path jars) {
-        classPath = ClassPaths.withRelease(jars);
+    /** Nodes that are launched from now on use the last release, and its libraries. */
+    void useLastRelease() {
+        classPath = ClassPaths.withLastRelease();
     }
 
     void useTheBuild() {

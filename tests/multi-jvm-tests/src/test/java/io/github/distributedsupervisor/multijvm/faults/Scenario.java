@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.multijvm.faults;
 
-import java.nio.file.Path;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -31,12 +30,6 @@ final class Scenario {
 
     @Nullable
     FaultNetwork network;
-
-    @Nullable
-    Path hazelcast;
-
-    @Nullable
-    Path release;
 
     private Scenario(String name) {
         this.name = name;
@@ -89,18 +82,6 @@ final class Scenario {
     /** Records are kept in files. */
     Scenario stored() {
         stored = true;
-        return this;
-    }
-
-    /** The nodes use this Hazelcast until {@link FaultCluster#useTheBuild} is called. */
-    Scenario hazelcast(Path jar) {
-        hazelcast = jar;
-        return this;
-    }
-
-    /** The nodes use the jars of this directory until {@link FaultCluster#useTheBuild} is called. */
-    Scenario release(Path jars) {
-        release = jars;
         return this;
     }
 

@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
-/** A durable counter that starts on demand and soon sleeps again. It uses only what release 0.2.0 has too. */
+/** A durable counter that starts on demand and soon sleeps again. */
 @Durable
 class Tally implements Child, Stateful<byte[]> {
 
