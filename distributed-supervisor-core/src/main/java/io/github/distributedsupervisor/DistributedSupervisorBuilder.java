@@ -334,15 +334,10 @@ public final class DistributedSupervisorBuilder extends SupervisorTuning<Distrib
         CallRules calls = CallRules.of(
                 answers,
                 DerivedContext.combine(propagators, derived),
-                new ExceptionClasses(
-                        classLoader,
-                        messagePackages,
-                        exceptionForms,
-                        settings.behaviour().defaults()),
+                new ExceptionClasses(classLoader, messagePackages, exceptionForms),
                 messageCodec,
                 settings.sizeLimits(),
-                OnceRules.of(maxReceiptsSize, settings, store != null),
-                settings.behaviour().defaults());
+                OnceRules.of(maxReceiptsSize, settings, store != null));
         DistributedSupervisor supervisor = SupervisorAssembly.assemble(new NodePlan(
                 hazelcast,
                 name,

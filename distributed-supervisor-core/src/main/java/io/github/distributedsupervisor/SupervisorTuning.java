@@ -1,7 +1,6 @@
 package io.github.distributedsupervisor;
 
 import io.github.distributedsupervisor.exception.MessageTooLargeException;
-import io.github.distributedsupervisor.internal.support.Behaviour;
 import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.support.SizeLimits;
 import io.github.distributedsupervisor.operations.SupervisorOperations;
@@ -10,7 +9,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The settings of a supervisor for times, limits and placement. Each has a default. A setter throws an {@link
@@ -91,10 +89,6 @@ abstract class SupervisorTuning<B extends SupervisorTuning<B>> extends Superviso
     private Duration lease = DEFAULT_LEASE;
     private int historySize = DEFAULT_HISTORY_SIZE;
     private boolean eventsSuppressed;
-    private Defaults defaults = Defaults.V0_2;
-    private @Nullable Boolean applyDeclarations;
-    private @Nullable Boolean expireCasts;
-    private @Nullable Boolean strictValues;
 
     SupervisorTuning() {}
 
@@ -129,64 +123,7 @@ abstract class SupervisorTuning<B extends SupervisorTuning<B>> extends Superviso
                 FAILOVER_SLICE,
                 DIRECT_NODES,
                 eventsSuppressed,
-                behaviour(),
                 maxStreams);
-    }
-
-    private Behaviour behaviour() {
-        Behaviour usual = Behaviour.of(defaults);
-        return new Behaviour(
-                defaults,
-                usual.methodsUseDrainTime(),
-                Objects.requireNonNullElse(applyDeclarations, usual.applyDeclarations()),
-                Objects.requireNonNullElse(expireCasts, usual.expireCasts()),
-                Objects.requireNonNullElse(strictValues, usual.strictValues()));
-    }
-
-    /**
-     * Chooses the default behaviour of a version. Explicit settings win, in whichever order they are made.
-     *
-     * @param version {@link Defaults#V0_6} is recommended; by default {@link Defaults#V0_2}
-     * @return this
-     */
-    public B defaults(Defaults version) {
-        defaults = Objects.requireNonNull(version);
-        return self();
-    }
-
-    /**
-     * Sets whether existing children follow their declarations and on-demand templates, once all nodes agree on them.
-     * Otherwise a child that differs is only reported.
-     *
-     * @param apply by default true with {@link Defaults#V0_3}
-     * @return this
-     */
-    public B applyDeclarations(boolean apply) {
-        applyDeclarations = apply;
-        return self();
-    }
-
-    /**
-     * Sets whether a cast is dropped when it has waited in the mailbox of a busy child for too long.
-     *
-     * @param expire by default false with {@link Defaults#V0_3}
-     * @return this
-     */
-    public B expireCasts(boolean expire) {
-        expireCasts = expire;
-        return self();
-    }
-
-    /**
-     * Sets whether a state or message is refused when reading it would change it or drop a field. Otherwise the change
-     * is only {@linkplain SupervisorListener#valueChanged reported}.
-     *
-     * @param strict by default true with {@link Defaults#V0_3}
-     * @return this
-     */
-    public B strictValues(boolean strict) {
-        strictValues = strict;
-        return self();
     }
 
     /**

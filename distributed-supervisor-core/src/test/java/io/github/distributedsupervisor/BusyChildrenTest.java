@@ -143,7 +143,7 @@ class BusyChildrenTest {
     @EnumSource
     @Tag("slow")
     void lostStateIsReportedWithItsSetting(Defaults defaults) {
-        start(2, builder -> builder.defaults(defaults));
+        start(2, builder -> builder);
         occupy(room("usual"), "wait");
         occupy(room("endless").shutdown(Shutdown.infinity()), "wait");
 
@@ -248,7 +248,7 @@ class BusyChildrenTest {
 
     @Test
     void droppedCastsAreLoggedAndCounted() {
-        start(1, builder -> builder.expireCasts(true));
+        start(1, builder -> builder);
         occupy(room("room"), "wait");
         cluster.first().cast("room", "add");
         cluster.setClocksForward(40_000);

@@ -43,8 +43,7 @@ class CanaryTest {
     private DistributedSupervisorBuilder configure(DistributedSupervisorBuilder builder) {
         int version = nextVersion.getAndDecrement();
         Duration soon = Duration.ofMillis(5);
-        return builder.defaults(TestCluster.NEWEST)
-                .store(new MemoryStore())
+        return builder.store(new MemoryStore())
                 .restartBackOff(new RestartBackOff(soon, 1, soon, 0, Duration.ofMinutes(1)))
                 .childType("canary", arguments -> {
                     startsOnOldNode.addAndGet(version == 1 ? 1 : 0);

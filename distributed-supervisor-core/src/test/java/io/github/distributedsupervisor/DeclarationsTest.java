@@ -26,10 +26,9 @@ class DeclarationsTest {
     private final AtomicInteger runs = new AtomicInteger();
     private final MemoryStore store = new MemoryStore();
     private final LogLines log = new LogLines();
-    private Defaults defaults = TestCluster.NEWEST;
+    private Defaults defaults = Defaults.V0_6;
     private ChildSpec template = ChildSpec.of(MailerChild.class).args("one");
-    private final TestCluster cluster = new TestCluster(builder -> builder.defaults(defaults)
-            .store(store)
+    private final TestCluster cluster = new TestCluster(builder -> builder.store(store)
             .childType(MailerChild.class)
             .childType(JOB, arguments -> new Job())
             .onDemand(template)

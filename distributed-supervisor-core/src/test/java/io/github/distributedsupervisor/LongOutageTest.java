@@ -25,16 +25,16 @@ class LongOutageTest {
     private static volatile boolean down;
     private static volatile String onlyGoodNode = "";
 
-    private Defaults defaults = TestCluster.NEWEST;
+    private Defaults defaults = Defaults.V0_6;
     private Duration delay = SOON;
 
-    private final TestCluster cluster = new TestCluster(builder -> builder.defaults(defaults)
-            .childType("poller", arguments -> new Poller())
-            .store(new MemoryStore())
-            .onDemand(ChildSpec.of("poller").passivateAfter(Duration.ofHours(1)))
-            .childType(Account.class)
-            .childType("session", arguments -> new Session())
-            .restartBackOff(new RestartBackOff(delay, 1, delay, 0, Duration.ofMinutes(1))));
+    private final TestCluster cluster =
+            new TestCluster(builder -> builder.childType("poller", arguments -> new Poller())
+                    .store(new MemoryStore())
+                    .onDemand(ChildSpec.of("poller").passivateAfter(Duration.ofHours(1)))
+                    .childType(Account.class)
+                    .childType("session", arguments -> new Session())
+                    .restartBackOff(new RestartBackOff(delay, 1, delay, 0, Duration.ofMinutes(1))));
 
     private static void askProvider() {
         if (down) {

@@ -19,11 +19,10 @@ class StateVersionTest {
 
     private final Queue<String> unreadable = new ConcurrentLinkedQueue<>();
     private int version = 1;
-    private Defaults defaults = TestCluster.NEWEST;
+    private Defaults defaults = Defaults.V0_6;
     private final TestCluster cluster = new TestCluster(builder -> {
         int versionHere = version;
-        return builder.defaults(defaults)
-                .childType("tally", arguments -> new Tally(versionHere))
+        return builder.childType("tally", arguments -> new Tally(versionHere))
                 .restartBackOff(new RestartBackOff(
                         Duration.ofMillis(10), 1, Duration.ofMillis(10), 0, RestartBackOff.DEFAULT.resetAfter()))
                 .listener(new SupervisorListener() {

@@ -20,7 +20,6 @@ import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.transport.MapOperations;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -42,9 +41,6 @@ public final class TestCluster implements AutoCloseable {
 
     /** Sends each call at once. */
     public static final MapAccess MAPS = new MapOperations(Runnable::run, () -> false);
-
-    /** The defaults of the supervisors. A test of earlier behaviour names its own. */
-    static final Defaults NEWEST = Collections.max(List.of(Defaults.values()));
 
     static final Duration SWEEP = Duration.ofMillis(500);
 
@@ -143,7 +139,6 @@ public final class TestCluster implements AutoCloseable {
     /** Builds a supervisor on an existing member. */
     Node add(HazelcastInstance hazelcast) {
         DistributedSupervisorBuilder builder = DistributedSupervisor.builder(hazelcast)
-                .defaults(NEWEST)
                 .childType(CounterChild.class)
                 .childType(FragileChild.class)
                 .childType(RecordingChild.class)

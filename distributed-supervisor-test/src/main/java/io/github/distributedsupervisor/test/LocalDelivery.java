@@ -8,6 +8,7 @@ import io.github.distributedsupervisor.internal.host.ChildTypes;
 import io.github.distributedsupervisor.internal.host.FailureReports;
 import io.github.distributedsupervisor.internal.outbox.MessageParts;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.support.Behaviour;
 import io.github.distributedsupervisor.internal.transactions.MessageFailure;
 import io.github.distributedsupervisor.internal.transactions.MessageTable;
 import io.github.distributedsupervisor.internal.transactions.RetryRules;
@@ -113,7 +114,7 @@ record LocalDelivery(LocalChildren children, ChildTypes types, MessageRows rows,
     }
 
     private RetryRules rulesOf(StoredMessage message) {
-        Defaults defaults = children.world.settings().behaviour().defaults();
+        Defaults defaults = Behaviour.NOW.defaults();
         return RetryRules.of(message, table(), defaults, children.world.time());
     }
 

@@ -15,6 +15,7 @@ import io.github.distributedsupervisor.internal.messaging.CallerTransactions;
 import io.github.distributedsupervisor.internal.node.NodePlan;
 import io.github.distributedsupervisor.internal.outbox.SendingNode;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.support.Behaviour;
 import io.github.distributedsupervisor.internal.support.EventDispatcher;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.Settings;
@@ -76,7 +77,7 @@ final class LocalNode implements SendingNode {
             Supplier<DistributedSupervisor> supervisor) {
         Settings settings = plan.settings();
         if (plan.codec() instanceof DefaultCodec own) {
-            own.follow(ValueRules.standalone(settings.behaviour().strictValues()));
+            own.follow(ValueRules.standalone());
         }
         this.plan = plan;
         this.threads = threads;
@@ -173,7 +174,7 @@ final class LocalNode implements SendingNode {
     }
 
     private void ended(ChildRecord child) {
-        if (settings().behaviour().defaults().includes(Defaults.V0_5) && child.transactional()) {
+        if (Behaviour.NOW.defaults().includes(Defaults.V0_5) && child.transactional()) {
             delivery().ended(child);
         }
     }

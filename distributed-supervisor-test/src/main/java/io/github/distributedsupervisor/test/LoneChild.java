@@ -51,7 +51,7 @@ final class LoneChild implements InstanceMaker {
                 time,
                 TestThread::new,
                 codec,
-                CallRules.plain(type.getClassLoader(), packages, codec, defaults),
+                CallRules.plain(type.getClassLoader(), packages, codec),
                 ProbedNode.SETTINGS,
                 TransactionsWithoutSql::new,
                 messages.table,

@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.test;
 
-import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.DistributedSupervisorBuilder;
 import io.github.distributedsupervisor.Quorum;
 import io.github.distributedsupervisor.RestartBackOff;
@@ -8,7 +7,6 @@ import io.github.distributedsupervisor.RestartIntensity;
 import io.github.distributedsupervisor.internal.host.HostParts;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
-import io.github.distributedsupervisor.internal.support.Behaviour;
 import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.support.SharedSpace;
 import io.github.distributedsupervisor.internal.support.SizeLimits;
@@ -48,7 +46,6 @@ final class ProbedNode implements HostParts.Node {
             /* failoverSlice= */ 1,
             /* directNodes= */ 1,
             /* eventsSuppressed= */ false,
-            Behaviour.of(Defaults.V0_2),
             DistributedSupervisorBuilder.DEFAULT_MAX_STREAMS);
 
     @Override

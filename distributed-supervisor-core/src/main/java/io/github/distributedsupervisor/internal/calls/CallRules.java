@@ -17,12 +17,11 @@ import org.jspecify.annotations.Nullable;
  * @param defaults decides what a turn takes back and what it saves
  */
 public record CallRules(
-        Set<String> answers,
-        CallerContexts contexts,
-        ExceptionWriter writer,
-        ExceptionReader reader,
-        OnceRules once,
-        Defaults defaults) {
+        Set<String> answers, CallerContexts contexts, ExceptionWriter writer, ExceptionReader reader, OnceRules once) {
+
+    public Defaults defaults() {
+        return Defaults.V0_6;
+    }
 
     public static CallRules of(
             Set<String> answers,
@@ -30,31 +29,28 @@ public record CallRules(
             ExceptionClasses exceptions,
             MessageCodec codec,
             SizeLimits limits,
-            OnceRules once,
-            Defaults defaults) {
+            OnceRules once) {
         return new CallRules(
                 Set.copyOf(answers),
                 new CallerContexts(propagators, codec, limits),
                 new ExceptionWriter(exceptions, codec, limits),
                 new ExceptionReader(exceptions, codec),
-                once,
-                defaults);
+                once);
     }
 
     /** The same for a node of a cluster, whose search finds {@linkplain OnceRules#earlierNodes earlier nodes}. */
     public CallRules inCluster(Supplier<@Nullable String> search) {
-        return new CallRules(answers, contexts, writer, reader, once.inCluster(search), defaults);
+        return new CallRules(answers, contexts, writer, reader, once.inCluster(search));
     }
 
     /** Without limits and settings, for a child that runs outside a supervisor. */
-    public static CallRules plain(ClassLoader loader, Set<String> packages, MessageCodec codec, Defaults defaults) {
+    public static CallRules plain(ClassLoader loader, Set<String> packages, MessageCodec codec) {
         return of(
                 Set.of(),
                 List.of(),
-                new ExceptionClasses(loader, packages, Map.of(), defaults),
+                new ExceptionClasses(loader, packages, Map.of()),
                 codec,
                 SizeLimits.NONE,
-                new OnceRules(Integer.MAX_VALUE, null, false, () -> null),
-                defaults);
+                new OnceRules(Integer.MAX_VALUE, null, false, () -> null));
     }
 }

@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.internal.calls;
 
-import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.spi.ExceptionForm;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
@@ -13,6 +12,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Decides which classes of exceptions a reply may create on this node, and creates them. */
 public final class ExceptionClasses {
+
+    private static final List<String> LIBRARIES =
+            List.of("java.", "jakarta.", "org.springframework.", "org.hibernate.");
 
     /** Kept, because the JDK generates a class for each. */
     private static final ClassValue<Constructor<?>> CONSTRUCTORS = new ClassValue<>() {
@@ -27,7 +29,6 @@ public final class ExceptionClasses {
     };
 
     private final ClassLoader loader;
-    private final List<String> libraries;
     private final Set<String> packages;
     private final Map<String, ExceptionForm<?>> forms;
 
@@ -37,11 +38,7 @@ public final class ExceptionClasses {
      * @param packages the packages that are allowed in messages
      * @param forms by the names of their classes
      */
-    public ExceptionClasses(
-            ClassLoader loader, Set<String> packages, Map<String, ExceptionForm<?>> forms, Defaults defaults) {
-        this.libraries = defaults.includes(Defaults.V0_6)
-                ? List.of("java.", "jakarta.", "org.springframework.", "org.hibernate.")
-                : List.of("java.");
+    public ExceptionClasses(ClassLoader loader, Set<String> packages, Map<String, ExceptionForm<?>> forms) {
         this.loader = loader;
         this.packages = Set.copyOf(packages);
         this.forms = Map.copyOf(forms);
@@ -72,7 +69,7 @@ public final class ExceptionClasses {
     }
 
     private @Nullable Class<?> load(String name) {
-        boolean allowed = libraries.stream().anyMatch(name::startsWith) || isOfApplication(name);
+        boolean allowed = LIBRARIES.stream().anyMatch(name::startsWith) || isOfApplication(name);
         try {
             return allowed ? Class.forName(name, false, loader) : null;
         } catch (ClassNotFoundException | LinkageError e) {
@@ -97,7 +94,7 @@ public final class ExceptionClasses {
         return (Exception) CONSTRUCTORS.get(type).newInstance(arguments);
     }
 
-    /** The JDK offers this to serialization libraries. It is called by reflection, because newer compilers warn of it. */
+    /** The JDK offers this to serialization LIBRARIES. It is called by reflection, because newer compilers warn of it. */
     private static Constructor<?> constructorOf(Class<?> type) throws ReflectiveOperationException {
         Constructor<?> inherited = Throwable.class.getConstructor(String.class);
         for (Class<?> each = type; each != null; each = each.getSuperclass()) {

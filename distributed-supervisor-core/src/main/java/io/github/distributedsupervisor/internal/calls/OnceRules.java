@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.internal.calls;
 
 import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.exception.NodeUnavailableException;
+import io.github.distributedsupervisor.internal.support.Behaviour;
 import io.github.distributedsupervisor.internal.support.Settings;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -17,10 +18,7 @@ public record OnceRules(
 
     public static OnceRules of(int maxBytes, Settings settings, boolean stored) {
         return new OnceRules(
-                maxBytes,
-                unsafeIn(settings, stored),
-                settings.behaviour().defaults().includes(Defaults.V0_4),
-                () -> null);
+                maxBytes, unsafeIn(settings, stored), Behaviour.NOW.defaults().includes(Defaults.V0_4), () -> null);
     }
 
     private static @Nullable String unsafeIn(Settings settings, boolean stored) {

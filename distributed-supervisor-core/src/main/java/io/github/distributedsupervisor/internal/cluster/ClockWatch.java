@@ -24,17 +24,14 @@ public final class ClockWatch {
 
     private final ClusterTime time;
     private final Supplier<Optional<Instant>> database;
-    private final boolean catchesUp;
     private final Runnable tellOthers;
 
     private long sweeps;
     private ClockLeads reported = NONE;
 
-    /** @param catchesUp whether a late time is set forward, and not only reported */
-    public ClockWatch(ClusterTime time, Supplier<Optional<Instant>> database, boolean catchesUp, Runnable tellOthers) {
+    public ClockWatch(ClusterTime time, Supplier<Optional<Instant>> database, Runnable tellOthers) {
         this.time = time;
         this.database = database;
-        this.catchesUp = catchesUp;
         this.tellOthers = tellOthers;
     }
 
@@ -59,7 +56,7 @@ public final class ClockWatch {
             return; // a slow answer would look like a clock that is ahead
         }
         ClockLeads leads = new ClockLeads(nodeLead, read.get().toEpochMilli() - before);
-        long late = catchesUp ? leads.lateMillis() : 0;
+        long late = leads.lateMillis();
         if (late > 0) {
             time.advanceTo(before + late);
             LOG.info(

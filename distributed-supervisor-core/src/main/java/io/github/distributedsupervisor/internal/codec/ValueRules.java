@@ -19,9 +19,13 @@ public record ValueRules(boolean strict, SizeLimits limits, BiConsumer<String, S
         return new ValueRules(strict, SizeLimits.NONE, new ChangeWarnings(() -> 0, (type, why) -> {}));
     }
 
+    public static ValueRules standalone() {
+        return standalone(true);
+    }
+
     public static ValueRules ofNode(Settings settings, Time time, EventDispatcher events) {
         return new ValueRules(
-                settings.behaviour().strictValues(),
+                true,
                 settings.sizeLimits(),
                 new ChangeWarnings(
                         time::millis, (type, why) -> events.dispatch(listener -> listener.valueChanged(type, why))));

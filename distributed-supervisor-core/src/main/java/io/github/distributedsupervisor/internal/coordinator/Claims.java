@@ -14,6 +14,7 @@ import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Condition;
 import io.github.distributedsupervisor.internal.records.Outcome;
 import io.github.distributedsupervisor.internal.records.Phase;
+import io.github.distributedsupervisor.internal.support.Behaviour;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -170,7 +171,7 @@ public final class Claims {
     /** Whether a sleeping child stays although it has expired, because its declaration keeps it longer. Any thread. */
     public boolean postponesExpiry(ChildRecord record) {
         return record.phase() == Phase.PASSIVE
-                && context.settings().behaviour().applyDeclarations()
+                && Behaviour.NOW.applyDeclarations()
                 && types.postponesExpiry(record.spec());
     }
 

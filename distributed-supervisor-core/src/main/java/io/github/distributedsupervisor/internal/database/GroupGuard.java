@@ -206,9 +206,8 @@ public class GroupGuard extends Authority {
 
     @Override
     public boolean startAwaitsTakeover() {
-        return setup.startAwaitsTakeover()
-                && setup.toleranceMillis()
-                        <= FailoverTime.shortestTolerance(lease().length()).toMillis();
+        return setup.toleranceMillis()
+                <= FailoverTime.shortestTolerance(lease().length()).toMillis();
     }
 
     /** Listed nodes ask each other for their leases four times in each. */

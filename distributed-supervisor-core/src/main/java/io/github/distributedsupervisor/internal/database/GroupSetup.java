@@ -13,7 +13,6 @@ import org.jspecify.annotations.Nullable;
  *
  * @param id the id of this node in the list
  * @param mark null when this node keeps all records in memory
- * @param startAwaitsTakeover whether a starting node waits out a short tolerance, instead of refusing its first calls
  * @param onRole gets each new kind of role; must not block
  */
 public record GroupSetup(
@@ -23,7 +22,6 @@ public record GroupSetup(
         ListMark.@Nullable Factory mark,
         Successors successors,
         long toleranceMillis,
-        boolean startAwaitsTakeover,
         Consumer<NodeRole> onRole) {
 
     /** A random id. The address in it is only for people. */

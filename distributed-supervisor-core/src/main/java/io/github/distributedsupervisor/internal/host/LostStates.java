@@ -37,10 +37,8 @@ record LostStates(ChildEvents events) {
         StoredSpec spec = child.record().spec();
 
         String remedy = "Raise " + OWN_LIMIT;
-        if (!limits.equals(spec.shutdown()) || (drain != null && drain.forMethods() && !spec.hasOwnShutdown())) {
+        if (!limits.equals(spec.shutdown()) || (drain != null && !spec.hasOwnShutdown())) {
             remedy = "Raise " + DRAIN_LIMIT;
-        } else if (drain != null && !spec.hasOwnShutdown()) {
-            remedy += ", or set distributed-supervisor.defaults=v0.3, with which a method may use " + DRAIN_LIMIT;
         }
         report(child, "it was still busy after " + limits.timeout().toMillis() + " ms, and was interrupted. " + remedy);
     }

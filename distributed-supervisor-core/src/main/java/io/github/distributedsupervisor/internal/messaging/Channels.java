@@ -215,7 +215,7 @@ public final class Channels {
 
     /** Refuses the unsent calls to stalled children that exceed the limit, beginning with the newest channel. */
     private void refuseExcessRequests(long now) {
-        if (!requests.isExceeded(whereabouts)) {
+        if (!requests.isExceeded()) {
             return;
         }
         long since = now - RequestLimit.stallNanos(whereabouts.isFailing());

@@ -46,7 +46,6 @@ public final class Messenger {
     private final @Nullable Observing observing;
     public final CallRules calls;
     private final TimeoutCauses causes;
-    private final boolean expireCasts;
     public final DroppedCasts droppedCasts;
     private final ExpiringKeys expiringKeys;
     private final UUID sender;
@@ -69,10 +68,8 @@ public final class Messenger {
             Executor callbacks,
             @Nullable Observing observing,
             CallRules calls,
-            TimeoutCauses causes,
-            boolean expireCasts) {
+            TimeoutCauses causes) {
         this.causes = causes;
-        this.expireCasts = expireCasts;
         this.droppedCasts = new DroppedCasts(time);
         this.calls = calls;
         this.observing = observing;
@@ -92,7 +89,6 @@ public final class Messenger {
     private Messenger(Messenger base, boolean creates, Map<String, OnceMethod> onceMethods) {
         this.causes = base.causes;
         this.streams = base.streams;
-        this.expireCasts = base.expireCasts;
         this.droppedCasts = base.droppedCasts;
         this.calls = base.calls;
         this.observing = base.observing;
@@ -408,7 +404,7 @@ public final class Messenger {
                 callbacks.execute(() -> sending.ended(thrown));
             }
         });
-        pending.lasting = !expireCasts;
+        pending.lasting = true;
         send(name, pending, sending);
     }
 }

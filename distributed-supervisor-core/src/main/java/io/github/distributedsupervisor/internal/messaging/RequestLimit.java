@@ -19,7 +19,6 @@ public final class RequestLimit {
     private static final long STALL_NANOS_IN_FAILURE = TimeUnit.MILLISECONDS.toNanos(250);
 
     private final RequestThreads threads;
-    private final boolean onlyInFailures;
     private final Predicate<String> isSequential;
     private final AtomicInteger waiting = new AtomicInteger();
     private final AtomicInteger sent = new AtomicInteger();
@@ -27,17 +26,15 @@ public final class RequestLimit {
     /**
      * Creates the limit of one supervisor.
      *
-     * @param onlyInFailures whether it applies only while a node or the database is known to have failed
      * @param isSequential whether a child takes one call at a time. The calls of another may wait for each other
      */
-    public RequestLimit(RequestThreads threads, boolean onlyInFailures, Predicate<String> isSequential) {
+    public RequestLimit(RequestThreads threads, Predicate<String> isSequential) {
         this.threads = threads;
-        this.onlyInFailures = onlyInFailures;
         this.isSequential = isSequential;
     }
 
     static RequestLimit none() {
-        return new RequestLimit(RequestThreads.NONE, true, name -> false);
+        return new RequestLimit(RequestThreads.NONE, name -> false);
     }
 
     boolean isRequestThread() {
@@ -60,8 +57,8 @@ public final class RequestLimit {
         }
     }
 
-    boolean isExceeded(Whereabouts whereabouts) {
-        return waiting.get() > limit() && (!onlyInFailures || whereabouts.isFailing());
+    boolean isExceeded() {
+        return waiting.get() > limit();
     }
 
     /** Whether a call must stay unsent for now, although the node of its child is known. */
@@ -73,8 +70,7 @@ public final class RequestLimit {
         if (call.repeatable != null && waiting.get() > limit() && whereabouts.databaseFails()) {
             return true;
         }
-        return sent.get() >= limit()
-                && ((isBusy && !onlyInFailures && isSequential.test(child)) || whereabouts.isSilent(node));
+        return sent.get() >= limit() && ((isBusy && isSequential.test(child)) || whereabouts.isSilent(node));
     }
 
     /** How long a child may give no answer before it counts as stalled. */

@@ -112,9 +112,6 @@ public class BackLinks implements RowNode, HostParts.Node, NodeDirectory.Load, M
 
     @Override
     public @Nullable String nextNodeFor(ChildRecord record) {
-        if (!context().settings().behaviour().strictValues()) {
-            return null;
-        }
         return FailedStarts.nextNode(
                 record,
                 context().directory().view(),

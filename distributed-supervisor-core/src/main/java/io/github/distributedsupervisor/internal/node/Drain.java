@@ -133,8 +133,7 @@ public final class Drain {
 
     private void allow(Duration timeout) {
         deadline = time.millis() + timeout.toMillis();
-        boolean forMethods = context.settings().behaviour().methodsUseDrainTime();
-        host.stops().drainsWithin(new DrainTime(deadline, forMethods));
+        host.stops().drainsWithin(new DrainTime(deadline));
     }
 
     private CompletableFuture<Boolean> begin(Duration timeout) {

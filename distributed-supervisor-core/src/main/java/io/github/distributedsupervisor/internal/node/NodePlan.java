@@ -69,7 +69,7 @@ public record NodePlan(
 
     ChildTypes types() {
         if (codec instanceof DefaultCodec own) { // for the arguments of templates, until there are listeners
-            own.follow(ValueRules.standalone(settings.behaviour().strictValues()));
+            own.follow(ValueRules.standalone());
         }
         return new ChildTypes(factories, onDemand, codec, settings.sizeLimits(), settings.restartIntensity());
     }

@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.internal.node;
 
-import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.internal.cluster.Authority;
 import io.github.distributedsupervisor.internal.cluster.ClusterTime;
 import io.github.distributedsupervisor.internal.cluster.Lease;
@@ -72,7 +71,6 @@ record Ownership(Authority guard, Records records) {
                 switched,
                 locks == null ? Successors.NONE : new LockFiles(locks),
                 database.toleranceMillis(),
-                settings.behaviour().defaults().includes(Defaults.V0_6),
                 role -> events.dispatch(listener -> listener.roleChanged(role)));
         GroupRules rules = new GroupRules();
         return new Ownership(

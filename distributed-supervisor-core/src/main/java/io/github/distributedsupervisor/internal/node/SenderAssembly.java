@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.internal.node;
 
-import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
 import io.github.distributedsupervisor.internal.host.ChildHost;
@@ -58,7 +57,6 @@ record SenderAssembly(
                                 plan.store() instanceof ClusterDatabase database
                                         ? database.requestThreads()
                                         : RequestThreads.NONE,
-                                !settings.behaviour().defaults().includes(Defaults.V0_6),
                                 base.types()::isSequential)));
         HostList hostList = new HostList(settings.nodes(), directory);
         Bottlenecks bottlenecks = new Bottlenecks(directory, base.time());
@@ -82,8 +80,7 @@ record SenderAssembly(
                 threads.callbacks(),
                 children.observing(),
                 children.calls(),
-                causes,
-                settings.behaviour().expireCasts());
+                causes);
         MessageSender.Parts messages = plan.messages()
                 .map(table -> new MessageSender.Parts(
                         context,

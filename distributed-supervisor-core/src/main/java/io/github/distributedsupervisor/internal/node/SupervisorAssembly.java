@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.internal.node;
 
-import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.internal.cluster.ClockWatch;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
@@ -117,11 +116,9 @@ public final class SupervisorAssembly {
             senders.bottlenecks().watch(() -> bottleneck(plan, context), threads.ownThread("bottleneck"));
         }
         if (plan.store() != null) {
-            boolean catchesUp = settings.behaviour().defaults().includes(Defaults.V0_5);
             new ClockWatch(
                             base.time(),
                             plan.store()::readClock,
-                            catchesUp,
                             () -> threads.control().execute(directory::announceAnew))
                     .start(threads.ownThread("clock"), settings.sweepInterval().toMillis());
         }

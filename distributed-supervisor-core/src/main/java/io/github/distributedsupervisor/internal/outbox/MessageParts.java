@@ -5,6 +5,7 @@ import io.github.distributedsupervisor.internal.calls.MessageContent;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
+import io.github.distributedsupervisor.internal.support.Behaviour;
 import io.github.distributedsupervisor.internal.support.Timer;
 import io.github.distributedsupervisor.internal.transactions.DurableListener;
 import io.github.distributedsupervisor.internal.transactions.MessageFailure;
@@ -20,7 +21,7 @@ import io.github.distributedsupervisor.operations.FailedMessage;
 public record MessageParts(NodeContext context, MessageTable table, ChildHost host, ChildTypes types, Timer blocking) {
 
     Defaults defaults() {
-        return context.settings().behaviour().defaults();
+        return Behaviour.NOW.defaults();
     }
 
     /** Runs user code. */

@@ -19,6 +19,7 @@ import io.github.distributedsupervisor.internal.host.HostedChild;
 import io.github.distributedsupervisor.internal.messaging.Messenger;
 import io.github.distributedsupervisor.internal.protocol.Envelope;
 import io.github.distributedsupervisor.internal.protocol.Payload;
+import io.github.distributedsupervisor.internal.support.Behaviour;
 import io.github.distributedsupervisor.internal.support.CurrentChild;
 import io.github.distributedsupervisor.internal.support.CurrentChild.InTransaction;
 import io.github.distributedsupervisor.internal.support.DurableCodec;
@@ -134,9 +135,7 @@ public record MessageSender(SendingNode parts, Duration delay) implements Durabl
     public void checkEvents(String listener, Method method) {
         if (parts.types().codec() instanceof DurableCodec codec) {
             codec.checkEvent(
-                    method.getGenericParameterTypes()[0],
-                    describeListener(listener),
-                    parts.settings().behaviour().defaults());
+                    method.getGenericParameterTypes()[0], describeListener(listener), Behaviour.NOW.defaults());
         }
     }
 
@@ -203,8 +202,8 @@ public record MessageSender(SendingNode parts, Duration delay) implements Durabl
 
     /** See {@link MessageContent#onlyFor()}. */
     private @Nullable UUID onlyFor(String receiver, boolean creates) {
-        boolean endsWithSender = receiver.equals(CurrentChild.name())
-                && parts.settings().behaviour().defaults().includes(Defaults.V0_5);
+        boolean endsWithSender =
+                receiver.equals(CurrentChild.name()) && Behaviour.NOW.defaults().includes(Defaults.V0_5);
         HostedChild self = endsWithSender ? parts.find(receiver) : null;
         if (creates && self == null) {
             return null;
@@ -296,11 +295,7 @@ public record MessageSender(SendingNode parts, Duration delay) implements Durabl
         byte[] encoded;
         try {
             encoded = parts.types().codec() instanceof DurableCodec codec
-                    ? codec.encodeDurable(
-                            arguments,
-                            target,
-                            ownClasses,
-                            parts.settings().behaviour().defaults())
+                    ? codec.encodeDurable(arguments, target, ownClasses, Behaviour.NOW.defaults())
                     : parts.types().codec().encode(arguments);
             if (arguments.length > 0) {
                 parts.types().codec().decode(encoded); // it is kept, so it must be readable

@@ -18,6 +18,8 @@ public record Behaviour(
         boolean expireCasts,
         boolean strictValues) {
 
+    public static final Behaviour NOW = of(Defaults.V0_6);
+
     public static Behaviour of(Defaults defaults) {
         return switch (defaults) {
             case V0_2 -> new Behaviour(defaults, false, false, true, false);

@@ -39,7 +39,6 @@ public record Settings(
         int failoverSlice,
         int directNodes,
         boolean eventsSuppressed,
-        Behaviour behaviour,
         int maxStreams) {
 
     public Settings {

@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.internal.transactions;
 
-import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.internal.support.Settings;
 import java.util.Comparator;
 import java.util.List;
@@ -31,12 +30,12 @@ public final class Permits {
 
     /**
      * Turns share half of a pool. A quarter is the reserve, whose last connection is for calls. Listeners can take one
-     * more of it, so with v0.6 the reserve has a third one for messages and runs, if the application then keeps two.
+     * more of it, so the reserve has a third one for messages and runs, if the application then keeps two.
      */
-    public static Permits ofConnections(int poolSize, Defaults defaults) {
+    public static Permits ofConnections(int poolSize) {
         int shared = Math.max(1, poolSize / 2);
         int rest = poolSize - shared;
-        int reserve = Math.max(rest / 2, defaults.includes(Defaults.V0_6) ? Math.min(3, rest - 2) : 0);
+        int reserve = Math.max(rest / 2, Math.min(3, rest - 2));
         return new Permits(new AdmissionRule.Limits(shared, group -> shared, group -> reserve, CALLS));
     }
 

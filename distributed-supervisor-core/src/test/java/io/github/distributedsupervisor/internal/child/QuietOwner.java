@@ -2,7 +2,6 @@ package io.github.distributedsupervisor.internal.child;
 
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.ChildContext.Checkpoint;
-import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.StopReason;
 import io.github.distributedsupervisor.internal.calls.CallRules;
 import io.github.distributedsupervisor.internal.state.ChildChange;
@@ -75,7 +74,7 @@ public class QuietOwner implements ProcessOwner {
                 "",
                 null,
                 permit,
-                CallRules.plain(QuietOwner.class.getClassLoader(), Set.of(), new PlainCodec(), Defaults.V0_2));
+                CallRules.plain(QuietOwner.class.getClassLoader(), Set.of(), new PlainCodec()));
     }
 
     /** Gives a process an existing child. */

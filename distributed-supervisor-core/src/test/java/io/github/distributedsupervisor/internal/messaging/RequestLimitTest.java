@@ -25,15 +25,12 @@ class RequestLimitTest {
 
     private final HandDrivenTime time = new HandDrivenTime(0);
     private final HandDrivenNetwork network = new HandDrivenNetwork(time);
-    private Channels channels = channels(true);
+    private Channels channels = channels();
     private int calls;
 
-    private Channels channels(boolean newestDefaults) {
+    private Channels channels() {
         return network.channels(
-                100,
-                100,
-                new RequestLimit(
-                        new RequestThreads(8, () -> true), !newestDefaults, name -> !name.equals("reentrant")));
+                100, 100, new RequestLimit(new RequestThreads(8, () -> true), name -> !name.equals("reentrant")));
     }
 
     private Pending next(Blocks blocks, Duration timeout) {
@@ -127,26 +124,6 @@ class RequestLimitTest {
     }
 
     @Test
-    void earlierDefaultsRefuseNoCallToABusyChild() {
-        channels = channels(false);
-        request(8, i -> "hangs");
-        time.pass(STALL);
-
-        assertThat(sent()).hasSize(8);
-        assertThat(refused()).isEmpty();
-    }
-
-    @Test
-    void earlierDefaultsRefuseNoCallToAChildThatStartsSlowly() {
-        channels = channels(false);
-        network.search = name -> new CompletableFuture<>();
-        request(8, i -> "slow");
-        time.pass(STALL);
-
-        assertThat(refused()).isEmpty();
-    }
-
-    @Test
     void reentrantChildGetsTheCallThatTheOthersWaitFor() {
         request(8, i -> "reentrant");
 
@@ -155,7 +132,6 @@ class RequestLimitTest {
 
     @Test
     void childrenOfASilentNodeShareTheLimit() {
-        channels = channels(false);
         network.silent.add("node-1");
         request(8, i -> "cart:" + i);
         time.pass(Duration.ofMillis(300));

@@ -2,7 +2,6 @@ package io.github.distributedsupervisor.internal.simulation;
 
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.ChildContext.Checkpoint;
-import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.StopReason;
 import io.github.distributedsupervisor.SupervisorNode;
 import io.github.distributedsupervisor.internal.calls.CallRules;
@@ -53,9 +52,7 @@ final class AccountProcess extends SimulatedProcess implements InstanceMaker {
     }
 
     private static CallRules rules() {
-        CallRules plain = CallRules.plain(Account.class.getClassLoader(), Set.of(), Account.CODEC, Defaults.V0_2);
-        return new CallRules(
-                plain.answers(), plain.contexts(), plain.writer(), plain.reader(), plain.once(), Defaults.V0_6);
+        return CallRules.plain(Account.class.getClassLoader(), Set.of(), Account.CODEC);
     }
 
     @Override

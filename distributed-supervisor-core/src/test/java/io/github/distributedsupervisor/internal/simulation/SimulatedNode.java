@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.internal.simulation;
 
-import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.DistributedSupervisorBuilder;
 import io.github.distributedsupervisor.NodeMonitoring;
 import io.github.distributedsupervisor.Quorum;
@@ -35,7 +34,6 @@ import io.github.distributedsupervisor.internal.records.RegistryModel;
 import io.github.distributedsupervisor.internal.records.memory.StoreSync;
 import io.github.distributedsupervisor.internal.records.migration.SwitchedRecords;
 import io.github.distributedsupervisor.internal.store.StoreSetup;
-import io.github.distributedsupervisor.internal.support.Behaviour;
 import io.github.distributedsupervisor.internal.support.EventDispatcher;
 import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.support.SizeLimits;
@@ -98,7 +96,6 @@ final class SimulatedNode {
                 asIfLarge ? 1 : 1_024,
                 asIfLarge ? 1 : 8,
                 false,
-                Behaviour.of(Defaults.V0_2),
                 DistributedSupervisorBuilder.DEFAULT_MAX_STREAMS);
     }
 
@@ -324,7 +321,6 @@ final class SimulatedNode {
                         rows,
                         simulation.databaseFaults.successors(),
                         tolerance,
-                        simulation.usesAll(),
                         role -> simulation.trace(this, role.kind()));
                 yield new GroupGuard(setup, rules, simulation.databaseFaults.changes(rules), time, own) {
                     @Override

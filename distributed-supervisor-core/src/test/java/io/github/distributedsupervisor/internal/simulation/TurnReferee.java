@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * Checks the turns of the {@link Account}. It knows each turn that any instance has taken, and the one before it. So the
  * turns of one <em>life</em>, from the creation of the child to its termination or expiry, form a tree.
  *
- * <p>One child, the {@code Account}, takes the real turns with {@code defaults: v0.6}, in each mode. It starts on
+ * <p>One child, the {@code Account}, takes the real turns in each mode. It starts on
  * demand, sleeps and expires. Its callers send bursts of calls with request keys, and repeat each until it is answered,
  * and some again much later. A call sets or cancels a reminder, or terminates the account. Calls and reminders
  * sometimes crash after their changes.

@@ -2,7 +2,6 @@ package io.github.distributedsupervisor.internal.transactions;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.distributedsupervisor.Defaults;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -69,19 +68,19 @@ class AdmissionRuleTest {
 
     @Test
     void slowTypesLeaveAConnectionForCalls() {
-        Permits permits = Permits.ofConnections(10, Defaults.V0_5);
+        Permits permits = Permits.ofConnections(10);
 
         assertThat(IntStream.range(0, 50)
                         .filter(i ->
                                 permits.permit("type" + i / 10, granted -> {}).acquire()))
-                .hasSize(6);
+                .hasSize(7);
         assertThat(permits.permit(Permits.CALLS, granted -> {}).acquire()).isTrue();
     }
 
     @ParameterizedTest
     @CsvSource({"1, 1", "2, 1", "4, 3", "6, 4", "8, 6", "9, 7", "10, 8", "11, 8", "12, 9", "20, 15"})
     void theApplicationKeepsAPartOfEachPool(int poolSize, int mostTurns) {
-        Permits permits = Permits.ofConnections(poolSize, Defaults.V0_6);
+        Permits permits = Permits.ofConnections(poolSize);
 
         assertThat(IntStream.rangeClosed(0, 20)
                         .mapToObj(i -> i < 20 ? "type" + i : Permits.CALLS)
@@ -91,8 +90,8 @@ class AdmissionRuleTest {
 
     @Test
     void callsBesideASlowListenerUseTheReserveAndStillLetAnotherTypeIn() {
-        Permits permits = Permits.ofConnections(10, Defaults.V0_5);
-        List<Permits.Permit> listener = request(permits, "slow", 4);
+        Permits permits = Permits.ofConnections(8);
+        List<Permits.Permit> listener = request(permits, "slow", 3);
         List<Permits.Permit> calls = request(permits, Permits.CALLS, 9);
         List<Permits.Permit> other = request(permits, "other", 1);
 

@@ -13,7 +13,6 @@ import com.hazelcast.nio.ObjectDataOutput;
 import com.hazelcast.nio.serialization.IdentifiedDataSerializable;
 import com.hazelcast.spi.impl.InternalCompletableFuture;
 import com.hazelcast.spi.impl.operationservice.Operation;
-import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.TestCluster;
 import io.github.distributedsupervisor.exception.ChildInvocationException;
 import io.github.distributedsupervisor.internal.calls.CallRules;
@@ -213,7 +212,7 @@ class OtherVersionsTest {
 
     @Test
     void exceptionFromTheFirstReleaseIsCreatedIfItsTextIsEnough() {
-        ExceptionReader reader = CallRules.plain(getClass().getClassLoader(), Set.of(), new PlainCodec(), Defaults.V0_2)
+        ExceptionReader reader = CallRules.plain(getClass().getClassLoader(), Set.of(), new PlainCodec())
                 .reader();
         List<Class<?>> declared = List.of(IOException.class, SQLException.class);
 

@@ -1,13 +1,11 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
-import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.DistributedSupervisorBuilder;
 import io.github.distributedsupervisor.Quorum;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
 import io.github.distributedsupervisor.spi.PlacementStrategy;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.springframework.beans.factory.annotation.AnnotatedBeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfigurationPackage;
@@ -47,10 +45,6 @@ record BuilderSettings(ConfigurableListableBeanFactory beanFactory, Environment 
                 .nodes(properties.nodes().toArray(String[]::new))
                 .nodeMonitoring(properties.nodeMonitoring())
                 .virtualThreads(Threading.VIRTUAL.isActive(environment));
-        builder.defaults(Defaults.parse(properties.defaults()));
-        Optional.ofNullable(properties.applyDeclarations()).ifPresent(builder::applyDeclarations);
-        Optional.ofNullable(properties.expireCasts()).ifPresent(builder::expireCasts);
-        Optional.ofNullable(properties.strictValues()).ifPresent(builder::strictValues);
         DataSize maxMemory = properties.mailbox().maxMemory();
         if (maxMemory != null) {
             builder.messageMemory(maxMemory.toBytes());

@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
-import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.DistributedSupervisorBuilder;
 import io.github.distributedsupervisor.boot.internal.MissingLocale;
 import io.github.distributedsupervisor.boot.internal.MissingUser;
@@ -46,18 +45,16 @@ final class CallSettings {
             }
         }
         propagate.forEach(name -> builder.propagate(propagatorOf(name, !ignored.contains(name))));
-        watchMissingContexts(
-                builder, propagate, Defaults.parse(properties.defaults()).includes(Defaults.V0_6));
+        watchMissingContexts(builder, propagate);
     }
 
-    private void watchMissingContexts(DistributedSupervisorBuilder builder, List<String> propagate, boolean warns) {
+    private void watchMissingContexts(DistributedSupervisorBuilder builder, List<String> propagate) {
         if (ClassUtils.isPresent(AUTHENTICATION, beanFactory.getBeanClassLoader())
                 && !mentions(propagate, SecurityPropagator.NAME)) {
-            builder.propagate(Security.missingUser(beanFactory, warns));
+            builder.propagate(Security.missingUser(beanFactory));
         }
         // Spring Boot defines this bean only for an application with message bundles
-        if (warns
-                && beanFactory.containsBeanDefinition(AbstractApplicationContext.MESSAGE_SOURCE_BEAN_NAME)
+        if (beanFactory.containsBeanDefinition(AbstractApplicationContext.MESSAGE_SOURCE_BEAN_NAME)
                 && !mentions(propagate, "locale")) {
             builder.propagate(new MissingLocale());
         }
@@ -122,8 +119,8 @@ final class CallSettings {
             return new SecurityPropagator(holderIn(beanFactory));
         }
 
-        static ContextPropagator missingUser(ConfigurableListableBeanFactory beanFactory, boolean warns) {
-            return new MissingUser(holderIn(beanFactory), warns);
+        static ContextPropagator missingUser(ConfigurableListableBeanFactory beanFactory) {
+            return new MissingUser(holderIn(beanFactory));
         }
 
         private static Supplier<SecurityContextHolderStrategy> holderIn(ConfigurableListableBeanFactory beanFactory) {

@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
-import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.boot.DistributedSupervisorCustomizer;
 import io.github.distributedsupervisor.boot.internal.children.ChildTypes;
 import io.github.distributedsupervisor.boot.internal.settings.RecordPlace;
@@ -34,9 +33,6 @@ record ChosenTolerance(String value, String reason) {
         String bound = properties.cluster().outageTolerance();
         if (!ImpliedSettings.textOf(environment, PROPERTY).isEmpty()) {
             return new ChosenTolerance(bound, "the application sets it");
-        }
-        if (!ImpliedSettings.hasDefaults(environment, Defaults.V0_6)) {
-            return new ChosenTolerance(bound, "the defaults are older than v0.6");
         }
         if (records != RecordPlace.DATABASE) {
             return new ChosenTolerance(bound, "the records are in memory");

@@ -157,9 +157,7 @@ final class DatabaseMode implements CompatibleMembers, AutoCloseable {
             ClusterSchema.prepare(dataSource, tables, schema, place);
         } catch (InvalidSupervisorSetupException e) {
             throw new InvalidSupervisorSetupException(
-                    "With the defaults v0.4 or later, the rows own the children of a new cluster. So " + e.getMessage(),
-                    e.action(),
-                    e.getCause());
+                    "The rows own the children of a new cluster. So " + e.getMessage(), e.action(), e.getCause());
         }
         return place;
     }

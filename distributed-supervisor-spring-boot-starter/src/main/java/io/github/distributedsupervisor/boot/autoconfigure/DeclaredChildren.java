@@ -94,8 +94,8 @@ final class DeclaredChildren {
     }
 
     /** Lets a job that seems renamed wait until it has stopped under its old name. */
-    DeclaredChildren holdingRenamedJobs(boolean hold) {
-        renamedJobs = new RenamedJobs(supervisor, declarations.specs(), hold);
+    DeclaredChildren holdingRenamedJobs() {
+        renamedJobs = new RenamedJobs(supervisor, declarations.specs());
         return this;
     }
 

@@ -23,7 +23,6 @@ import io.github.distributedsupervisor.boot.NodeTerminatingEvent;
 import io.github.distributedsupervisor.boot.NodeUpEvent;
 import io.github.distributedsupervisor.boot.RoleChangedEvent;
 import io.github.distributedsupervisor.boot.StoreWentBackEvent;
-import io.github.distributedsupervisor.boot.ValueChangedEvent;
 import io.github.distributedsupervisor.operations.ChildReport.RunReport;
 import io.github.distributedsupervisor.operations.FailedMessage;
 import io.github.distributedsupervisor.operations.NodeRole;
@@ -90,11 +89,6 @@ final class EventPublishing implements SupervisorListener {
     @Override
     public void childStateUnreadable(ChildId id, String type, String why) {
         publisher.publishEvent(new ChildStateUnreadableEvent(supervisor, id, type, why));
-    }
-
-    @Override
-    public void valueChanged(String valueClass, String why) {
-        publisher.publishEvent(new ValueChangedEvent(supervisor, valueClass, why));
     }
 
     @Override

@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
-import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.boot.internal.member.HazelcastConfigs;
 import io.github.distributedsupervisor.boot.internal.settings.ClusterType;
 import io.github.distributedsupervisor.boot.internal.settings.PropertyNames;
@@ -25,7 +24,7 @@ import org.springframework.core.env.PropertySource;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
 /**
- * What {@code defaults: v0.4} or later and {@code cluster.type: database} imply, for each property that the application
+ * What {@code cluster.type: database} implies, for each property that the application
  * leaves out or empty. {@link DatabaseMode} has the last word on those that depend on the database.
  */
 final class ImpliedSettings {
@@ -42,15 +41,12 @@ final class ImpliedSettings {
 
     /** Called when the configuration classes have added their sources, and before the properties are bound. */
     static void addTo(Environment environment) {
-        if (!hasDefaults(environment, Defaults.V0_4)
-                || !(environment instanceof ConfigurableEnvironment configurable)) {
+        if (!(environment instanceof ConfigurableEnvironment configurable)) {
             return;
         }
         Map<String, Object> implied = new LinkedHashMap<>();
         configurable.getPropertySources().remove(SOURCE); // a parent context may have passed its own on
-        if (hasDefaults(environment, Defaults.V0_6)) {
-            implied.put(PREFIX + "messages.max-attempts", MessagePolicy.ATTEMPTS_FOR_A_DAY);
-        }
+        implied.put(PREFIX + "messages.max-attempts", MessagePolicy.ATTEMPTS_FOR_A_DAY);
         if (apply(environment)) {
             implied.put(PREFIX + STORE, "jdbc");
             implied.put(PREFIX + SCHEMA, "embedded");
@@ -75,25 +71,15 @@ final class ImpliedSettings {
         return false;
     }
 
-    /** Whether the application has both settings. */
+    /** Whether the application asks for the database mode. */
     static boolean apply(Environment environment) {
         try {
-            return hasDefaults(environment, Defaults.V0_4)
-                    && Binder.get(environment)
-                                    .bind(PREFIX + "cluster.type", ClusterType.class)
-                                    .orElse(null)
-                            == ClusterType.DATABASE;
+            return Binder.get(environment)
+                            .bind(PREFIX + "cluster.type", ClusterType.class)
+                            .orElse(null)
+                    == ClusterType.DATABASE;
         } catch (IllegalArgumentException | BindException e) {
             return false; // the binding of all properties reports the wrong value, with its origin
-        }
-    }
-
-    static boolean hasDefaults(Environment environment, Defaults oldest) {
-        String defaults = textOf(environment, PREFIX + "defaults");
-        try {
-            return !defaults.isEmpty() && Defaults.parse(defaults).includes(oldest);
-        } catch (IllegalArgumentException e) {
-            return false; // reported like a wrong type
         }
     }
 

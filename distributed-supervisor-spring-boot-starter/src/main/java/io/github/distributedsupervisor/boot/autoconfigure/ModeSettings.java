@@ -77,11 +77,10 @@ final class ModeSettings {
 
     private void checkDatabaseMode(SupervisorProperties properties) {
         if (properties.store().type() != StoreType.JDBC) {
-            UnknownProperties.warn(environment); // a misspelt 'defaults' ends here
+            UnknownProperties.warn(environment);
             throw new InvalidSupervisorSetupException(
                     ClusterType.IS_DATABASE + ", but distributed-supervisor.store.type is not 'jdbc'.",
-                    "Set distributed-supervisor.store.type=jdbc, or leave it out and set"
-                            + " distributed-supervisor.defaults=v0.6" + OR_OFF);
+                    "Set distributed-supervisor.store.type=jdbc, or leave it out" + OR_OFF);
         }
         String name = properties.cluster().name();
         if (name == null || name.length() > LONGEST_NAME) {

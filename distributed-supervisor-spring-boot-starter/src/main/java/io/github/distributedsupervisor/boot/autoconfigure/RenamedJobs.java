@@ -28,15 +28,13 @@ final class RenamedJobs {
 
     private final DistributedSupervisor supervisor;
     private final Set<String> ownTypes;
-    private final boolean holds;
     private final Map<String, Wait> waits = new HashMap<>();
 
     private record Wait(List<String> oldNames, long sinceNanos) {}
 
-    RenamedJobs(DistributedSupervisor supervisor, Collection<ChildSpec> declared, boolean holds) {
+    RenamedJobs(DistributedSupervisor supervisor, Collection<ChildSpec> declared) {
         this.supervisor = supervisor;
         this.ownTypes = declared.stream().map(ChildSpec::type).collect(Collectors.toSet());
-        this.holds = holds;
     }
 
     static boolean isJob(ChildSpec spec) {
@@ -52,7 +50,7 @@ final class RenamedJobs {
                     && wait.oldNames().stream().anyMatch(this::mayRun);
         } catch (RuntimeException e) {
             LOGGER.debug("Cannot see whether the job '{}' runs under another name", name, e);
-            return holds && e instanceof SupervisorException;
+            return e instanceof SupervisorException;
         }
     }
 
@@ -60,7 +58,7 @@ final class RenamedJobs {
         List<String> foreign =
                 supervisor.nodes().stream().allMatch(SupervisorNode::local) || mayRun(name) ? List.of() : foreignJobs();
         List<String> oldNames =
-                foreign.stream().filter(other -> holds && areAlike(name, other)).toList();
+                foreign.stream().filter(other -> areAlike(name, other)).toList();
         if (!oldNames.isEmpty()) {
             LOGGER.warn(
                     "The job '{}' looks like a new name for {}, and waits until no node runs that, at most {} minutes. Give a job a fixed name to keep its schedule: @OncePerCluster(\"{}\"). If it is another job, give it a name without a dot.",
@@ -70,11 +68,10 @@ final class RenamedJobs {
                     oldNames.get(0));
         } else if (!foreign.isEmpty()) {
             LOGGER.warn(
-                    "The job '{}' is new, and other nodes run {}, which this node does not have. If it was renamed, it runs under both names until those nodes have stopped. Give it a fixed name: @OncePerCluster(\"{}\").{}",
+                    "The job '{}' is new, and other nodes run {}, which this node does not have. If it was renamed, it runs under both names until those nodes have stopped. Give it a fixed name: @OncePerCluster(\"{}\").",
                     name,
                     foreign,
-                    foreign.get(0),
-                    holds ? "" : " With distributed-supervisor.defaults=v0.3, a renamed method waits instead.");
+                    foreign.get(0));
         }
         return new Wait(oldNames, System.nanoTime());
     }

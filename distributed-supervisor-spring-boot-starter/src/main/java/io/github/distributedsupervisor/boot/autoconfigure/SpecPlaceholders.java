@@ -1,7 +1,6 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
 import io.github.distributedsupervisor.ChildSpec;
-import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.boot.internal.settings.Placeholders;
 import io.github.distributedsupervisor.boot.internal.settings.Placeholders.Unresolved;
 import io.github.distributedsupervisor.internal.support.LogText;
@@ -34,7 +33,7 @@ final class SpecPlaceholders {
 
     private SpecPlaceholders() {}
 
-    static void check(Map<String, Collection<ChildSpec>> beans, Environment environment, Defaults defaults) {
+    static void check(Map<String, Collection<ChildSpec>> beans, Environment environment) {
         Placeholders placeholders = new Placeholders(environment);
         List<String> unresolved = new ArrayList<>();
         beans.forEach((bean, specs) -> {
@@ -55,7 +54,7 @@ final class SpecPlaceholders {
                         .forEach(key -> warnIfMeantAsProperty(bean, key, placeholders));
             }
         });
-        Placeholders.report(unresolved, defaults.includes(Defaults.V0_4));
+        Placeholders.refuse(unresolved);
     }
 
     /** Only a warning, because the text may be a template, and code has no escape. */

@@ -1,7 +1,6 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
 import com.hazelcast.core.HazelcastInstance;
-import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.DistributedSupervisorBuilder;
 import io.github.distributedsupervisor.Quorum;
@@ -32,7 +31,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntPredicate;
@@ -241,9 +239,7 @@ class SupervisorFactory {
                 .getBeansOfType(DistributedSupervisor.class)
                 .forEach((bean, supervisor) -> running.add(new RunningSupervisor(
                         supervisor,
-                        new DeclaredChildren(supervisor, declarations(bean))
-                                .holdingRenamedJobs(Objects.requireNonNullElse(
-                                        first.applyDeclarations(), Defaults.parse(first.defaults()) != Defaults.V0_2)),
+                        new DeclaredChildren(supervisor, declarations(bean)).holdingRenamedJobs(),
                         propertiesOf(bean).drainTimeout())));
         if (ofTest != null) {
             running.forEach(each -> each.declaredChildren().declare());
@@ -326,20 +322,14 @@ class SupervisorFactory {
         if (isOfTestKit()) {
             return;
         }
-        if (ImpliedSettings.textOf(environment, "distributed-supervisor.defaults")
-                .isEmpty()) {
-            LOGGER.info("This node has the oldest defaults. For a new application, set"
-                    + " distributed-supervisor.defaults=v0.6 and distributed-supervisor.cluster.type=database");
-        } else if (Defaults.parse(first.defaults()).includes(Defaults.V0_4)) {
-            StartSummary.Database database = first.cluster().type() == ClusterType.DATABASE
-                    ? beanFactory.getBeanProvider(DatabaseMode.class).stream()
-                            .map(DatabaseMode::found)
-                            .findFirst()
-                            .orElse(null)
-                    : null;
-            StartSummary.of(first, database, beanFactory.containsBean(SupervisorHazelcastAutoConfiguration.OWN_CONFIG))
-                    .log();
-        }
+        StartSummary.Database database = first.cluster().type() == ClusterType.DATABASE
+                ? beanFactory.getBeanProvider(DatabaseMode.class).stream()
+                        .map(DatabaseMode::found)
+                        .findFirst()
+                        .orElse(null)
+                : null;
+        StartSummary.of(first, database, beanFactory.containsBean(SupervisorHazelcastAutoConfiguration.OWN_CONFIG))
+                .log();
     }
 
     private ChildDeclarations declarations(String bean) {
@@ -347,8 +337,7 @@ class SupervisorFactory {
             return new ChildDeclarations(ChildTypes.find(beanFactory));
         }
         var specs = beans.specs(bean);
-        SpecPlaceholders.check(
-                specs, environment, Defaults.parse(propertiesOf(bean).defaults()));
+        SpecPlaceholders.check(specs, environment);
         ChildDeclarations declarations = new ChildDeclarations(ChildTypes.find(beanFactory)).beans(specs);
         if (first.supervisors().containsKey(bean)) {
             return declarations.properties(

@@ -3,7 +3,6 @@ package io.github.distributedsupervisor.boot.autoconfigure;
 import com.hazelcast.client.config.ClientConfig;
 import com.hazelcast.config.Config;
 import com.hazelcast.core.HazelcastInstance;
-import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.RecommendedHazelcastSettings;
 import io.github.distributedsupervisor.boot.internal.member.ClusterTls;
@@ -79,9 +78,7 @@ class SupervisorHazelcastAutoConfiguration {
             ObjectProvider<HazelcastConfigCustomizer> customizers) {
         String application = context.getEnvironment().getProperty("spring.application.name");
         Config config = HazelcastConfigs.ownConfig(properties.cluster(), application, context.getClassLoader());
-        if (ImpliedSettings.hasDefaults(context.getEnvironment(), Defaults.V0_5)) {
-            context.getBeanProvider(LoggingSystem.class).ifUnique(HazelcastLog::shorten);
-        }
+        context.getBeanProvider(LoggingSystem.class).ifUnique(HazelcastLog::shorten);
         TestContexts.allowMorePorts(context.getEnvironment(), config.getNetworkConfig());
         // Spring Boot calls the customizers only for a configuration from a file
         customizers.orderedStream().forEach(customizer -> customizer.customize(config));

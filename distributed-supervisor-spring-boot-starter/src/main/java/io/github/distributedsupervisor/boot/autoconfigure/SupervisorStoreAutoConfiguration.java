@@ -1,7 +1,6 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
 import com.hazelcast.core.HazelcastInstance;
-import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.boot.internal.events.DurableListeners;
 import io.github.distributedsupervisor.boot.internal.pool.PoolProblem;
@@ -110,7 +109,7 @@ class SupervisorStoreAutoConfiguration {
         return new TransactionalMethods(
                 beanFactory,
                 new TransactionManagers(
-                        beanFactory, dataSource, properties.store().table(), Defaults.parse(properties.defaults())));
+                        beanFactory, dataSource, properties.store().table()));
     }
 
     @Bean

@@ -1,7 +1,6 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
 import com.hazelcast.config.NetworkConfig;
-import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.boot.internal.settings.PropertyNames;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
 import java.util.Map;
@@ -29,7 +28,7 @@ final class TestContexts {
     /** Gives a test its own cluster, and so its own rows. The sources of the test itself come first, and can choose another name. */
     static void separate(Environment environment) {
         MutablePropertySources sources = sourcesOfTest(environment);
-        if (sources != null && sources.contains(SYSTEM) && ImpliedSettings.hasDefaults(environment, Defaults.V0_5)) {
+        if (sources != null && sources.contains(SYSTEM)) {
             Map<String, Object> name =
                     Map.of(PropertyNames.PREFIX + "." + ImpliedSettings.NAME, "test-" + UUID.randomUUID());
             sources.addBefore(SYSTEM, new MapPropertySource("testClusterOfDistributedSupervisor", name));

@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
-import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.boot.internal.children.ChildTypes;
 import io.github.distributedsupervisor.boot.internal.events.DurableListeners;
 import io.github.distributedsupervisor.boot.internal.settings.ClusterType;
@@ -88,8 +87,7 @@ final class TransactionalChildren {
                 : beanFactory.getBean(DataSource.class);
         return new TransactionalMethods(
                 beanFactory,
-                new TransactionManagers(
-                        beanFactory, ofStore, properties.store().table(), Defaults.parse(properties.defaults())));
+                new TransactionManagers(beanFactory, ofStore, properties.store().table()));
     }
 
     private static void requireRows(
@@ -97,7 +95,7 @@ final class TransactionalChildren {
         if (properties.cluster().type() != ClusterType.DATABASE) {
             throw new InvalidSupervisorSetupException(
                     need,
-                    "Set distributed-supervisor.defaults=v0.6 and distributed-supervisor.cluster.type=database. A cluster"
+                    "Set  distributed-supervisor.cluster.type=database. A cluster"
                             + " that has run before also needs distributed-supervisor.cluster.records=database.");
         }
         if (beanFactory.getBean(DatabaseMode.class).records() != RecordPlace.DATABASE) {

@@ -19,10 +19,9 @@ public final class MissingUser implements EmptyContext {
     private static final Logger LOGGER = LogText.logger(MissingUser.class);
 
     private final Supplier<SecurityContextHolderStrategy> holder;
-    private final AtomicBoolean warns;
+    private final AtomicBoolean warns = new AtomicBoolean(true);
 
-    public MissingUser(Supplier<SecurityContextHolderStrategy> holder, boolean warns) {
-        this.warns = new AtomicBoolean(warns);
+    public MissingUser(Supplier<SecurityContextHolderStrategy> holder) {
         this.holder = holder;
     }
 

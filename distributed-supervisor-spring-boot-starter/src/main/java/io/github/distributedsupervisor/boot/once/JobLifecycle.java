@@ -1,7 +1,6 @@
 package io.github.distributedsupervisor.boot.once;
 
 import io.github.distributedsupervisor.Defaults;
-import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
 import io.github.distributedsupervisor.internal.support.LogText;
 import java.time.Duration;
 import java.util.HashSet;
@@ -52,7 +51,7 @@ final class JobLifecycle implements SmartLifecycle, SchedulingConfigurer {
     void handle(ApplicationContextEvent event) {
         if (event instanceof ContextRefreshedEvent) {
             ScheduledTaskRegistrar tasks = registrar;
-            Defaults defaults = SupervisorProperties.defaultsIn(beanFactory);
+            Defaults defaults = Defaults.V0_6;
             beans.jobs().use(tasks == null ? null : tasks.getScheduler(), beanFactory, defaults);
             stopBeforeBeansOfJobs();
             start();

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.distributedsupervisor.ChildSpec;
-import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.DistributedSupervisorBuilder;
 import io.github.distributedsupervisor.NodeMonitoring;
 import io.github.distributedsupervisor.Quorum;
@@ -146,18 +145,5 @@ class SupervisorPropertiesTest {
                         .map(Enum::name)
                         .toList());
         assertThat(bind(Map.of()).store().type()).isEqualTo(SupervisorProperties.StoreType.NONE);
-    }
-
-    @Test
-    void misspeltDefaultsAreRefusedWithTheKnownOnes() {
-        assertThat(Defaults.parse(bind(Map.of()).defaults())).isEqualTo(Defaults.V0_2);
-        assertThat(List.of("v0.3", "0.3", " V0.3")).allMatch(text -> Defaults.parse(text) == Defaults.V0_3);
-        assertThat(Defaults.values()).allMatch(Defaults.parse("v0.6")::includes);
-        assertThat(Defaults.V0_3.includes(Defaults.V0_4)).isFalse();
-        for (String wrong : List.of("v03", "v0.7", "true")) {
-            assertThatThrownBy(() -> bind(Map.of("distributed-supervisor.defaults", wrong)))
-                    .rootCause()
-                    .hasMessageContainingAll("[v0.2, v0.3, v0.4, v0.5, v0.6]", wrong);
-        }
     }
 }

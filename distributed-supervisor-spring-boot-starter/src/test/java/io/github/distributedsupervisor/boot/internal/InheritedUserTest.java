@@ -27,9 +27,8 @@ class InheritedUserTest {
     static Stream<Named<Supplier<Runnable>>> work() {
         return Stream.of(
                 Named.of("plain Spring", () -> STRATEGY::clearContext),
-                Named.of("a job", () -> new MissingUser(() -> STRATEGY, true).cleanUp()),
-                Named.of("a call", () -> new MissingUser(() -> STRATEGY, true).restore(null)),
-                Named.of("a call without warnings", () -> new MissingUser(() -> STRATEGY, false).restore(null)),
+                Named.of("a job", () -> new MissingUser(() -> STRATEGY).cleanUp()),
+                Named.of("a call", () -> new MissingUser(() -> STRATEGY).restore(null)),
                 Named.of("propagation without a user", () -> new SecurityPropagator(() -> STRATEGY).restore(null)));
     }
 

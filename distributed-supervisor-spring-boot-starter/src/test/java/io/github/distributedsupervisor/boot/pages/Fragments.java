@@ -7,7 +7,6 @@ import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.util.Credentials;
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.ChildSpec;
-import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.RecommendedHazelcastSettings;
 import io.github.distributedsupervisor.Schedule;
@@ -182,7 +181,6 @@ final class Fragments {
         int startAndCall(Config config) {
             HazelcastInstance hazelcast = Hazelcast.newHazelcastInstance(RecommendedHazelcastSettings.applyTo(config));
             DistributedSupervisor supervisor = DistributedSupervisor.builder(hazelcast)
-                    .defaults(Defaults.V0_6)
                     .childType(RoomChild.class)
                     .build();
             supervisor.startChild(

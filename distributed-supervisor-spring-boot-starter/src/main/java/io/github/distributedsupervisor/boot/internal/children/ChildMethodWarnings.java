@@ -3,10 +3,8 @@ package io.github.distributedsupervisor.boot.internal.children;
 import io.github.distributedsupervisor.Cast;
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.ChildSpec;
-import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
-import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
 import io.github.distributedsupervisor.internal.support.LogText;
 import java.lang.reflect.Method;
 import java.util.Arrays;
@@ -52,10 +50,7 @@ public final class ChildMethodWarnings implements SmartInitializingSingleton {
         }
         String description = "The type of " + child.getName() + " is the text '" + type + "'. A placeholder is not"
                 + " resolved there, because the type is stored and must be the same on all nodes.";
-        if (SupervisorProperties.defaultsIn(beanFactory).includes(Defaults.V0_4)) {
-            throw new InvalidSupervisorSetupException(description, "Write the type itself in @SupervisedChild.");
-        }
-        LOGGER.warn("{} Write the type itself.", description);
+        throw new InvalidSupervisorSetupException(description, "Write the type itself in @SupervisedChild.");
     }
 
     private void check(Class<?> child, Method method) {

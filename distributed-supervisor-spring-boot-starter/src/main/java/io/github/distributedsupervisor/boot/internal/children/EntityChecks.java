@@ -1,7 +1,6 @@
 package io.github.distributedsupervisor.boot.internal.children;
 
 import io.github.distributedsupervisor.Child;
-import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.boot.NodeDownEvent;
 import io.github.distributedsupervisor.boot.NodeUpEvent;
 import io.github.distributedsupervisor.boot.internal.listeners.Broker;
@@ -67,14 +66,14 @@ public final class EntityChecks implements SmartInitializingSingleton, ChildFeat
         }
         for (ChildTypes.Entry entry : entries) {
             Class<?> type = entry.childClass();
-            entry.factory().idleTimes().reportAmbiguous(this::refuse); // other children expire too
+            entry.factory().idleTimes().reportAmbiguous(EntityChecks::refuse); // other children expire too
             checkCopies(type);
             if (ChildClass.of(type).entity()) {
                 fields.checkClass(type);
                 checkPlaceholders(type);
                 checkCacheKeys(type);
                 checkTriggers(type, entry.factory().passivateAfter().isPresent());
-            } else if (hasNewDefaults()) {
+            } else {
                 checkListenersOfWorker(type);
             }
         }
@@ -227,15 +226,8 @@ public final class EntityChecks implements SmartInitializingSingleton, ChildFeat
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    private boolean hasNewDefaults() {
-        return SupervisorProperties.defaultsIn(beanFactory).includes(Defaults.V0_6);
-    }
-
-    /** Fails the start, or with earlier defaults warns. */
-    private void refuse(String description, String action) {
-        if (hasNewDefaults()) {
-            throw new InvalidSupervisorSetupException(description, action);
-        }
-        LOGGER.warn("{} {} 'defaults: v0.6' refuses this.", description, action);
+    /** Fails the start. */
+    private static void refuse(String description, String action) {
+        throw new InvalidSupervisorSetupException(description, action);
     }
 }

@@ -1,13 +1,11 @@
 package io.github.distributedsupervisor.boot.internal.settings;
 
-import io.github.distributedsupervisor.internal.support.LogText;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.slf4j.Logger;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.config.EmbeddedValueResolver;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
@@ -26,8 +24,6 @@ import org.springframework.util.StringValueResolver;
  * because it may be a secret.
  */
 public final class Placeholders {
-
-    private static final Logger LOGGER = LogText.logger(Placeholders.class);
 
     /** Anything else is more likely a part of a password than a key. */
     private static final Pattern KEY = Pattern.compile("[\\p{L}\\p{N}._\\[\\] -]{1,100}");
@@ -130,15 +126,11 @@ public final class Placeholders {
                 + ", whose key is not set";
     }
 
-    /** Refuses the start or warns, unless there are no descriptions. */
-    public static void report(List<String> descriptions, boolean refuse) {
-        if (refuse && !descriptions.isEmpty()) {
+    /** Refuses the start, unless there are no descriptions. */
+    public static void refuse(List<String> descriptions) {
+        if (!descriptions.isEmpty()) {
             throw refusal(descriptions);
         }
-        descriptions.forEach(description -> LOGGER.warn(
-                "{} The placeholder is used as text, which 'defaults: v0.4' or later refuses. {}",
-                description,
-                ADVICE));
     }
 
     static InvalidSupervisorSetupException refusal(List<String> descriptions) {

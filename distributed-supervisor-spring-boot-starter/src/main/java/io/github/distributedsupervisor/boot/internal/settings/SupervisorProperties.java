@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.boot.internal.settings;
 
-import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.NodeMonitoring;
 import io.github.distributedsupervisor.Quorum;
 import io.github.distributedsupervisor.Restart;
@@ -14,7 +13,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import org.springframework.beans.factory.BeanFactory;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.BindHandler;
 import org.springframework.boot.context.properties.bind.Bindable;
@@ -28,20 +26,11 @@ import org.springframework.util.unit.DataSize;
  * The properties under {@code distributed-supervisor}. The core checks the values and defines the defaults.
  *
  * @param enabled Whether to create a supervisor.
- * @param defaults Version whose default behaviour applies: 'v0.6', which is recommended, 'v0.5', 'v0.4', 'v0.3' or 'v0.2'. A property that is
- *     set explicitly wins.
- * @param applyDeclarations Whether existing children follow their declarations and on-demand templates once all nodes
- *     agree on them. Otherwise a child that differs is only reported. True with the defaults v0.3 or later.
- * @param expireCasts Whether a cast is dropped when it has waited in the mailbox of a busy child for too long. False
- *     with the defaults v0.3 or later.
- * @param strictValues Whether a state or message is refused when reading it would change it or drop a field. Otherwise
- *     the change is only reported. True with the defaults v0.3 or later.
  * @param name Name of the supervisor. Supervisors with the same name on the members of a cluster work together.
  * @param nodeName Readable name of this node, by default the address of its Hazelcast member.
  * @param role What this process does. A client runs no child, job or listener, and joins the cluster only at its first
  *     call. It needs cluster.type=database, and applies to all supervisors of the process.
- * @param callTimeout Maximum time to wait for the answer to a call that has no timeout of its own. With the defaults
- *     v0.4 or later and cluster.type=database, the default outlasts a failover: cluster.heartbeat-timeout, two leases and 4 s, or 25 s.
+ * @param callTimeout Maximum time to wait for the answer to a call that has no timeout of its own. With cluster.type=database, the default outlasts a failover: cluster.heartbeat-timeout, two leases and 4 s, or 25 s.
  * @param startTimeout Maximum time that a caller waits until a child is started or terminated.
  * @param handoffTimeout Maximum time that a move waits until the child has handled its current message. After that, the
  *     move is tried again later.
@@ -65,7 +54,6 @@ import org.springframework.util.unit.DataSize;
  *     are refused until receipts expire. Open calls with @Once have the same limit for themselves.
  * @param streams Limits for streams.
  * @param messages Delivery of durable messages.
- * @param web Responses of Spring MVC and WebFlux.
  * @param childThreads Maximum number of children of a node that handle messages at the same time. Has no effect with
  *     virtual threads.
  * @param backupCount Number of backups of each record that other members keep, from 0 to 6. Use the same value on all nodes.
@@ -82,7 +70,7 @@ import org.springframework.util.unit.DataSize;
  * @param propagate Context of a caller that travels with each message to the child: 'security' (the user, without
  *     credentials), 'mdc', and keys of Micrometer's ThreadLocalAccessors. Use the same value on all nodes.
  * @param receiptsIgnore Keys in 'propagate' whose values may differ when a call with a request key is repeated, such as
- *     the id of a request. With the defaults v0.4 or later, the user and all other keys except 'mdc' must be the same.
+ *     the id of a request. The user and all other keys except 'mdc' must be the same.
  * @param children Children that are started with the application, one instance of each in the cluster.
  * @param supervisors Further supervisors by name, each a bean with that name. Properties that they do not set, except
  *     for children, have the values of the first supervisor; cluster, store and enabled apply to all supervisors.
@@ -94,10 +82,6 @@ import org.springframework.util.unit.DataSize;
 @ConfigurationProperties("distributed-supervisor")
 public record SupervisorProperties(
         @DefaultValue("true") boolean enabled,
-        @DefaultValue("v0.2") String defaults,
-        @Nullable Boolean applyDeclarations,
-        @Nullable Boolean expireCasts,
-        @Nullable Boolean strictValues,
         @DefaultValue("default") String name,
         @Nullable String nodeName,
         @DefaultValue("node") ProcessRole role,
@@ -115,7 +99,6 @@ public record SupervisorProperties(
         @DefaultValue("1MB") DataSize maxReceiptsSize,
         @DefaultValue Streams streams,
         @DefaultValue Messages messages,
-        @DefaultValue Web web,
         @DefaultValue("256") int childThreads,
         @DefaultValue("2") int backupCount,
         @DefaultValue("50000") int historySize,
@@ -135,7 +118,6 @@ public record SupervisorProperties(
 
     public SupervisorProperties {
         Quorum.parse(minNodes); // fails for an invalid value, so that Spring names the property
-        Defaults.parse(defaults);
         nodes = List.copyOf(nodes);
         messagePackages = List.copyOf(messagePackages);
         answers = List.copyOf(answers);
@@ -143,13 +125,6 @@ public record SupervisorProperties(
         receiptsIgnore = List.copyOf(receiptsIgnore);
         children = List.copyOf(children);
         supervisors = Map.copyOf(supervisors);
-    }
-
-    /** An application with a supervisor bean of its own may lack these properties, and then has the oldest defaults. */
-    public static Defaults defaultsIn(BeanFactory beans) {
-        SupervisorProperties properties =
-                beans.getBeanProvider(SupervisorProperties.class).getIfAvailable();
-        return properties == null ? Defaults.V0_2 : Defaults.parse(properties.defaults());
     }
 
     /** Binds the properties as for their bean, and lets a handler see each of them. */
@@ -197,11 +172,10 @@ public record SupervisorProperties(
     /**
      * Delivery of durable messages.
      *
-     * @param maxAttempts Number of failed attempts after which a message is a dead letter. With the defaults v0.6, it
-     *     is 400, which take more than a day with the default delays.
+     * @param maxAttempts Number of failed attempts after which a message is a dead letter. 400 attempts take more than a day with the default delays.
      * @param initialDelay Delay before the second attempt. It doubles with each further one.
      * @param maxDelay Longest delay between two attempts.
-     * @param retryLaterLimit From the defaults v0.5 on, time for which a message that throws RetryLaterException is retried
+     * @param retryLaterLimit Time for which a message that throws RetryLaterException is retried
      *     before it is a dead letter.
      * @param concurrency Maximum number of children of one type that handle messages on a node at the same time.
      * @param types Settings that differ for one type of receivers, or one durable listener.
@@ -261,22 +235,14 @@ public record SupervisorProperties(
             @Nullable Duration retryLaterLimit) {}
 
     /**
-     * Responses of Spring MVC and WebFlux.
-     *
-     * @param problemDetails Whether a failed call that the application does not handle is answered with a fitting
-     *     status and problem details (RFC 9457). True with the defaults v0.3 or later.
-     */
-    public record Web(@Nullable Boolean problemDetails) {}
-
-    /**
      * The store that keeps the children when all nodes stop. It is the same for all supervisors of the application and
      * on all nodes.
      *
      * @param type Store for the records and states of the children: 'none', or 'jdbc' for the DataSource of the
-     *     application. The defaults v0.4 or later with cluster.type=database imply 'jdbc'.
+     *     application. cluster.type=database implies 'jdbc'.
      * @param table Name of the table, with its schema if needed.
      * @param initializeSchema Databases in which the table is created: 'embedded' for embedded databases only,
-     *     'always', or 'never'. The defaults v0.4 or later with cluster.type=database imply 'always' on H2.
+     *     'always', or 'never'. cluster.type=database implies 'always' on H2.
      * @param schema Script that creates the table.
      * @param platform Platform to use in the name of the script, by default the one of the database.
      * @param maxConnections Most connections that one node has on the database server for all its supervisors, beside
@@ -360,7 +326,7 @@ public record SupervisorProperties(
      * Limits and delays for restarts of children. The spec of a child can have a limit of its own.
      *
      * @param maxRestarts Maximum number of restarts of a child within the period. A child that needs more is
-     *     quarantined. With defaults v0.6, the default limit applies only to a state that cannot be read.
+     *     quarantined. The default limit applies only to a state that cannot be read.
      * @param within Period in which restarts are counted.
      * @param backoff Delays before restarts.
      */
@@ -413,8 +379,7 @@ public record SupervisorProperties(
      *     parameter. In YAML, quote texts such as "007" or "NO"; otherwise they arrive as 7 and false.
      * @param restart Restart policy of the child: 'permanent' (always), 'transient' (only after a crash) or 'temporary'
      *     (never).
-     * @param shutdownTimeout Time that the child gets to stop before it is interrupted. If it is not set, and
-     *     with the defaults v0.3 or later, a running method may use the drain-timeout when its node leaves.
+     * @param shutdownTimeout Time that the child gets to stop before it is interrupted. If it is not set, a running method may use the drain-timeout when its node leaves.
      * @param passivateAfter Time without messages after which the child is put to sleep, by default never.
      * @param preferredNode Name or address of the node on which the child runs whenever that node is available.
      * @param requiredNode Name or address of the only node on which the child may run.
@@ -439,14 +404,14 @@ public record SupervisorProperties(
      *
      * @param type Who decides which nodes run children: 'network' for the nodes that reach each other, or 'database' for
      *     a row in the database of the store, through which the nodes also find each other. 'database' is
-     *     recommended. Without the defaults v0.4 or later, it needs store.type=jdbc.
+     *     recommended.
      * @param records With the type 'database': 'memory' keeps all children in the heap, asleep or not. With 'database', a
      *     sleeping child is only a row and durable calls are faster, but no child wakes or moves while the database is
-     *     down. 'database' needs the column due_at. With the defaults v0.4 or later, a new cluster gets 'database', and an
+     *     down. 'database' needs the column due_at. A new cluster gets 'database', and an
      *     existing one keeps what it has.
      * @param name Name of the cluster. A node joins only members with the same cluster name. The default consists of
      *     spring.application.name and the name of the user that runs the process. The type 'database' needs a name, except
-     *     on H2 with the defaults v0.4 or later.
+     *     on H2.
      * @param port First port to try. If it is in use, the next nine ports are tried. With a Kubernetes service,
      *     the other pods are asked on this port.
      * @param members Addresses of members, with or without a port. Without a port, 'port' is used; on 127.0.0.1, the
@@ -458,7 +423,7 @@ public record SupervisorProperties(
      *     members that hang or cannot be reached, because the end of a process is noticed at once.
      * @param outageTolerance With the type 'database': time that children run on while no node reaches the database. A
      *     standby waits just as long after the loss of all active nodes. At least three leases, or 'forever'.
-     *     With the defaults v0.6, an application with only entities, listeners and jobs gets three leases.
+     *     An application with only entities, listeners and jobs gets three leases.
      * @param lockDirectory With the type 'database': folder for the file by which the next process on this machine sees
      *     that this one has died, and takes over within seconds. By default a folder of this user in java.io.tmpdir.
      *     Never use a folder that is copied or that other machines share.

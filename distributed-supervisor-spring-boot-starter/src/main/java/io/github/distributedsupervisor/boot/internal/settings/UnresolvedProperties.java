@@ -1,36 +1,27 @@
 package io.github.distributedsupervisor.boot.internal.settings;
 
-import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.boot.internal.settings.Placeholders.Unresolved;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.AbstractBindHandler;
 import org.springframework.boot.context.properties.bind.BindContext;
 import org.springframework.boot.context.properties.bind.BindHandler;
 import org.springframework.boot.context.properties.bind.Bindable;
-import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.core.env.Environment;
 
-/**
- * Reports each of the {@link SupervisorProperties} that is bound with a placeholder as its text. This happens while
+/** Refuses each of the {@link SupervisorProperties} that is bound with a placeholder as its text. This happens while
  * their bean is bound: all sources of properties exist by then, and the node has not joined a cluster.
  */
 public final class UnresolvedProperties extends AbstractBindHandler {
 
-    private static final ConfigurationPropertyName FURTHER = PropertyNames.ROOT.append("supervisors");
-
-    private final Environment environment;
     private final Placeholders placeholders;
     private final List<Unresolved> found = new ArrayList<>();
 
     public UnresolvedProperties(BindHandler parent, Environment environment) {
         super(explainingFailures(parent, environment));
-        this.environment = environment;
         this.placeholders = new Placeholders(environment);
     }
 
@@ -84,25 +75,9 @@ public final class UnresolvedProperties extends AbstractBindHandler {
     public void onFinish(
             ConfigurationPropertyName name, Bindable<?> target, BindContext context, @Nullable Object result)
             throws Exception {
-        if (result instanceof SupervisorProperties first && PropertyNames.ROOT.equals(name)) {
-            Map<Boolean, List<String>> byRefusal = found.stream()
-                    .collect(Collectors.partitioningBy(
-                            each -> defaultsOf(each.property(), first).includes(Defaults.V0_4),
-                            Collectors.mapping(placeholders::describe, Collectors.toList())));
-            byRefusal.forEach((refuse, descriptions) -> Placeholders.report(descriptions, refuse));
+        if (result instanceof SupervisorProperties && PropertyNames.ROOT.equals(name)) {
+            Placeholders.refuse(found.stream().map(placeholders::describe).toList());
         }
         super.onFinish(name, target, context, result);
-    }
-
-    /** A further supervisor can have defaults of its own. */
-    private Defaults defaultsOf(ConfigurationPropertyName property, SupervisorProperties first) {
-        String own = FURTHER.isAncestorOf(property)
-                ? Binder.get(environment)
-                        .bind(
-                                property.chop(FURTHER.getNumberOfElements() + 1).append("defaults"),
-                                Bindable.of(String.class))
-                        .orElseGet(() -> "")
-                : "";
-        return Defaults.parse(own.isBlank() ? first.defaults() : own);
     }
 }

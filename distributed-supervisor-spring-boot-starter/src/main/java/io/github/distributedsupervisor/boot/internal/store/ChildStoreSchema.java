@@ -1,8 +1,6 @@
 package io.github.distributedsupervisor.boot.internal.store;
 
-import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
-import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties.InitializeSchema;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties.Store;
 import io.github.distributedsupervisor.boot.internal.settings.TrainingRun;
@@ -13,14 +11,11 @@ import java.util.concurrent.locks.LockSupport;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.springframework.boot.context.properties.bind.BindHandler;
 import org.springframework.boot.jdbc.DatabaseDriver;
 import org.springframework.boot.jdbc.init.DataSourceScriptDatabaseInitializer;
 import org.springframework.boot.sql.init.DatabaseInitializationMode;
 import org.springframework.boot.sql.init.DatabaseInitializationSettings;
-import org.springframework.context.EnvironmentAware;
 import org.springframework.core.NestedExceptionUtils;
-import org.springframework.core.env.Environment;
 import org.springframework.core.io.DefaultResourceLoader;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -29,7 +24,7 @@ import org.springframework.jdbc.support.JdbcUtils;
 import org.springframework.util.StringUtils;
 
 /** Creates the table of the store, if the properties say so, and checks that it exists. */
-public final class ChildStoreSchema extends DataSourceScriptDatabaseInitializer implements EnvironmentAware {
+public final class ChildStoreSchema extends DataSourceScriptDatabaseInitializer {
 
     private static final Logger LOGGER = LogText.logger(ChildStoreSchema.class);
     private static final String PLATFORM = "@@platform@@";
@@ -42,8 +37,6 @@ public final class ChildStoreSchema extends DataSourceScriptDatabaseInitializer 
     private final JdbcTemplate jdbc;
     /** The script that should have run, but that the library does not have. */
     private @Nullable String missingScript;
-
-    private Defaults defaults = Defaults.V0_2;
 
     public ChildStoreSchema(DataSource dataSource, Store store) {
         this(dataSource, store, new DatabaseInitializationSettings());
@@ -165,12 +158,6 @@ public final class ChildStoreSchema extends DataSourceScriptDatabaseInitializer 
                 why);
     }
 
-    @Override
-    public void setEnvironment(Environment environment) {
-        defaults = Defaults.parse(
-                SupervisorProperties.bind(environment, BindHandler.DEFAULT).defaults());
-    }
-
     private void checkCase() {
         if (!ignoresCase()) {
             return;
@@ -178,10 +165,7 @@ public final class ChildStoreSchema extends DataSourceScriptDatabaseInitializer 
         String problem = "The column child_name of the table '" + store.table()
                 + "' ignores case, so the children 'cart:a' and 'cart:A' would share one row.";
         String action = "Give the column a case-sensitive type or collation, such as utf8mb4_bin.";
-        if (defaults != Defaults.V0_2) {
-            throw new InvalidSupervisorSetupException(problem, action);
-        }
-        LOGGER.warn("{} {}", problem, action);
+        throw new InvalidSupervisorSetupException(problem, action);
     }
 
     /** Compares two letters by the rules of the column, without reading or writing a row. */

@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.boot.internal.transactions;
 
-import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.boot.internal.pool.PoolProblem;
 import io.github.distributedsupervisor.boot.internal.pool.ReadOnlyConnections;
 import io.github.distributedsupervisor.boot.internal.pool.SilentConnections;
@@ -57,7 +56,6 @@ public final class TransactionManagers {
     private final Set<DataSource> safe = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean warned = new AtomicBoolean();
     private final String table;
-    private final Defaults defaults;
     private final SingletonSupplier<Optional<SilentConnections>> silent;
     private final IdentityHashMap<DataSource, Permits> permits = new IdentityHashMap<>();
 
@@ -85,12 +83,10 @@ public final class TransactionManagers {
         }
     }
 
-    public TransactionManagers(
-            ConfigurableListableBeanFactory beanFactory, DataSource ofStore, String table, Defaults defaults) {
+    public TransactionManagers(ConfigurableListableBeanFactory beanFactory, DataSource ofStore, String table) {
         this.beanFactory = beanFactory;
         this.ofStore = ofStore;
         this.table = table;
-        this.defaults = defaults;
         this.silent = SingletonSupplier.of(() -> Optional.ofNullable(
                 beanFactory.getBeanProvider(SilentConnections.class).getIfAvailable()));
     }
@@ -125,7 +121,7 @@ public final class TransactionManagers {
 
     private Permits permitsOf(DataSource dataSource) {
         return permits.computeIfAbsent(
-                dataSource, any -> Permits.ofConnections(poolOf(dataSource).size(), defaults));
+                dataSource, any -> Permits.ofConnections(poolOf(dataSource).size()));
     }
 
     private synchronized Manager checked(String who, TransactionManager found) {

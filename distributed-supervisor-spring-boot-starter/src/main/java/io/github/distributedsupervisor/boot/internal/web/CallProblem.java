@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.boot.internal.web;
 
-import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.exception.AnswerNotKeptException;
 import io.github.distributedsupervisor.exception.ChildAlreadyStartedException;
 import io.github.distributedsupervisor.exception.ChildCallTimeoutException;
@@ -65,9 +64,9 @@ record CallProblem(ProblemDetail body, HttpHeaders headers) {
     private static final Logger LOGGER = LogText.logger(CallProblem.class);
 
     /** Null when the failure is the application's own. */
-    static @Nullable CallProblem of(Throwable failure, Defaults defaults) {
+    static @Nullable CallProblem of(Throwable failure) {
         if (failure instanceof CompletionException || failure instanceof ExecutionException) {
-            return failure.getCause() == null ? null : of(failure.getCause(), defaults);
+            return failure.getCause() == null ? null : of(failure.getCause());
         }
         if (failure instanceof ChildInvocationException invocation && !invocation.crashed()) {
             return ofAnswer(invocation);
@@ -77,7 +76,7 @@ record CallProblem(ProblemDetail body, HttpHeaders headers) {
                 || failure instanceof SupervisorClosedException)) {
             return null;
         }
-        CallProblem problem = ofLibrary(failure, defaults);
+        CallProblem problem = ofLibrary(failure);
         LOGGER.atLevel(problem.body.getStatus() < 500 ? Level.DEBUG : Level.WARN)
                 .log("A request is answered with status {}: {}", problem.body.getStatus(), oneLine(failure));
         return problem;
@@ -95,7 +94,7 @@ record CallProblem(ProblemDetail body, HttpHeaders headers) {
                 || failure instanceof SupervisorClosedException;
     }
 
-    private static CallProblem ofLibrary(Throwable failure, Defaults defaults) {
+    private static CallProblem ofLibrary(Throwable failure) {
         if (failure instanceof ChildNotFoundException
                 || (failure instanceof StreamEndedException ended
                         && ended.reason() == StreamEndedException.Reason.TERMINATED)) {
@@ -114,11 +113,7 @@ record CallProblem(ProblemDetail body, HttpHeaders headers) {
         }
         if (failure instanceof AnswerNotKeptException) {
             // 409 tells a client with an Idempotency-Key to repeat its request, and 422 to correct it
-            return defaults.includes(Defaults.V0_4)
-                    ? answerIsGone()
-                    : with(
-                            HttpStatus.CONFLICT,
-                            "The request was carried out earlier, but its answer is no longer available.");
+            return answerIsGone();
         }
         if (wasNotDelivered(failure) || failure instanceof StreamEndedException) {
             return tryAgain("The request could not be delivered. Try again.");

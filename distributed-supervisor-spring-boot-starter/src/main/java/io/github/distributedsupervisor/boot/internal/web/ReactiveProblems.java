@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.boot.internal.web;
 
-import io.github.distributedsupervisor.Defaults;
 import org.springframework.core.annotation.Order;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.MediaType;
@@ -16,12 +15,6 @@ import reactor.core.publisher.Mono;
 @Order(-1)
 public final class ReactiveProblems implements WebExceptionHandler {
 
-    private final Defaults defaults;
-
-    public ReactiveProblems(Defaults defaults) {
-        this.defaults = defaults;
-    }
-
     @Override
     public Mono<Void> handle(ServerWebExchange exchange, Throwable failure) {
         ServerHttpResponse response = exchange.getResponse();
@@ -29,7 +22,7 @@ public final class ReactiveProblems implements WebExceptionHandler {
             String type = response.getHeaders().getFirst(HttpHeaders.CONTENT_TYPE);
             return StreamEnds.endsQuietly(failure, type) ? Mono.empty() : Mono.error(failure);
         }
-        CallProblem problem = CallProblem.of(failure, defaults);
+        CallProblem problem = CallProblem.of(failure);
         if (problem == null) {
             return Mono.error(failure);
         }

@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.boot.internal.web;
 
-import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.exception.ChildInvocationException;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
@@ -15,12 +14,6 @@ import org.springframework.web.servlet.mvc.annotation.ResponseStatusExceptionRes
 
 /** Answers failed calls in Spring MVC. It has no order, so it comes after the handlers and resolvers of the application. */
 public final class ServletProblems implements HandlerExceptionResolver, WebMvcConfigurer {
-
-    private final Defaults defaults;
-
-    public ServletProblems(Defaults defaults) {
-        this.defaults = defaults;
-    }
 
     /** Spring would find the status in the cause of an answer itself, but would send its error page. */
     @Override
@@ -41,7 +34,7 @@ public final class ServletProblems implements HandlerExceptionResolver, WebMvcCo
         if (response.isCommitted()) {
             return StreamEnds.endsQuietly(failure, response.getContentType()) ? new ModelAndView() : null;
         }
-        CallProblem problem = CallProblem.of(failure, defaults);
+        CallProblem problem = CallProblem.of(failure);
         if (problem == null) {
             return null;
         }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import io.github.distributedsupervisor.Child;
-import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.Durable;
 import io.github.distributedsupervisor.SupervisedChild;
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
@@ -127,7 +126,7 @@ class TransactionalSetUpTest {
         beans.registerSingleton("second pool", new JdbcTransactionManager(new DriverManagerDataSource(url)));
         beans.registerSingleton("other", new JdbcTransactionManager(new DriverManagerDataSource(database(false))));
         beans.registerSingleton("copy", new JdbcTransactionManager(new DriverManagerDataSource(database(true))));
-        return new TransactionalMethods(beans, new TransactionManagers(beans, own, "supervised_child", Defaults.V0_6));
+        return new TransactionalMethods(beans, new TransactionManagers(beans, own, "supervised_child"));
     }
 
     private static String database(boolean withTable) {

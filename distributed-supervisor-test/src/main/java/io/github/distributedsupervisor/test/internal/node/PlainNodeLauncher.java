@@ -47,7 +47,6 @@ public final class PlainNodeLauncher implements NodeLauncher {
         HazelcastInstance hazelcast = Hazelcast.newHazelcastInstance(setup.applyTo(new Config()));
         try {
             DistributedSupervisorBuilder builder = DistributedSupervisor.builder(hazelcast)
-                    .defaults(defaults)
                     .nodeName(setup.name())
                     .rebalance(STABLE_AFTER, CONCURRENT_MOVES)
                     .minResidency(Duration.ZERO);
