@@ -1,19 +1,16 @@
 package io.github.distributedsupervisor.benchmarks;
 
 import io.github.distributedsupervisor.Child;
-import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.Durable;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.SupervisedChild;
 import io.github.distributedsupervisor.benchmarks.TransactionBenchmark.Account;
-import java.util.Collections;
-import java.util.EnumSet;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Profile;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** A process of {@link BuildsBenchmark}. It uses the API of release 0.4.0, and the newest defaults of its build. */
+/** A process of {@link BuildsBenchmark}. It uses only the API that release 0.6.0 has too. */
 final class BuildNode {
 
     private static final String PROFILE = "builds";
@@ -42,9 +39,10 @@ final class BuildNode {
 
     public static void main(String[] arguments) throws Exception {
         HostProcess.endOnFailure();
-        String newest = Collections.max(EnumSet.allOf(Defaults.class)).name();
-        System.setProperty(
-                "distributed-supervisor.defaults", newest.replace('V', 'v').replace('_', '.'));
+        // Release 0.6.0 needs these settings to do what later builds do without them.
+        System.setProperty("distributed-supervisor.defaults", "v0.6");
+        System.setProperty("distributed-supervisor.cluster.type", "database");
+        System.setProperty("distributed-supervisor.store.initialize-schema", "always");
         BuildNode node = new BuildNode(TransactionBenchmark.start(
                 TransactionBenchmark.Application.class, TransactionBenchmark.PROFILE, Orders.PROFILE, PROFILE));
         MeasuredNode.serve((command, number) -> new double[] {node.run(Command.valueOf(command), number)});

@@ -6,14 +6,11 @@ import static io.github.distributedsupervisor.benchmarks.Measurements.HEAP;
 import static io.github.distributedsupervisor.benchmarks.Measurements.IDLE_FEW;
 import static io.github.distributedsupervisor.benchmarks.Measurements.IDLE_MANY;
 import static io.github.distributedsupervisor.benchmarks.Measurements.LOCAL;
-import static io.github.distributedsupervisor.benchmarks.Measurements.NO_QUORUM;
 import static io.github.distributedsupervisor.benchmarks.Measurements.PEKKO;
 import static io.github.distributedsupervisor.benchmarks.Measurements.PLAIN;
 import static io.github.distributedsupervisor.benchmarks.Measurements.REMOTE;
 import static io.github.distributedsupervisor.benchmarks.Measurements.REMOTE_MEDIAN;
-import static io.github.distributedsupervisor.benchmarks.Measurements.STARTER_STARTS;
 import static io.github.distributedsupervisor.benchmarks.Measurements.STARTS;
-import static io.github.distributedsupervisor.benchmarks.Measurements.STORE;
 import static io.github.distributedsupervisor.benchmarks.Measurements.WAIT;
 
 import java.io.IOException;
@@ -32,15 +29,14 @@ import java.util.stream.Stream;
  * Compares this library with Pekko, with Hazelcast alone and with another build of itself. Prints a table of medians,
  * and then a {@code RATIO} or {@code COUNT} line for each target.
  *
- * <p>Run it with {@code .ci/postgresql java -Xmx2g -Djava.util.concurrent.ForkJoinPool.common.parallelism=2 -jar
+ * <p>Run it with {@code java -Xmx2g -Djava.util.concurrent.ForkJoinPool.common.parallelism=2 -jar
  * benchmarks/target/benchmarks.jar compare}. Each library runs in processes of its own, which warm up and are then
- * measured in turns. This library has a quorum. Pekko has its split brain resolver, Jackson CBOR and, for starts,
+ * measured in turns. This library runs without a database. Pekko has its split brain resolver, Jackson CBOR and, for starts,
  * remembered entities.
  */
 public final class CompareBenchmark {
 
-    private static final List<String> PARTS =
-            List.of("failover", "failover-no-quorum", "remote", "local", "starts", "store", "idle", "heap");
+    private static final List<String> PARTS = List.of("failover", "remote", "local", "starts", "idle", "heap");
 
     private final List<Build> builds = new ArrayList<>();
 
@@ -52,11 +48,10 @@ public final class CompareBenchmark {
      * Arguments, all optional:
      *
      * <ul>
-     *   <li>the parts to run, by default all: {@code failover}, {@code failover-no-quorum}, {@code remote},
-     *       {@code local}, {@code starts}, {@code store}, {@code idle}, {@code heap}
+     *   <li>the parts to run, by default all: {@code failover}, {@code remote},
+     *       {@code local}, {@code starts}, {@code idle}, {@code heap}
      *   <li>{@code --quick} for a short round with few children, which only shows that everything runs
      *   <li>{@code --children} and a number instead of 103,000, for the failover, idle and heap parts
-     *   <li>{@code -Dpostgresql.url=} and a JDBC URL, without which {@code store} is left out
      *   <li>{@code --before} and the benchmarks.jar of another build
      *   <li>the name of an SVG file for a picture
      * </ul>
@@ -93,14 +88,11 @@ public final class CompareBenchmark {
     }
 
     private static List<String> partsOf(List<String> options) {
-        String url = "-D" + StarterApplication.URL + "=";
         List<String> parts = new ArrayList<>();
         for (Iterator<String> each = options.iterator(); each.hasNext(); ) {
             String option = each.next();
             if (PARTS.contains(option)) {
                 parts.add(option);
-            } else if (option.startsWith(url)) {
-                System.setProperty(StarterApplication.URL, option.substring(url.length()));
             } else if (List.of("--children", "--before").contains(option) && each.hasNext()) {
                 each.next();
             } else if (!List.of("compare", "--quick").contains(option) && !option.endsWith(".svg")) {
@@ -112,9 +104,6 @@ public final class CompareBenchmark {
         }
         if (parts.contains("idle")) {
             parts.remove("heap"); // it is measured on the way
-        }
-        if (System.getProperty(StarterApplication.URL) == null && parts.remove("store")) {
-            System.err.println("The part 'store' is left out. Put .ci/postgresql before the command to run it.");
         }
         return parts;
     }
@@ -153,12 +142,10 @@ public final class CompareBenchmark {
                 long begin = System.nanoTime();
                 Measurements measurements = new Measurements(build.jar().toString(), quick, children, build.figures());
                 switch (part) {
-                    case "failover" -> measurements.failover(true);
-                    case "failover-no-quorum" -> measurements.failover(false);
+                    case "failover" -> measurements.failover();
                     case "remote" -> measurements.remote();
                     case "local" -> measurements.local();
                     case "starts" -> measurements.starts();
-                    case "store" -> measurements.store();
                     case "idle" -> measurements.idle();
                     default -> measurements.heap();
                 }
@@ -195,17 +182,13 @@ public final class CompareBenchmark {
     }
 
     private static void printRatios(Build build) {
-        for (String mode : List.of("", NO_QUORUM)) {
-            String suffix = mode.isEmpty() ? "" : "_no_quorum";
-            printFigure(build, "failed_calls" + suffix, FAILED + mode, "0");
-            printRatio(build, "wait_many_to_few" + suffix, WAIT + mode, WAIT + FEW + mode, "at most 2");
-        }
+        printFigure(build, "failed_calls", FAILED, "0");
+        printRatio(build, "wait_many_to_few", WAIT, WAIT + FEW, "at most 2");
         printRatio(build, "remote_calls_to_plain", REMOTE, REMOTE + PLAIN, "at least 1.0");
         printRatio(build, "remote_median_to_plain", REMOTE_MEDIAN, REMOTE_MEDIAN + PLAIN, "at most 1.3");
         printRatio(build, "remote_calls_to_pekko", REMOTE, REMOTE + PEKKO, "none");
         printRatio(build, "local_calls_to_pekko", LOCAL, LOCAL + PEKKO, "at least 1.5");
         printRatio(build, "starts_to_pekko", STARTS, STARTS + PEKKO, "at least 1.0");
-        printRatio(build, "starts_postgresql_to_none", STARTER_STARTS + STORE, STARTER_STARTS, "at least 0.6");
         printRatio(build, "idle_few_to_hazelcast", IDLE_FEW, IDLE_FEW + PLAIN, "at most 1.5");
         printRatio(build, "idle_many_to_hazelcast", IDLE_MANY, IDLE_MANY + PLAIN, "at most 1.5");
         printFigure(build, "heap_bytes_for_a_child", HEAP, "about 800");

@@ -5,7 +5,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 /** The server of {@code .ci/postgresql}. {@link TransactionBenchmark} and {@link ListenerBenchmark} also run behind {@code .ci/mariadb --mysql}. */
 enum DatabaseServer {
     POSTGRESQL(
-            StarterApplication.URL,
+            "postgresql.url",
             "postgres",
             "TEXT",
             "BIGINT GENERATED ALWAYS AS IDENTITY",

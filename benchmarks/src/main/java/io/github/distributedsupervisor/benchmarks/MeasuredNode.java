@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.benchmarks;
 
-import io.github.distributedsupervisor.Quorum;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
@@ -34,9 +33,6 @@ public final class MeasuredNode {
     enum Kind {
         HAZELCAST,
         SUPERVISOR,
-        SUPERVISOR_WITHOUT_QUORUM,
-        STARTER,
-        STARTER_WITH_STORE,
         PEKKO,
         PEKKO_REMEMBERING
     }
@@ -89,10 +85,7 @@ public final class MeasuredNode {
     private static Contestant create(Kind kind, int nodes) {
         return switch (kind) {
             case HAZELCAST -> new HazelcastContestant();
-            case SUPERVISOR -> SupervisorContestant.with(Quorum.majority());
-            case SUPERVISOR_WITHOUT_QUORUM -> SupervisorContestant.with(Quorum.off());
-            case STARTER -> StarterApplication.run(false);
-            case STARTER_WITH_STORE -> StarterApplication.run(true);
+            case SUPERVISOR -> SupervisorContestant.inMemory();
             case PEKKO -> new PekkoContestant(nodes, false);
             case PEKKO_REMEMBERING -> new PekkoContestant(nodes, true);
         };

@@ -14,7 +14,6 @@ final class Measurements {
     static final String REMOTE_MEDIAN = "remote call, median us";
     static final String LOCAL = "local calls/s";
     static final String STARTS = "starts/s";
-    static final String STARTER_STARTS = "starts/s in the starter";
     static final String IDLE_FEW = "idle with few children, % of a core";
     static final String IDLE_MANY = "idle with many children, % of a core";
     static final String HEAP = "heap bytes for a child in each process";
@@ -23,9 +22,7 @@ final class Measurements {
 
     static final String PEKKO = ", Pekko";
     static final String PLAIN = ", Hazelcast alone";
-    static final String STORE = ", PostgreSQL";
     static final String FEW = ", few children";
-    static final String NO_QUORUM = ", no quorum";
 
     private static final int NODES = 3;
     private static final int FEW_CHILDREN = 1_000;
@@ -92,24 +89,15 @@ final class Measurements {
 
     /** Starts on three processes, against Pekko with remembered entities. */
     void starts() throws IOException {
-        starts(Kind.SUPERVISOR, STARTS, Kind.PEKKO_REMEMBERING, STARTS + PEKKO);
-    }
-
-    /** Starts on three processes with PostgreSQL, against none. */
-    void store() throws IOException {
-        starts(Kind.STARTER, STARTER_STARTS, Kind.STARTER_WITH_STORE, STARTER_STARTS + STORE);
-    }
-
-    private void starts(Kind first, String firstName, Kind second, String secondName) throws IOException {
         int count = quick ? 500 : 5_000;
-        try (MeasuredCluster one = cluster(first, NODES);
-                MeasuredCluster other = cluster(second, NODES)) {
+        try (MeasuredCluster one = cluster(Kind.SUPERVISOR, NODES);
+                MeasuredCluster other = cluster(Kind.PEKKO_REMEMBERING, NODES)) {
             for (int round = quick ? -1 : -9; round < (quick ? 1 : 5); round++) {
                 double ofOne = startAndRest(one, count);
                 double ofOther = startAndRest(other, count);
                 if (round >= 0) {
-                    figures.add(firstName, ofOne);
-                    figures.add(secondName, ofOther);
+                    figures.add(STARTS, ofOne);
+                    figures.add(STARTS + PEKKO, ofOther);
                 }
             }
         }
@@ -123,20 +111,19 @@ final class Measurements {
     }
 
     /** Calls just after one of three processes is killed: with few children, and then with many. */
-    void failover(boolean quorum) throws IOException {
-        String mode = quorum ? "" : NO_QUORUM;
-        try (MeasuredCluster cluster = cluster(quorum ? Kind.SUPERVISOR : Kind.SUPERVISOR_WITHOUT_QUORUM, NODES)) {
+    void failover() throws IOException {
+        try (MeasuredCluster cluster = cluster(Kind.SUPERVISOR, NODES)) {
             start(cluster, FEW_CHILDREN);
             if (!quick) {
-                killAndCall(cluster, FEW_CHILDREN, new Figures(), mode); // warms up the two that survive
+                killAndCall(cluster, FEW_CHILDREN, new Figures(), ""); // warms up the two that survive
                 long called = System.nanoTime();
                 cluster.fill();
                 sleep(TimeUnit.NANOSECONDS, called + TimeUnit.SECONDS.toNanos(ROUTES_SECONDS) - System.nanoTime());
             }
-            killAndCall(cluster, FEW_CHILDREN, figures, FEW + mode);
+            killAndCall(cluster, FEW_CHILDREN, figures, FEW);
             cluster.fill();
             start(cluster, manyChildren - FEW_CHILDREN);
-            killAndCall(cluster, manyChildren, figures, mode);
+            killAndCall(cluster, manyChildren, figures, "");
         }
     }
 

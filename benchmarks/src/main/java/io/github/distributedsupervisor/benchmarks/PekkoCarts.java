@@ -44,15 +44,15 @@ final class PekkoCarts implements Carts {
     }
 
     PekkoCarts(int nodes) {
-        node = new PekkoContestant(
-                nodes, false, ConfigFactory.parseString("""
+        node = new PekkoContestant(nodes, false, ConfigFactory.parseString("""
                 pekko.persistence.state.plugin = jdbc-durable-state-store
                 pekko.cluster.sharding.passivation { strategy = default-idle-strategy, default-idle-strategy.idle-entity.timeout = 1s }
                 jdbc-durable-state-store.slick {
                   profile = "slick.jdbc.PostgresProfile$"
                   db { url = "%s", user = postgres, driver = "org.postgresql.Driver" }
                 }
-                """.formatted(System.getProperty(StarterApplication.URL))));
+                """.formatted(
+                        System.getProperty(DatabaseServer.POSTGRESQL.property))));
         ClusterSharding.get(node.system).init(Entity.of(CART, context -> new Cart(context.getEntityId())));
     }
 

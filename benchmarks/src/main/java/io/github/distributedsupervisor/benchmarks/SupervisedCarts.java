@@ -16,7 +16,7 @@ final class SupervisedCarts implements Carts {
             .properties(
                     "spring.main.banner-mode=off",
                     "logging.config=classpath:logback-warnings.xml",
-                    "spring.datasource.url=" + System.getProperty(StarterApplication.URL),
+                    "spring.datasource.url=" + System.getProperty(DatabaseServer.POSTGRESQL.property),
                     "spring.datasource.username=postgres",
                     "distributed-supervisor.defaults=v0.6",
                     "distributed-supervisor.call-timeout=1m",

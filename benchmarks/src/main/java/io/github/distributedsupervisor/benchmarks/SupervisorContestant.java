@@ -23,13 +23,13 @@ final class SupervisorContestant implements Contestant {
         this.supervisor = supervisor;
     }
 
-    static SupervisorContestant with(Quorum quorum) {
+    static SupervisorContestant inMemory() {
         HazelcastInstance hazelcast = Hazelcast.newHazelcastInstance(Loopback.config());
         return new SupervisorContestant(
                 hazelcast,
                 DistributedSupervisor.builder(hazelcast)
                         .childType(EchoChild.class)
-                        .quorum(quorum)
+                        .quorum(Quorum.majority())
                         .startTimeout(Duration.ofMinutes(3))
                         .build());
     }
