@@ -32,17 +32,11 @@ check fails SILENCE=1 STANDBY_FORGETS # only the next standby does not
 cp "$models/durable-children.pml" model.pml
 check holds STEPS=3
 check holds ASLEEP
-check holds UPDATE
-check holds UPDATE ASLEEP
 check holds NO_LEASE
 check holds JOB
 check holds EMPTY STEPS=2
-check holds EMPTY STEPS=2 UPDATE
-check holds EMPTY STEPS=2 LEFT_OVER FAULTS=0
 
 check fails RELEASE_BEFORE_STOP       # a fenced host releases a child that still runs
-check fails UPDATE COVERS_IS_AHEAD    # higher numbers are enough for an entry to count
-check fails UPDATE ASLEEP NO_PAUSE    # a node that is ready for the mark goes on taking
 check fails BLIND_TAKE                # a take does not demand the revision that it has read
 check fails NO_TERM                   # nor the term in which the old host was gone
 check fails LATE_RESULT               # a child starts although the lease has lapsed during its take
@@ -55,13 +49,6 @@ check fails TRUST_MAP                 # a take uses an entry that is older than 
 check fails MAP_WITHOUT_ROW           # or one that has no row
 check fails EVICT_UNSAVED             # an entry leaves the map before the row has it
 check fails JOB RUN_UNSAVED           # a run begins before the row announces it
-check fails UPDATE MARK_BESIDE_OLD    # the list is marked while it has an old node
-check fails UPDATE OLD_RETURNS        # an old node is listed after that
-check fails UPDATE ASLEEP MARK_UNSAVED       # the list is marked before all changes are saved
-check fails UPDATE ASLEEP MARK_WHILE_WAITING # or while a dropped node has a lease
-check fails EMPTY STEPS=2 UPDATE FIRST_BESIDE_OLD          # the first list has the mark, and an old node
-check fails EMPTY STEPS=2 LEFT_OVER FAULTS=0 FIRST_OVER_MAP # or the map has an entry
-check fails EMPTY STEPS=2 UPDATE FIRST_REPLACES            # a late first list replaces another one
 
 cp "$models/transactions.pml" model.pml
 check holds TAKES=3

@@ -4,14 +4,13 @@
  *
  * A split or merge is a swap of the entry with an earlier copy, or with none. A statement reads the list when it
  * begins and the child's row when it commits, as under READ COMMITTED.
- * Assumed: a node finds out correctly that a dropped node's lease has ended (early-takeover.pml); the old
- * protocol runs one instance at a time; an INSERT that has begun does not outlast a tombstone.
+ * Assumed: a node finds out correctly that a dropped node's lease has ended (early-takeover.pml);
+ * an INSERT that has begun does not outlast a tombstone.
  * Left out: the phase STOPPING, takes that keep the incarnation, due times, and a database that goes back.
  *
- * -DUPDATE begins with the old protocol and one old node. -DNO_LEASE takes children from hosts that still run them,
- * and checks only the states. -DJOB takes them between two runs, and checks that no runs overlap.
- * -DASLEEP begins with a sleeping child instead of a running one. -DEMPTY begins without a list and without a row, and
- * -DLEFT_OVER adds an entry that an earlier supervisor has left in the map.
+ * -DNO_LEASE takes children from hosts that still run them, and checks only the states.
+ * -DJOB takes them between two runs, and checks that no runs overlap.
+ * -DASLEEP begins with a sleeping child instead of a running one. -DEMPTY begins without a row.
  */
 #ifndef STEPS
 #define STEPS 3  /* takes and changes by hosts */
@@ -36,11 +35,11 @@
 #define REMOVED 3
 
 /* calls has one bit for each call in the state; life tells children with the same name apart */
-typedef Record { byte inc; byte rev; byte calls; unsigned phase : 2; unsigned life : 3; bit host; bit inRun; bit renumbered }
+typedef Record { byte inc; byte rev; byte calls; unsigned phase : 2; unsigned life : 3; bit host; bit inRun }
 
 #define copy(a, b) a.inc = b.inc; a.rev = b.rev; a.calls = b.calls; a.phase = b.phase; \
-  a.life = b.life; a.host = b.host; a.inRun = b.inRun; a.renumbered = b.renumbered
-#define clear(a) a.inc = 0; a.rev = 0; a.calls = 0; a.phase = NONE; a.life = 0; a.host = 0; a.inRun = 0; a.renumbered = 0
+  a.life = b.life; a.host = b.host; a.inRun = b.inRun
+#define clear(a) a.inc = 0; a.rev = 0; a.calls = 0; a.phase = NONE; a.life = 0; a.host = 0; a.inRun = 0
 #define live(a) (a.phase == AWAKE || a.phase == PASSIVE)
 #define oldOrder(a, b) (a.inc > b.inc || (a.inc == b.inc && a.rev >= b.rev))
 #if defined(OLD_ORDER)
@@ -50,33 +49,18 @@ typedef Record { byte inc; byte rev; byte calls; unsigned phase : 2; unsigned li
 #else
 #define covers(a, b) (a.inc >= b.inc && a.rev >= b.rev)
 #endif
-#define same(a, b) (a.inc == b.inc && a.rev == b.rev && a.phase == b.phase && a.renumbered == b.renumbered)
+#define same(a, b) (a.inc == b.inc && a.rev == b.rev && a.phase == b.phase)
 
 /* RowRules.isAhead */
 #define ofItsHost(a, b) (b.phase == AWAKE && a.life == b.life && (a.phase != AWAKE || a.host == b.host))
-#ifdef COVERS_IS_AHEAD
-#define isAhead(a, b) (a.rev != b.rev && covers(a, b))
-#else
-#define isAhead(a, b) (!a.renumbered && a.rev != b.rev && covers(a, b) && (ofItsHost(a, b) || a.rev - b.rev >= HALF_LEAP))
-#endif
+#define isAhead(a, b) (a.rev != b.rev && covers(a, b) && (ofItsHost(a, b) || a.rev - b.rev >= HALF_LEAP))
 
 Record row, map, apart, own[2], save[2], take[2];
 byte term = 1, steps, faults, swaps, lives = 1, nextCall = 1;
 byte cleared[2];                          /* the term in which the other node was known to be gone */
 byte stage[2], readInc[2], readRev[2];
-bool listed[2], lease[2], runs[2], works[2], dirty[2], lapsed[2], oldNode[2], oldSave[2], oldChange[2];
-bool marked, copied, knowsMark[2];
-
-/* RowSwitch; a new term without the mark begins it again */
-#define IDLE 0
-#define COMPARED 1
-#define PAUSED 2
-#define READY 3
-byte prepared[2];
-inline newTerm() { term++; if :: !marked -> prepared[0] = IDLE; prepared[1] = IDLE :: else fi }
-
-/* Standby: the insert of the first list, which names its author, and the other node if the author knows it */
-bool hasList, inserts[2], withOther[2], withMark[2];
+bool listed[2], lease[2], runs[2], works[2], dirty[2], lapsed[2];
+bool copied;
 
 /* for the checks */
 byte answered, answeredLife = 1, told, ended, sleptWith;
@@ -105,8 +89,8 @@ inline confirm(r) {
   fi
 }
 
-inline publish(r) { if :: !isAhead(map, r) || !knowsMark[n] -> copy(map, r) :: else fi }
-inline change() { steps++; own[n].rev++; dirty[n] = 1; oldChange[n] = !knowsMark[n] }
+inline publish(r) { if :: !isAhead(map, r) -> copy(map, r) :: else fi }
+inline change() { steps++; own[n].rev++; dirty[n] = 1 }
 inline tidy() { if :: !runs[n] && !dirty[n] -> clear(own[n]) :: else fi }
 inline endTake() { stage[n] = 0; readInc[n] = 0; readRev[n] = 0; lapsed[n] = 0; clear(take[n]) }
 inline claim(r) {
@@ -140,55 +124,11 @@ inline raise(r) { r.inc = (r.inc < FLOOR -> FLOOR : r.inc + 1) }
 #define isGone (!lease[other] || cleared[n] == term)
 #endif
 #define mayAct (steps < STEPS && lease[n] && !runs[n] && !stage[n])
-#define rowFirst knowsMark[n]
-/* a host that does not know the mark changes its entry by compare-and-set, or writes a missing one again */
-#define mayChange (runs[n] && steps < STEPS && (rowFirst || !marked || map.phase == NONE || same(map, own[n])))
-#ifdef NO_PAUSE
-#define pauses 0
-#else
-#define pauses (prepared[n] >= PAUSED)
-#endif
-#ifdef MARK_BESIDE_OLD
-#define allNew 1
-#else
-#define allNew (!(oldNode[1] && listed[1]))
-#endif
-#ifdef MARK_WHILE_WAITING
-#define waited 1
-#else
-#define waited (listed[0] == lease[0] && listed[1] == lease[1])
-#endif
-#ifdef MARK_UNSAVED
-#define compared 1
-#define flushed 1
-#else
-#define compared oldOrder(row, map)
-#define flushed (!dirty[n] && save[n].phase == NONE)
-#endif
-#define mayPrepare (!marked && listed[n] && !oldNode[n] && allNew && waited)
-
-#ifdef FIRST_BESIDE_OLD
-#define allWant (!oldNode[n])
-#else
-#define allWant (!oldNode[n] && !(withOther[n] && oldNode[other]))
-#endif
-#ifdef FIRST_OVER_MAP
-#define nothingExists (row.phase == NONE)
-#else
-#define nothingExists (row.phase == NONE && map.phase == NONE)
-#endif
-#ifdef FIRST_REPLACES
-#define insertSucceeds 1
-#else
-#define insertSucceeds (!hasList)
-#endif
-inline beginInsert(both) { inserts[n] = 1; withOther[n] = both; withMark[n] = allWant && nothingExists }
-inline endInsert(i) { inserts[i] = 0; withOther[i] = 0; withMark[i] = 0 }
-inline enter(i) { listed[i] = 1; lease[i] = 1; knowsMark[i] = marked && !oldNode[i] }
+#define mayChange (runs[n] && steps < STEPS)
 
 /* Fencing.release; the row and the map get the record at any later time, or never */
 inline release() {
-  own[n].rev++; own[n].phase = PASSIVE; own[n].inRun = 0; dirty[n] = 1; oldChange[n] = 0;
+  own[n].rev++; own[n].phase = PASSIVE; own[n].inRun = 0; dirty[n] = 1;
 #ifndef RELEASE_BEFORE_STOP
   runs[n] = 0; works[n] = 0
 #endif
@@ -211,22 +151,9 @@ inline beginTake(removes) {
 proctype node(bit n) {
 end:
   do
-  /* the first list: read and begin the statement; commit */
-  :: d_step { !hasList && !inserts[n] -> beginInsert(0) }
-  :: d_step { !hasList && !inserts[n] -> beginInsert(1) }
-  :: d_step { inserts[n] ->
-       if
-       :: insertSucceeds -> hasList = 1; marked = withMark[n]; term++; enter(n); if :: withOther[n] -> enter(other) :: else fi
-       :: else
-       fi; endInsert(n);
-#ifndef FIRST_REPLACES
-       endInsert(other) /* it would fail whenever it arrives; this saves states */
-#endif
-     }
-
   /* a take: read and begin the statement; commit; hear the result */
-  :: d_step { rowFirst && mayAct -> beginTake(0) }
-  :: d_step { rowFirst && mayAct -> beginTake(1) }
+  :: d_step { mayAct -> beginTake(0) }
+  :: d_step { mayAct -> beginTake(1) }
   :: d_step { stage[n] == 1 ->
        if
 #ifdef BLIND_TAKE
@@ -243,16 +170,6 @@ end:
        :: else
        fi; endTake(); check() }
 
-  /* the old protocol: the map decides, and a missing entry is a free name */
-  :: d_step { !rowFirst && !pauses && mayAct && listed[n] && !runs[other] && (listed[other] || !lease[other]) ->
-       copy(own[n], map); claim(own[n]); raise(own[n]); change(); copy(map, own[n]); runs[n] = 1 }
-
-  /* only takes pause for the mark; a host keeps the old protocol until it learns a marked list that names it */
-  :: d_step { mayPrepare && prepared[n] == IDLE && compared -> prepared[n] = COMPARED }
-  :: d_step { mayPrepare && prepared[n] == COMPARED -> prepared[n] = PAUSED }
-  :: d_step { mayPrepare && prepared[n] == PAUSED && flushed -> prepared[n] = READY }
-  :: d_step { marked && !rowFirst && !oldNode[n] && prepared[n] == READY -> knowsMark[n] = 1; prepared[n] = IDLE }
-
 #ifdef JOB
   /* the host announces a run, begins it when that is saved, and ends it */
   :: d_step { runs[n] && steps < STEPS && !own[n].inRun -> change(); own[n].inRun = 1;
@@ -263,30 +180,25 @@ end:
   :: d_step { works[n] && steps < STEPS -> change(); own[n].inRun = 0; works[n] = 0; publish(own[n]) }
 #else
   /* the host: a durable call, a checkpoint, a restart, sleep, termination */
-  :: d_step { runs[n] && steps < STEPS && rowFirst ->
+  :: d_step { mayChange ->
        change(); own[n].calls = own[n].calls | nextCall; nextCall = nextCall * 2 }
   :: d_step { mayChange ->
-       change(); own[n].calls = own[n].calls | nextCall; nextCall = nextCall * 2;
-       if :: listed[n] || marked -> publish(own[n]) :: else fi }
-  :: d_step { runs[n] && steps < STEPS && rowFirst -> change(); own[n].inc = own[n].inc + 2; publish(own[n]) }
-  :: d_step { mayChange && (listed[n] || rowFirst) ->
+       change(); own[n].calls = own[n].calls | nextCall; nextCall = nextCall * 2; publish(own[n]) }
+  :: d_step { mayChange -> change(); own[n].inc = own[n].inc + 2; publish(own[n]) }
+  :: d_step { mayChange ->
        change(); own[n].phase = PASSIVE; runs[n] = 0; sleptWith = own[n].calls; publish(own[n]) }
-  :: d_step { mayChange && (rowFirst || (listed[n] && pauses)) ->
+  :: d_step { mayChange ->
        change(); own[n].phase = REMOVED; own[n].calls = 0; runs[n] = 0; told = told | bitOf(own[n]); publish(own[n]) }
 #endif
 
-  /* a save; only an old one looks at the list */
-  :: d_step { dirty[n] && save[n].phase == NONE ->
-       if :: !oldChange[n] || listed[n] -> copy(save[n], own[n]); oldSave[n] = oldChange[n] :: else fi;
-       dirty[n] = 0; oldChange[n] = 0; tidy() }
+  /* a save */
+  :: d_step { dirty[n] && save[n].phase == NONE -> copy(save[n], own[n]); dirty[n] = 0; tidy() }
   :: d_step { save[n].phase != NONE ->
        if
-       :: oldSave[n] && oldOrder(save[n], row) ->
-          copy(row, save[n]); if :: listed[n] && runs[n] && own[n].inc == row.inc -> confirm(row) :: else fi
 #ifdef SAVE_INSERTS
-       :: !oldSave[n] && row.phase == NONE -> copy(row, save[n])
+       :: row.phase == NONE -> copy(row, save[n])
 #endif
-       :: !oldSave[n] && row.phase != NONE && covers(save[n], row) -> copy(row, save[n]); confirm(row);
+       :: row.phase != NONE && covers(save[n], row) -> copy(row, save[n]); confirm(row);
           works[n] = works[n] || (runs[n] && row.inRun && row.rev == own[n].rev)
        :: else ->
 #ifdef NEWER_IS_SAVED
@@ -294,59 +206,38 @@ end:
 #else
           skip
 #endif
-       fi; clear(save[n]); oldSave[n] = 0; check() }
+       fi; clear(save[n]); check() }
 
-  /* dropped; the lease ends; added again, as a new version; stopped by a merge */
-  :: d_step { faults < FAULTS && listed[n] && listed[other] -> faults++; listed[n] = 0; newTerm() }
+  /* dropped; the lease ends; added again; stopped by a merge */
+  :: d_step { faults < FAULTS && listed[n] && listed[other] -> faults++; listed[n] = 0; term++ }
   :: d_step { !listed[n] && lease[n] -> lease[n] = 0; runs[n] = 0; works[n] = 0; cleared[other] = term; tidy();
 #ifndef LATE_RESULT
        lapsed[n] = stage[n] > 0
 #endif
      }
-  :: d_step { hasList && !lease[n] -> listed[n] = 1; lease[n] = 1; newTerm();
-       if :: oldChange[n] -> dirty[n] = 0; tidy() :: else fi;
-#if defined(EMPTY)
-       oldNode[n] = oldNode[n] && !marked; /* it has started late, and is added as it is if the list allows that */
-#elif !defined(OLD_RETURNS)
-       oldNode[n] = 0;
-#endif
-       knowsMark[n] = marked && !oldNode[n]; prepared[n] = IDLE }
+  :: d_step { !lease[n] -> listed[n] = 1; lease[n] = 1; term++ }
   :: d_step { faults < FAULTS && runs[n] -> faults++; runs[n] = 0; works[n] = 0; tidy() }
 
   /* a fenced host releases its child, whether it was dropped or not */
-  :: d_step { rowFirst && runs[n] && own[n].phase == AWAKE && (!listed[n] || faults < FAULTS) ->
+  :: d_step { runs[n] && own[n].phase == AWAKE && (!listed[n] || faults < FAULTS) ->
        faults = faults + listed[n]; release() }
-  :: d_step { rowFirst && dirty[n] && !oldChange[n] && own[n].phase == PASSIVE -> publish(own[n]) }
+  :: d_step { dirty[n] && own[n].phase == PASSIVE -> publish(own[n]) }
   od
 }
 
-#define isReady(i) (!listed[i] || oldNode[i] || prepared[i] == READY)
-#define inserting(i) ((stage[i] == 1 && readInc[i] == 0) || oldSave[i] || (dirty[i] && oldChange[i]))
+#define inserting(i) (stage[i] == 1 && readInc[i] == 0)
 
 init {
   d_step {
-#ifdef EMPTY
-#ifdef LEFT_OVER
-    map.inc = FLOOR; map.rev = 1; map.life = 1; map.phase = PASSIVE; map.calls = 128; answered = 128;
-#endif
-#ifdef UPDATE
-    oldNode[1] = 1;
-#endif
-    skip
-#else
-    hasList = 1; listed[0] = 1; listed[1] = 1; lease[0] = 1; lease[1] = 1;
+    listed[0] = 1; listed[1] = 1; lease[0] = 1; lease[1] = 1;
+#ifndef EMPTY
     row.inc = FLOOR; row.rev = 2 * LEAP; row.life = 1; row.host = 1; row.calls = 128; answered = 128;
 #ifdef ASLEEP
     row.phase = PASSIVE;
 #else
     row.phase = AWAKE; runs[1] = 1; copy(own[1], row);
 #endif
-    copy(map, row);
-#ifdef UPDATE
-    oldNode[1] = 1
-#else
-    marked = 1; knowsMark[0] = 1; knowsMark[1] = 1
-#endif
+    copy(map, row)
 #endif
   }
   atomic { run node(0); run node(1) }
@@ -354,26 +245,17 @@ end:
   do
   /* eviction; repair of the entry, and of the row; the end of a tombstone, in a later term */
 #ifdef EVICT_UNSAVED
-  :: d_step { marked && map.phase >= PASSIVE -> clear(map) }
+  :: d_step { map.phase >= PASSIVE -> clear(map) }
 #else
-  :: d_step { marked && map.phase != NONE && (row.phase == NONE || (row.phase != AWAKE && same(row, map))) -> clear(map) }
+  :: d_step { map.phase != NONE && (row.phase == NONE || (row.phase != AWAKE && same(row, map))) -> clear(map) }
 #endif
-  :: d_step { marked && row.phase != NONE && !isAhead(map, row) -> copy(map, row) }
-  :: d_step { marked && row.phase != NONE && isAhead(map, row) -> copy(row, map); check() }
-  :: d_step { marked && row.phase == REMOVED && !inserting(0) && !inserting(1) -> term++; clear(row) }
+  :: d_step { row.phase != NONE && !isAhead(map, row) -> copy(map, row) }
+  :: d_step { row.phase != NONE && isAhead(map, row) -> copy(row, map); check() }
+  :: d_step { row.phase == REMOVED && !inserting(0) && !inserting(1) -> term++; clear(row) }
 
   /* a split keeps a copy of the entry; a merge or a lost member brings it back */
   :: d_step { !copied && swaps < SWAPS && map.phase != NONE -> copied = 1; copy(apart, map) }
-  :: d_step { marked && swaps < SWAPS -> swaps++; copied = 1;
+  :: d_step { swaps < SWAPS -> swaps++; copied = 1;
        copy(spare, map); copy(map, apart); if :: swaps < SWAPS -> copy(apart, spare) :: else -> clear(apart) fi }
-
-  /* before the mark, a merge among unlisted members gives that copy higher numbers */
-  :: d_step { !marked && apart.phase != NONE && !apart.renumbered -> apart.renumbered = 1; apart.inc++; apart.rev = apart.rev + 2 }
-
-  /* the old protocol: the entry is lost with a dropped node, or is saved by the comparison; then the mark */
-  :: d_step { !marked && !listed[map.host] && lease[map.host] && !dirty[1 - map.host] && save[1 - map.host].phase == NONE ->
-       copy(map, row) }
-  :: d_step { hasList && !marked && !oldOrder(row, map) -> copy(row, map); check() }
-  :: d_step { hasList && !marked && allNew && waited && isReady(0) && isReady(1) -> marked = 1; term++ }
   od
 }

@@ -23,7 +23,7 @@ class ClearedMapTest {
     private static final long LEASE = Simulation.LEASE.toMillis();
     private static final long ASLEEP_AFTER = 10 * LEASE;
 
-    private final Simulation simulation = new Simulation(Mode.DATABASE, 1, Set.of(), false);
+    private final Simulation simulation = new Simulation(Mode.ROWS, 1, Set.of(), false);
     private final List<SimulatedProcess> begun = new ArrayList<>();
     /** Coordinates the name too, until it loses the database. */
     private SimulatedNode host;
@@ -48,38 +48,11 @@ class ClearedMapTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void outdatedRowStartsNoSecondInstance(boolean nodeJoins) {
-        fallAsleep();
-        simulation.database.cutOff(host);
-        wakeOn(host);
-        simulation.runFor(3 * LEASE);
-        assertThat(begun).extracting(SimulatedProcess::node).containsExactly(host, host);
-        assertThat(simulation.database.recordOf(NAME).phase()).isEqualTo(Phase.PASSIVE);
-
-        simulation.grid.only().clearMap();
-        if (nodeJoins) {
-            SimulatedNode added = simulation.newNode(0);
-            host.threads().slowDownReads(LEASE / 2); // so the comparison of the new node comes first
-            simulation.grid.join(added);
-            simulation.await(added::isActive);
-        }
-        for (int call = 0; call < 40; call++) {
-            wakeOn(simulation.nodeOf(other.directory().coordinatorOf(NAME)));
-            simulation.runFor(100);
-        }
-
-        assertThat(begun).hasSize(2);
-        assertThat(simulation.grid.record(NAME).incarnation())
-                .isEqualTo(begun.get(1).incarnation());
-    }
-
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
     void newCoordinatorDoesNotTakeTheNameAsFree(boolean sleeps) {
         if (sleeps) {
             fallAsleep();
         }
-        ChildRecord before = simulation.grid.record(NAME);
+        ChildRecord before = simulation.database.recordOf(NAME);
         simulation.database.cutOff(host);
         simulation.await(() -> other.id().equals(other.directory().coordinatorOf(NAME)));
 
@@ -90,7 +63,7 @@ class ClearedMapTest {
         }
 
         assertThat(begun).hasSize(1);
-        assertThat(simulation.grid.record(NAME).startId()).isEqualTo(before.startId());
+        assertThat(simulation.database.recordOf(NAME).startId()).isEqualTo(before.startId());
     }
 
     /** The child would begin again with the state in that record. */
@@ -125,9 +98,5 @@ class ClearedMapTest {
                 .asked(
                         new ChildRequest.Start(RowScript.spec(NAME, node, ASLEEP_AFTER), UUID.randomUUID()),
                         reply -> {});
-    }
-
-    private void wakeOn(SimulatedNode node) {
-        node.transport().asked(new ChildRequest.Wake(NAME, null), reply -> {});
     }
 }

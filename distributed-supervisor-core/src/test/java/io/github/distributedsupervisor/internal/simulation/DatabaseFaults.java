@@ -29,22 +29,9 @@ final class DatabaseFaults {
     }
 
     void begin(long until) {
-        if (simulation.updates) {
-            SimulatedNode old = simulation.nodes().get(0);
-            simulation.after(simulation.between(2_000, until * 2 / 3), () -> replace(old));
-        }
         if (!simulation.scenario.hasPoison()) {
             simulation.faults.repeat(simulation.random.nextInt(4), 1_500, until * 2 / 3, this::fault);
         }
-    }
-
-    private void replace(SimulatedNode old) {
-        if (old.isReady() && simulation.chance(50)) {
-            old.drain();
-        } else if (old.running()) {
-            simulation.faults.crash(old);
-        }
-        add(simulation.between(0, 3_000));
     }
 
     private List<SimulatedNode> running() {

@@ -3,11 +3,9 @@ package io.github.distributedsupervisor.internal.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.github.distributedsupervisor.ChildContext.Checkpoint;
 import io.github.distributedsupervisor.Restart;
 import io.github.distributedsupervisor.exception.NodeUnavailableException;
 import io.github.distributedsupervisor.internal.group.Group;
-import io.github.distributedsupervisor.internal.protocol.NodeRequest.ChildRequest;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.operations.NodeRole;
 import io.github.distributedsupervisor.spi.StoredChild;
@@ -16,7 +14,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,9 +25,9 @@ class DatabaseModeTest {
 
     private static final String NAME = "child-0";
     private static final long LEASE = Simulation.LEASE.toMillis();
-    private static final long TOLERANCE = 3 * LEASE;
+    private static final long TOLERANCE = RowScript.TOLERANCE;
 
-    private final Simulation simulation = new Simulation(Mode.DATABASE, 1, Set.of(), false);
+    private final Simulation simulation = new Simulation(Mode.ROWS, 1, Set.of(), false);
     private final SimulatedDatabase database = simulation.database;
     private final List<SimulatedProcess> begun = new ArrayList<>();
 
@@ -158,7 +155,7 @@ class DatabaseModeTest {
         standby.authority().acceptLosses();
         simulation.runFor(LEASE);
         database.cutOff(active);
-        simulation.runFor(TOLERANCE - LEASE);
+        simulation.runFor(2 * LEASE); // after three leases of silence, any standby takes the list
 
         assertThat(roleOf(standby).kind()).isEqualTo(NodeRole.Kind.STANDBY);
     }
@@ -214,44 +211,6 @@ class DatabaseModeTest {
         assertThat(simulation.nodes()).allMatch(SimulatedNode::isActive);
     }
 
-    /** With a higher revision, it would win a later merge against a checkpoint that its host has stored since. */
-    @Test
-    void copyOfAStoredRecordDoesNotLookNewer() {
-        SimulatedNode node = add();
-        String name = RowScript.NAME;
-        node.transport().asked(new ChildRequest.Start(RowScript.spec(name, node, LEASE), new UUID(0, 1)), reply -> {});
-        simulation.runFor(2 * TOLERANCE);
-        ChildRecord row = database.recordOf(name);
-        ChildRecord olderInstance = row.numbered(row.revision() + 10, new UUID(0, 2), row.incarnation() - 1);
-        var unused = node.records().compareAndSet(row, olderInstance);
-        simulation.runFor(LEASE);
-        assertThat(simulation.grid.record(name).revision()).isGreaterThan(row.revision());
-
-        add(); // it compares the records
-
-        assertThat(simulation.grid.record(name))
-                .extracting(ChildRecord::incarnation, ChildRecord::revision)
-                .containsExactly(row.incarnation(), row.revision());
-    }
-
-    @Test
-    void droppedNodeForgetsItsRecordsBeforeTheirTombstonesExpire() {
-        SimulatedNode dropped = add();
-        SimulatedNode winner = add();
-        startChild();
-        database.cutOff(dropped);
-        simulation.faults.separate(List.of(dropped), List.of(winner), 2);
-        simulation.grid.checkAfter(0);
-        simulation.runFor(TOLERANCE);
-        database.reconnect();
-        assertThat(dropped.store().read(NAME)).isNotNull();
-
-        simulation.runFor(Duration.ofMinutes(11).toMillis());
-
-        assertThat(dropped.store().read(NAME)).isNull();
-        assertThat(last()).matches(process -> process.node() == winner && process.mayAct());
-    }
-
     @Test
     void termEndsAfterSomeMinutesWithoutAStop() {
         add();
@@ -284,37 +243,6 @@ class DatabaseModeTest {
         simulation.runFor(6 * LEASE);
 
         assertThat(statesAtStart).containsExactly(expected);
-    }
-
-    /** A documented limit. A leap of the clock looks like a long suspension, and the node then has the only copy. */
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void checkpointThatIsSetAsideIsLostOnlyWithItsNode(boolean isLost) {
-        add();
-        add();
-        add();
-        startChild();
-        SimulatedProcess first = last();
-        List<SimulatedNode> others = new ArrayList<>(simulation.nodes());
-        others.remove(first.node());
-        SimulatedNode leaping = others.get(0);
-        simulation.store.failing = true;
-        checkpoint(first.node(), 1_000_000);
-        simulation.referee.confirmed(first, 1_000_000, Checkpoint.IN_CLUSTER);
-        simulation.end(first.node(), 0);
-        simulation.runFor(2 * TOLERANCE);
-
-        leaping.setClock(Duration.ofHours(1).toMillis());
-        simulation.runFor(LEASE);
-        assertThat(simulation.grid.record(NAME)).isNull();
-        if (isLost) {
-            simulation.end(leaping, 0);
-        }
-        simulation.store.failing = false;
-        simulation.await(() -> begun.size() == 2);
-
-        assertThat(last().handled() < 1_000_000).as("lost").isEqualTo(isLost);
-        assertThat(simulation.referee.hasLostAllCopies(NAME)).as("excused").isEqualTo(isLost);
     }
 
     /** Ends as soon as the backups have the checkpoint, so that the child writes no other one. */
@@ -385,7 +313,7 @@ class DatabaseModeTest {
 
     @ParameterizedTest
     @CsvSource({"true, true", "true, false", "false, true"})
-    void databaseThatWentBackIsNoticedAndGetsAllRecordsAgain(boolean list, boolean children) {
+    void databaseThatWentBackIsNoticed(boolean list, boolean children) {
         SimulatedNode node = add();
         add();
         startChild();
@@ -403,11 +331,13 @@ class DatabaseModeTest {
         }
         simulation.runFor(TOLERANCE);
 
-        assertThat(database.hasTombstone(NAME)).isTrue();
+        assertThat(database.hasTombstone(NAME))
+                .as("a terminated child is as the database has it")
+                .isEqualTo(!children);
         assertThat(simulation.nodes())
                 .filteredOn(DatabaseModeTest::saysWentBack)
                 .hasSizeGreaterThan(list ? 1 : 0);
-        assertThat(begun).hasSize(1);
+        assertThat(begun).hasSize(children ? 2 : 1);
     }
 
     private static boolean saysWentBack(SimulatedNode node) {

@@ -121,7 +121,6 @@ class FastFailoverRulesTest {
         Play(long seed, int nodes, Mitigation... off) {
             simulation = new Simulation(Mode.ROWS, seed, Set.of(off), false);
             simulation.calmDown();
-            simulation.updates = false;
             simulation.leases = List.of(Simulation.LEASE);
             simulation.referee.onBegin(begun::add);
             for (int i = 0; i < nodes; i++) {

@@ -56,7 +56,7 @@ class KnownLimitsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"NO_QUORUM, true", "DATABASE, false"})
+    @CsvSource({"NO_QUORUM, true", "ROWS, false"})
     void terminationInASplitAlsoEndsTheChildOfTheOtherSide(Mode mode, boolean hasLimit) {
         begin(mode);
         SimulatedNode larger = add();
@@ -81,7 +81,7 @@ class KnownLimitsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"MAJORITY, true", "DATABASE, false"})
+    @CsvSource({"MAJORITY, true", "ROWS, false"})
     void nodeThatHasNotSeenAllFirstNodesFormsASecondMajority(Mode mode, boolean hasLimit) {
         begin(mode);
         SimulatedNode first = add();

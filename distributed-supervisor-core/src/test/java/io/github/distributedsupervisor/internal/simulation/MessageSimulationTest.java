@@ -200,7 +200,6 @@ class MessageSimulationTest {
             simulation = withMessages(10, false, off);
             messages = simulation.messages;
             simulation.calmDown();
-            simulation.updates = false;
             simulation.leases = List.of(Simulation.LEASE);
             for (int i = 0; i < 3; i++) {
                 simulation.grid.join(simulation.newNode(0));

@@ -5,11 +5,6 @@ enum Mode {
     /** The default: nobody. Each side of a split runs all children. */
     NO_QUORUM,
     MAJORITY,
-    DATABASE,
-    /** The database, whose rows also own the children. Some of these clusters begin without, and are updated. */
-    ROWS;
-
-    boolean hasDatabase() {
-        return this == DATABASE || this == ROWS;
-    }
+    /** The database, whose rows also own the children. */
+    ROWS
 }

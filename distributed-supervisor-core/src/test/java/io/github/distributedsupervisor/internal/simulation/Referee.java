@@ -2,7 +2,6 @@ package io.github.distributedsupervisor.internal.simulation;
 
 import io.github.distributedsupervisor.ChildContext.Checkpoint;
 import io.github.distributedsupervisor.internal.decisions.Placement;
-import io.github.distributedsupervisor.internal.group.Group;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Phase;
 import java.util.ArrayList;
@@ -141,22 +140,9 @@ final class Referee {
         IntStream.range(0, Simulation.PARTITIONS).forEach(this::hasLost);
     }
 
-    /** Called at the switch. The database has then missed each termination that only a dropped node knows of. */
-    void rowsTakeOver(Group list) {
-        mustNotRun.removeIf(name -> !simulation.database.hasTombstone(name)
-                && simulation.nodes().stream().anyMatch(node -> !list.lists(node.groupId()) && hasTombstone(node, name))
-                && simulation.nodes().stream()
-                        .noneMatch(node -> list.lists(node.groupId()) && hasTombstone(node, name)));
-    }
-
-    private static boolean hasTombstone(SimulatedNode node, String name) {
-        ChildRecord record = node.store().read(name);
-        return record != null && !record.live();
-    }
-
     void confirmed(SimulatedProcess process, long state, Checkpoint where) {
         simulation.trace(process, "has a checkpoint:", state, where);
-        if (simulation.mode.hasDatabase() && where == Checkpoint.STORED) {
+        if (simulation.mode == Mode.ROWS && where == Checkpoint.STORED) {
             storedCheckpoints.merge(process.madeBy(), state, Math::max);
         }
         checkpoints.merge(process.madeBy(), state, Math::max);
@@ -419,7 +405,7 @@ final class Referee {
         if (hasTwoSides() && record != null && (record.failedToStart() || endsRival(record))) {
             return null; // each side has started a child with this name, and the one that has won has ended
         }
-        boolean kept = simulation.store != null || !partitionsLost.contains(Simulation.partitionOf(name));
+        boolean kept = simulation.database != null || !partitionsLost.contains(Simulation.partitionOf(name));
         return kept && mustRun.contains(name) ? "was started and never terminated, but is lost" : null;
     }
 
@@ -488,7 +474,7 @@ final class Referee {
 
     /** A node that becomes active after all others have gone keeps its own time. */
     private boolean hasSlowerClock(SimulatedNode node) {
-        return simulation.mode.hasDatabase()
+        return simulation.mode == Mode.ROWS
                 && simulation.nodes().stream()
                         .anyMatch(other ->
                                 other.time().epochMillis() - node.time().epochMillis() > PERIOD);

@@ -62,40 +62,6 @@ class RowRecordsTest {
         assertThat(node.store().all()).isEmpty();
     }
 
-    @Test
-    void firstListHasNoMarkBesideANodeWithoutTheSetting() {
-        SimulatedNode old = script.oldNode();
-        script.database.cutOff(old);
-        script.add(old);
-        simulation.grid.join(simulation.newNode(0));
-
-        Group first = firstList();
-        script.run(2 * LEASE);
-
-        assertThat(first.marked()).isFalse();
-        assertThat(script.database.row().lists(old.groupId())).isTrue();
-    }
-
-    @Test
-    void recordThatIsOnlyInTheMapGetsARowBeforeTheMark() {
-        simulation.store.failing = true;
-        SimulatedNode node = script.add();
-        ChildRecord left = ChildRecord.create(RowScript.spec(NAME, node, LEASE), null, "gone", UUID.randomUUID(), 0)
-                .running(0)
-                .passive(null, 0, node.time().epochMillis());
-        var unused = node.records().compareAndSet(null, left);
-        script.run(LEASE);
-        assertThat(script.database.row()).isEqualTo(Group.NONE);
-        simulation.store.failing = false;
-
-        Group first = firstList();
-        script.run(TOLERANCE);
-
-        assertThat(first.marked()).isFalse();
-        assertThat(script.database.row().marked()).isTrue();
-        assertThat(script.row().startId()).isEqualTo(left.startId());
-    }
-
     private Group firstList() {
         for (long passed = 0; passed < TOLERANCE && script.database.row().equals(Group.NONE); passed++) {
             script.run(1);

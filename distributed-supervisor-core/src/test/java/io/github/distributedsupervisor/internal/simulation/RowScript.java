@@ -30,16 +30,9 @@ final class RowScript {
         simulation = new Simulation(Mode.ROWS, 1, Set.of(off), false);
         database = simulation.database;
         simulation.calmDown();
-        simulation.updates = false;
         simulation.leases = List.of(Simulation.LEASE);
         simulation.databaseFaults.hideLockFiles();
         simulation.referee.onBegin(begun::add);
-    }
-
-    /** The first process, which keeps its records in memory. It has not joined yet. */
-    SimulatedNode oldNode() {
-        simulation.updates = true;
-        return simulation.newNode(0);
     }
 
     SimulatedNode add() {

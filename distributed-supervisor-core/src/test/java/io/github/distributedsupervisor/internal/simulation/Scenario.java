@@ -10,13 +10,13 @@ enum Scenario {
     DOUBLE_FAULTS,
     /** Faults come at the worst moment: when a child is claimed, or when a node asks for its lease. */
     TIMED_FAULTS,
-    /** Random and timed faults, with a store that is slow or down at times. */
-    STORE(15_000),
+    /** Random and timed faults, with a database that is slow or down at times. Without a database, random faults. */
+    STORE,
     /** Random faults, with lite members that run no supervisor. */
     FOREIGN_MEMBERS,
     /** The cluster splits once, and a new node joins the smaller side. */
     REPLACEMENT,
-    /** Somebody clears the map of the records. Half of these clusters have a store. */
+    /** Somebody clears the map of the records.  */
     CLEARED_MAP(30_000),
     /** A child kills each node on which it starts. */
     POISON,
@@ -26,7 +26,7 @@ enum Scenario {
     private static final List<Scenario> BY_LAST_DIGIT =
             List.of(FAULTS, FAULTS, DOUBLE_FAULTS, TIMED_FAULTS, TIMED_FAULTS, STORE, STORE, FOREIGN_MEMBERS);
 
-    /** How much longer a repair may take: of a start that was lost, or of a missing record. */
+    /** How much longer the repair of a missing record may take. */
     final long slowestRepairMillis;
 
     Scenario() {

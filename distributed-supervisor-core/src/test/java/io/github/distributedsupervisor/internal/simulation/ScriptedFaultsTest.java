@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -50,16 +51,16 @@ class ScriptedFaultsTest {
     @ParameterizedTest(name = "{0}")
     @MethodSource("scripts")
     void failsOnlyWithoutItsRule(Mitigation rule, String failure, Consumer<Play> script) {
-        Scenario scenario = rule == Mitigation.REFUSES_NEW ? Scenario.STORE : Scenario.FAULTS;
-        assertThat(failures(scenario, Set.of(), script)).as("with all rules").isEmpty();
-        List<String> without = failures(scenario, Set.of(rule), script).toList();
+
+        assertThat(failures(Set.of(), script)).as("with all rules").isEmpty();
+        List<String> without = failures(Set.of(rule), script).toList();
         System.out.println("SIMULATION without " + rule + ": " + without.size() + " of " + SEEDS + " plays fail");
         assertThat(without).as("without: %s", rule.meaning()).anyMatch(each -> each.startsWith(failure));
     }
 
-    private static Stream<String> failures(Scenario scenario, Set<Mitigation> off, Consumer<Play> script) {
+    private static Stream<String> failures(Set<Mitigation> off, Consumer<Play> script) {
         return LongStream.iterate(0, seed -> seed + 1)
-                .filter(seed -> Scenario.of(seed) == scenario)
+                .filter(seed -> Scenario.of(seed) == Scenario.FAULTS)
                 .limit(SEEDS)
                 .mapToObj(seed -> failureOf(new Simulation(seed, off, false), script))
                 .filter(Objects::nonNull);
@@ -207,12 +208,12 @@ class ScriptedFaultsTest {
         }
 
         void hostLeavesDuringASave() {
-            simulation.leastStoreMillis = 1_000;
-            simulation.storeMillis = 1_200;
+            CompletableFuture<Boolean> answered = new CompletableFuture<>();
+            simulation.nodes().forEach(node -> node.takesAnswered = answered);
             clients.start(NEW, Restart.PERMANENT);
             simulation.runFor(100);
-            simulation.leastStoreMillis = 1;
-            simulation.storeMillis = 10;
+            simulation.nodes().forEach(node -> node.takesAnswered = CompletableFuture.completedFuture(true));
+            simulation.after(1_000, () -> answered.complete(true));
             host.drain(); // its process may end only seconds later
             simulation.runFor(LEASE);
         }

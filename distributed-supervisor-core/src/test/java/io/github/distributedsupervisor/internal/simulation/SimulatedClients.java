@@ -233,9 +233,8 @@ final class SimulatedClients {
 
     /** Wakes the child, as a waiting message does. */
     void wake(String name) {
-        boolean existed = simulation.mode == Mode.ROWS
-                && simulation.database.row().marked()
-                && simulation.referee.mustExist(name);
+        boolean existed = simulation.mode == Mode.ROWS && simulation.referee.mustExist(name);
+
         request(
                 new ChildRequest.Wake(name, null),
                 name,

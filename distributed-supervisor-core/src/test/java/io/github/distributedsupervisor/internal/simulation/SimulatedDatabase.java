@@ -31,7 +31,6 @@ final class SimulatedDatabase {
     private final MemoryStore children;
     private final Set<SimulatedNode> cutOff = new HashSet<>();
     private Group row = Group.NONE;
-    private long listChangedAt;
     private boolean wentBack;
     private final Map<String, Long> dueAt = new HashMap<>();
     private boolean onServer;
@@ -43,10 +42,6 @@ final class SimulatedDatabase {
 
     Group row() {
         return row;
-    }
-
-    boolean listIsOlderThan(long millis) {
-        return simulation.now() - listChangedAt > millis;
     }
 
     /** Changes the row as an administrator or the restore of a backup does. */
@@ -64,12 +59,7 @@ final class SimulatedDatabase {
     }
 
     void alarm(String problem) {
-        simulation.referee.check(
-                wentBack
-                        || (simulation.mode == Mode.ROWS && !simulation.usesAll())
-                        || !simulation.uses(Mitigation.BEAT_IN_TERM)
-                        || !simulation.uses(Mitigation.ONE_CHANGE),
-                () -> "a false alarm: " + problem);
+        simulation.referee.check(wentBack || !simulation.usesAll(), () -> "a false alarm: " + problem);
     }
 
     /** Runs a statement whose client has gone. */
@@ -181,16 +171,10 @@ final class SimulatedDatabase {
             if (matches) {
                 Group old = row;
                 row = next;
-                listChangedAt = simulation.now();
+
                 simulation.trace(node, "WRITES", next);
                 if (!old.equals(Group.NONE) && !old.lists(node.groupId())) {
                     simulation.referee.standbyTakesOver();
-                }
-                simulation.nodes().stream()
-                        .filter(each -> old.lists(each.groupId()) && !next.lists(each.groupId()))
-                        .forEach(SimulatedNode::dropped);
-                if (next.marked() && !old.marked()) {
-                    simulation.referee.rowsTakeOver(next);
                 }
                 simulation.databaseFaults.written(node, old, next);
             }
@@ -219,7 +203,7 @@ final class SimulatedDatabase {
         }
 
         private boolean isListed() {
-            return row.lists(node.groupId()) || !simulation.uses(Mitigation.FENCED_SAVES);
+            return row.lists(node.groupId());
         }
 
         /** A save that has found its node in the list can commit after the node was dropped. */

@@ -41,7 +41,7 @@ final class SimulatedFaults {
             case DOUBLE_FAULTS -> repeat(1 + simulation.random.nextInt(3), 1_500, until, this::twoFaults);
             default -> repeat(2 + simulation.random.nextInt(5), 1_500, until, () -> fault(null));
         }
-        if (simulation.scenario == Scenario.STORE) {
+        if (simulation.scenario == Scenario.STORE && simulation.database != null) {
             repeat(3, 0, until, this::troubleStore);
         } else if (simulation.scenario == Scenario.FOREIGN_MEMBERS) {
             repeat(1 + simulation.random.nextInt(5), 1_500, until, this::addForeignMember);
@@ -138,11 +138,7 @@ final class SimulatedFaults {
 
     private void clearMap() {
         // a node that has just become a coordinator does not know yet which names are taken
-        if (simulation.grid.quiet()
-                && simulation.grid.only().quietFor(2 * Simulation.SWEEP)
-                && (simulation.database == null
-                        || simulation.database.row().marked()
-                        || simulation.database.listIsOlderThan(2 * Simulation.SWEEP))) {
+        if (simulation.grid.quiet() && simulation.grid.only().quietFor(2 * Simulation.SWEEP)) {
             simulation.trace("THE MAP IS CLEARED");
             simulation.grid.only().clearMap();
         }
@@ -182,7 +178,7 @@ final class SimulatedFaults {
         simulation.nodes().stream().filter(SimulatedNode::paused).forEach(node -> node.resume(false));
         if (simulation.mode == Mode.MAJORITY) {
             restoreMajority();
-        } else if (simulation.mode.hasDatabase()) {
+        } else if (simulation.mode == Mode.ROWS) {
             simulation.databaseFaults.end();
         } else if (ready().stream().allMatch(SimulatedNode::leaving)) {
             simulation.after(3_000, () -> simulation.grid.join(simulation.newNode()));
@@ -223,7 +219,7 @@ final class SimulatedFaults {
             awake.remove(wanted);
             awake.add(0, wanted);
         }
-        if (awake.size() < (simulation.mode.hasDatabase() ? 1 : 2)) {
+        if (awake.size() < (simulation.mode == Mode.ROWS ? 1 : 2)) {
             return null;
         }
         SimulatedNode chosen = awake.get(0);

@@ -26,7 +26,6 @@ import io.github.distributedsupervisor.internal.node.NodeParts;
 import io.github.distributedsupervisor.internal.quorum.NoQuorum;
 import io.github.distributedsupervisor.internal.quorum.WeakGuard;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
-import io.github.distributedsupervisor.internal.records.Hosts;
 import io.github.distributedsupervisor.internal.records.PlainMapAccess;
 import io.github.distributedsupervisor.internal.records.Records;
 import io.github.distributedsupervisor.internal.records.Registry;
@@ -38,19 +37,15 @@ import io.github.distributedsupervisor.internal.support.EventDispatcher;
 import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.support.SizeLimits;
 import io.github.distributedsupervisor.operations.NodeRole;
-import io.github.distributedsupervisor.spi.ChildStore;
 import io.github.distributedsupervisor.spi.PlacementStrategy;
 import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.Collection;
 import java.util.Deque;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** One process of the simulated cluster. It gets a new member id when its cluster merges into a larger one. */
@@ -120,8 +115,6 @@ final class SimulatedNode {
     final NodeMessages messages;
     private final NodeParts parts;
     private final Deque<Runnable> held = new ArrayDeque<>();
-    /** The names whose records it has taken out of the map. */
-    private final Set<String> aside = new HashSet<>();
 
     private String id;
     private int timesMerged;
@@ -177,13 +170,13 @@ final class SimulatedNode {
                 threads.control(),
                 threads.timer(),
                 this::over);
-        StoreSync sync = simulation.store == null ? null : newSync(map);
+        StoreSync sync = simulation.store == null ? null : new StoreSync(map, storeSetup());
         WeakRecords inMap = new WeakRecords(this, map, sync, simulation);
-        SwitchedRecords rows = simulation.mode == Mode.ROWS && !(simulation.updates && number == 0)
+        SwitchedRecords rows = simulation.mode == Mode.ROWS
                 ? new SwitchedRecords(
                         map, inMap, sync, new WeakRowRecords(this, map, storeSetup(), simulation), threads.timer())
                 : null;
-        this.guard = newAuthority(sync, rows);
+        this.guard = newAuthority(rows);
         this.records = rows == null ? inMap : rows;
         this.messages = new NodeMessages(this, simulation);
         this.directory = new WeakDirectory(
@@ -268,56 +261,21 @@ final class SimulatedNode {
 
     private StoreSetup storeSetup() {
         return new StoreSetup(
-                childStore(), storeCalls, threads.timer(), time, problem -> simulation.database.alarm(problem));
+                database, storeCalls, threads.timer(), time, problem -> simulation.database.alarm(problem));
     }
 
-    private StoreSync newSync(Registry map) {
-        return new StoreSync(map, storeSetup()) {
-            @Override
-            public int compare(List<Object> partitionKeys, Rule rule, Hosts hosts) throws Exception {
-                return super.compare(
-                        partitionKeys, simulation.uses(Mitigation.COMPARISON) ? rule : Rule.MAP_WINS, hosts);
-            }
-
-            @Override
-            public void takeOut(List<Object> partitionKeys, Consumer<ChildRecord> receiver) throws Exception {
-                super.takeOut(partitionKeys, receiver.andThen(record -> aside.add(record.name())));
-            }
-
-            @Override
-            public void putBack(ChildRecord record) throws Exception {
-                super.putBack(record);
-                aside.remove(record.name());
-            }
-
-            @Override
-            public void compareEntries(Collection<Object> partitionKeys) throws Exception {
-                if (simulation.uses(Mitigation.MARK_WHEN_SAVED)) {
-                    super.compareEntries(partitionKeys);
-                }
-            }
-
-            @Override
-            public CompletableFuture<?> flush() {
-                return simulation.uses(Mitigation.MARK_WHEN_SAVED)
-                        ? super.flush()
-                        : CompletableFuture.completedFuture(true);
-            }
-        };
-    }
-
-    private Authority newAuthority(StoreSync sync, @Nullable SwitchedRecords rows) {
+    private Authority newAuthority(@Nullable SwitchedRecords rows) {
         Lease own = new Lease(lease, clock, () -> !over);
         return switch (simulation.mode) {
             case NO_QUORUM -> new NoQuorum(time, own);
             case MAJORITY -> new WeakGuard(Quorum.majority(), lease, time, () -> !over, simulation::uses);
-            case DATABASE, ROWS -> {
+            case ROWS -> {
                 GroupRules rules = new WeakRules(simulation);
-                long tolerance = simulation.forever ? Group.FOREVER : (rows == null ? 3 : 6) * lease.toMillis();
+                long tolerance = simulation.forever ? Group.FOREVER : 6 * lease.toMillis();
                 GroupSetup setup = new GroupSetup(
                         groupId(),
                         database,
-                        rows == null ? sync : rows,
+                        rows,
                         rows,
                         simulation.databaseFaults.successors(),
                         tolerance,
@@ -336,20 +294,9 @@ final class SimulatedNode {
     /** The results of its takes wait for this. */
     CompletableFuture<Boolean> takesAnswered = CompletableFuture.completedFuture(true);
 
-    /** Called when the list loses this node. No other node has a copy of the records that it has set aside. */
-    void dropped() {
-        aside.forEach(name -> simulation.referee.hasLost(Simulation.partitionOf(name)));
-        aside.clear();
-    }
-
     /** The id in the list of the database. */
     String groupId() {
         return process() + "@" + process();
-    }
-
-    @Nullable
-    ChildStore childStore() {
-        return database != null || simulation.store == null ? database : simulation.unrest.watch(simulation.store);
     }
 
     /** Whether its process has ended. */
@@ -371,7 +318,7 @@ final class SimulatedNode {
 
     /** Whether its class of the account has that. Each fourth node is from a deployment without it. */
     boolean hasFastFailover() {
-        return simulation.fastFailover && number % 4 != 3 && !(simulation.updates && number == 0);
+        return simulation.fastFailover && number % 4 != 3;
     }
 
     /** The name of the process, which never changes. */

@@ -25,7 +25,7 @@ final class SimulatedStore implements Executor {
             return;
         }
         calls.add(call);
-        node.after(simulation.between(simulation.leastStoreMillis, simulation.storeMillis), () -> {
+        node.after(simulation.between(1, simulation.storeMillis), () -> {
             if (calls.remove(call)) {
                 call.run();
             }
@@ -34,7 +34,7 @@ final class SimulatedStore implements Executor {
 
     /** Runs a task that waits for the store, the map and other nodes. They answer at once meanwhile, because no thread can wait. */
     void block(Runnable task) {
-        node.after(simulation.between(simulation.leastStoreMillis, simulation.storeMillis), () -> {
+        node.after(simulation.between(1, simulation.storeMillis), () -> {
             blocking = true;
             while (!calls.isEmpty()) {
                 calls.remove(0).run();

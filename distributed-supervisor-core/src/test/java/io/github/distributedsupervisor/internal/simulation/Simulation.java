@@ -80,8 +80,6 @@ final class Simulation {
     final boolean staysTogether;
 
     final DatabaseFaults databaseFaults = new DatabaseFaults(this);
-    /** Whether the first process keeps its records in memory, until it is replaced. */
-    boolean updates;
 
     /** Whether the account is transactional. */
     final boolean transactional;
@@ -104,8 +102,6 @@ final class Simulation {
     final @Nullable MemoryStore store;
     /** How long a call of the store takes at most, at the moment. */
     long storeMillis = 10;
-    /** How long it takes at least. */
-    long leastStoreMillis = 1;
 
     /** New nodes get these leases in turn, as in a rolling restart that changes the setting. */
     List<Duration> leases = List.of(LEASE, LONGEST_LEASE, LEASE.dividedBy(2));
@@ -157,14 +153,10 @@ final class Simulation {
                 .mapToObj(i -> "child-" + i)
                 .collect(Collectors.toCollection(ArrayList::new));
         names.add(SimulatedClients.CHILDREN - 1, Account.NAME);
-        this.store = mode.hasDatabase()
-                        || scenario == Scenario.STORE
-                        || (scenario == Scenario.CLEARED_MAP && random.nextBoolean())
-                ? new MemoryStore()
-                : null;
-        this.database = mode.hasDatabase() ? new SimulatedDatabase(this, store) : null;
-        this.forever = mode.hasDatabase() && chance(10);
-        this.updates = mode == Mode.ROWS && !scenario.hasPoison() && chance(30);
+        this.store = mode == Mode.ROWS ? new MemoryStore() : null;
+        this.database = mode == Mode.ROWS ? new SimulatedDatabase(this, store) : null;
+        this.forever = mode == Mode.ROWS && chance(10);
+
         this.staysTogether = mode == Mode.NO_QUORUM && chance(50);
         this.fewChanges = asIfLarge && random.nextInt(3) > 0;
         this.idle = random.nextInt(4) == 0 || fewChanges;
@@ -230,9 +222,7 @@ final class Simulation {
         if (mode == Mode.ROWS) {
             longer = Math.max(longer, 20 * SWEEP); // only the regular repair finds a take that has committed late
         }
-        if (store != null) {
-            longer = Math.max(longer, Scenario.STORE.slowestRepairMillis);
-        }
+
         awaitAccount(longer);
         if (referee.problem(grid.only()) != null) {
             settle(longer);

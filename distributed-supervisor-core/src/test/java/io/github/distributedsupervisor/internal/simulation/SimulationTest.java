@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
  * <h2>What is left out</h2>
  *
  * <p>The checks are relaxed where all current copies of a partition were lost, but never for a {@code STORED}
- * checkpoint in the database mode. The records that a node has set aside count as lost once the list loses that node.
+ * checkpoint in the database mode.
  * Without a quorum, only the checks at the end apply after a network partition.
  *
  * <p>With a quorum, the simulation avoids the cases in which one instance is not promised:
@@ -41,8 +41,7 @@ import org.slf4j.LoggerFactory;
  *   <li>A fault while the first nodes join.
  *   <li>A cut while the nodes disagree on who belongs to a new cluster: one counts a node that is not yet its member,
  *       or a new node still counts only itself.
- *   <li>A map that is cleared just after the members have changed, or the list of active nodes while the records are in
- *       memory.
+ *   <li>A map that is cleared just after the members have changed.
  * </ul>
  *
  * <p>{@code KnownLimitsTest} shows two of the documented limits step by step: a new cluster that gets two majorities,

@@ -101,7 +101,6 @@ class TransactionRulesTest {
         Play(Mitigation... off) {
             simulation = new Simulation(Mode.ROWS, SEED, Set.of(off), false);
             simulation.calmDown();
-            simulation.updates = false;
             simulation.leases = List.of(Simulation.LEASE);
             simulation.referee.onBegin(begun::add);
             for (int i = 0; i < 3; i++) {

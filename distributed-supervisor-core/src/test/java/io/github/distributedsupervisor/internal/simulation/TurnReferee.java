@@ -214,7 +214,7 @@ final class TurnReferee {
     private boolean mayHaveLostAnswers() {
         return simulation.referee.hasTwoSides()
                 || simulation.table.wentBack()
-                || (!simulation.mode.hasDatabase() && simulation.referee.hasLostAllCopies(Account.NAME));
+                || (simulation.mode != Mode.ROWS && simulation.referee.hasLostAllCopies(Account.NAME));
     }
 
     private void checkFollows(Turn later, @Nullable Turn answered) {

@@ -78,7 +78,6 @@ class TurnRulesTest {
             this.simulation = simulation;
             this.callers = simulation.callers;
             simulation.calmDown();
-            simulation.updates = false;
             simulation.leases = List.of(Simulation.LEASE);
             simulation.referee.onBegin(begun::add);
             for (int i = 0; i < 3; i++) {

@@ -2,14 +2,10 @@ package io.github.distributedsupervisor.internal.simulation;
 
 import io.github.distributedsupervisor.internal.protocol.NodeRequest;
 import io.github.distributedsupervisor.internal.protocol.NodeRequest.ChildRequest;
-import io.github.distributedsupervisor.spi.ChildStore;
-import io.github.distributedsupervisor.spi.StoredChild;
 import java.util.ArrayDeque;
-import java.util.Collection;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -131,32 +127,5 @@ final class Unrest {
             return 0;
         }
         return rows && topic.subject().equals(SimulatedClients.ANNOUNCING) ? 2 * runs : runs;
-    }
-
-    /** The same store, whose writes are noted. */
-    ChildStore watch(ChildStore store) {
-        return new ChildStore() {
-            @Override
-            public Set<String> names() {
-                return store.names();
-            }
-
-            @Override
-            public Map<String, byte[]> load(Collection<String> names) {
-                return store.load(names);
-            }
-
-            @Override
-            public void save(StoredChild child) {
-                access(Access.STORE_WRITE, child.name());
-                store.save(child);
-            }
-
-            @Override
-            public void forget(String name) {
-                access(Access.STORE_WRITE, name);
-                store.forget(name);
-            }
-        };
     }
 }

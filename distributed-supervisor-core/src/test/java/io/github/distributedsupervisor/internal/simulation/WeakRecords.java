@@ -28,15 +28,20 @@ final class WeakRecords extends MapRecords {
         simulation.faults.writes(node, update);
         Condition used =
                 simulation.uses(Mitigation.HOST_ALIVE) ? condition : new Condition(condition.present(), Set.of());
-        return simulation.uses(Mitigation.COMPARE_AND_SET)
-                ? super.compareAndSet(expected, update, used)
-                : readUntilAnswered(update.name())
-                        .thenComposeAsync(found -> super.compareAndSet(found, update, used), Runnable::run);
+        return held(
+                simulation.uses(Mitigation.COMPARE_AND_SET)
+                        ? super.compareAndSet(expected, update, used)
+                        : readUntilAnswered(update.name())
+                                .thenComposeAsync(found -> super.compareAndSet(found, update, used), Runnable::run));
     }
 
     @Override
     public CompletableFuture<Outcome> create(@Nullable ChildRecord previous, ChildRecord created, Condition condition) {
         simulation.faults.writes(node, created);
-        return super.create(previous, created, condition);
+        return held(super.create(previous, created, condition));
+    }
+
+    private CompletableFuture<Outcome> held(CompletableFuture<Outcome> written) {
+        return written.thenCombine(node.takesAnswered, (outcome, now) -> outcome);
     }
 }

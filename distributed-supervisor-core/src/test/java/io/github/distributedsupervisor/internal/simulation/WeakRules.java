@@ -54,9 +54,7 @@ final class WeakRules extends GroupRules {
             long epochMillis) {
         Group next = super.next(
                 old, nodes, author, peers, waiting && simulation.uses(Mitigation.WAIT_PASSED_ON), epochMillis);
-        return simulation.uses(Mitigation.WAIT_AFTER_DROP)
-                ? next
-                : new Group(next.term(), 0, nodes, 0, next.leaseMillis(), next.toleranceMillis(), false);
+        return simulation.uses(Mitigation.WAIT_AFTER_DROP) ? next : next.withWait(0);
     }
 
     @Override
@@ -70,22 +68,5 @@ final class WeakRules extends GroupRules {
                 next,
                 simulation.uses(Mitigation.REMAINDER_PASSED_ON) ? waitsMillis : 0,
                 simulation.uses(Mitigation.REST_OF_TOLERANCE) ? earlyMillis : 0);
-    }
-
-    @Override
-    public boolean allSay(Standing.Rows least, Standing self, Collection<Standing> peers) {
-        return simulation.uses(Mitigation.MARK_WITH_ALL)
-                ? super.allSay(least, self, peers)
-                : self.rows().compareTo(least) >= 0;
-    }
-
-    @Override
-    public boolean mayPrepareMark(Standing self, Collection<Standing> peers, long waitMillis) {
-        return super.mayPrepareMark(self, peers, simulation.uses(Mitigation.MARK_AFTER_WAIT) ? waitMillis : 0);
-    }
-
-    @Override
-    public boolean mayBeListed(Standing node, Group row) {
-        return super.mayBeListed(node, row) || !simulation.uses(Mitigation.OLD_STAYS_OUT);
     }
 }

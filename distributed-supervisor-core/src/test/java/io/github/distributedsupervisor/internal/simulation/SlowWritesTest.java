@@ -9,21 +9,19 @@ import io.github.distributedsupervisor.internal.records.Phase;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
-import java.util.stream.LongStream;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Sequences of faults that the random seeds reach only once in many thousands. */
-class StoreFaultsTest {
+/** What happens while a write of the map is under way. The random seeds reach this only once in many thousands. */
+class SlowWritesTest {
 
     private static final String NAME = "child-0";
-    private static final long SEED = LongStream.iterate(0, seed -> seed + 1)
-            .filter(seed -> Scenario.of(seed) == Scenario.STORE)
-            .findFirst()
-            .orElseThrow();
+    private static final long SEED = 5;
 
     private final Simulation simulation = new Simulation(SEED, Set.of(), false);
     private final SimulatedClients clients = new SimulatedClients(simulation);
+    private final CompletableFuture<Boolean> answered = new CompletableFuture<>();
 
     @BeforeEach
     void startCluster() {
@@ -35,13 +33,15 @@ class StoreFaultsTest {
     /** A merge marks the record like this when the other side has removed the child. */
     @Test
     void childRemovedDuringItsSaveNeverBegins() {
-        simulation.storeMillis = 9_000;
+        holdAnswers();
         clients.start(NAME, Restart.PERMANENT);
         simulation.runFor(100);
         ChildRecord starting = simulation.grid.record(NAME);
         assertThat(starting.phase()).isEqualTo(Phase.STARTING);
 
         anyNode().records().compareAndSet(starting, starting.stopping(starting.changedAt()));
+        simulation.runFor(2 * Simulation.SWEEP);
+        answered.complete(true);
         simulation.runFor(10_000);
 
         assertThat(simulation.grid.record(NAME).phase()).isEqualTo(Phase.REMOVED);
@@ -51,7 +51,7 @@ class StoreFaultsTest {
     /** The member that came and went may have started the same child, with a higher incarnation. */
     @Test
     void overtakenStartGetsNewIncarnation() {
-        slowDownStore(3_000);
+        holdAnswers();
         clients.start(NAME, Restart.PERMANENT);
         simulation.runFor(100);
         ChildRecord starting = simulation.grid.record(NAME);
@@ -68,7 +68,7 @@ class StoreFaultsTest {
         clients.start(NAME, Restart.PERMANENT);
         simulation.runFor(5_000);
         ChildRecord lost = simulation.grid.record(NAME);
-        slowDownStore(1_350); // a claim waits for the store for at most 1.5 s
+        holdAnswers();
         simulation.end(simulation.nodeOf(lost.host()), 0);
         for (int i = 0; i < 400 && simulation.grid.record(NAME).incarnation() == lost.incarnation(); i++) {
             simulation.runFor(50);
@@ -81,77 +81,6 @@ class StoreFaultsTest {
         assertThat(simulation.grid.record(NAME).phase()).isEqualTo(Phase.RUNNING);
         assertThat(simulation.grid.record(NAME).incarnation()).isGreaterThan(claimed.incarnation());
         assertThat(simulation.referee.starts()).isEqualTo(2);
-    }
-
-    @Test
-    void storedChildReplacesOutdatedTombstone() {
-        clients.start(NAME, Restart.PERMANENT);
-        simulation.runFor(1_000);
-        anyNode().transport().asked(ChildRequest.Terminate.of(NAME, simulation.grid.record(NAME), 0), reply -> {});
-        simulation.runFor(1_000);
-        ChildRecord tombstone = simulation.grid.record(NAME);
-        assertThat(tombstone.live()).isFalse();
-        clients.start(NAME, Restart.PERMANENT);
-        simulation.runFor(1_000);
-        ChildRecord later = simulation.grid.record(NAME);
-
-        SimulatedNode host = simulation.nodeOf(later.host());
-        host.records().compareAndSet(later, tombstone); // like a backup that has missed the second start
-        simulation.runFor(20);
-        simulation.end(host, 0);
-        simulation.runFor(15_000);
-
-        assertThat(simulation.grid.record(NAME).phase()).isEqualTo(Phase.RUNNING);
-        assertThat(simulation.grid.record(NAME).startId()).isEqualTo(later.startId());
-    }
-
-    @Test
-    void survivorRestoresWhatLostMajorityHasSaved() {
-        List<SimulatedNode> majority = simulation.nodes().subList(0, 2);
-        SimulatedNode survivor = simulation.nodes().get(2);
-        for (SimulatedNode other : majority) {
-            simulation.network.cut(other, survivor);
-            simulation.network.cut(survivor, other);
-        }
-        simulation.grid.checkAfter(0); // so the survivor checks the store while it still has its lease
-        simulation.runFor(8_000);
-        List<String> names = simulation.names.subList(0, Simulation.PARTITIONS);
-        names.forEach(name -> clients.start(name, Restart.PERMANENT));
-        simulation.runFor(8_000);
-        assertThat(simulation.store.names()).containsAll(names);
-
-        majority.forEach(node -> simulation.end(node, 0));
-        simulation.network.heal();
-        simulation.runFor(8_000);
-        join(2);
-        simulation.runFor(15_000);
-
-        assertThat(names)
-                .allSatisfy(
-                        name -> assertThat(simulation.grid.record(name).phase()).isEqualTo(Phase.RUNNING));
-    }
-
-    @Test
-    void survivorWithoutAQuorumRestoresWhatTheOtherSideHasSavedBeforeItDied() {
-        Simulation split = new Simulation(Mode.NO_QUORUM, SEED, Set.of(), false);
-        split.calmDown();
-        SimulatedNode doomed = split.newNode();
-        SimulatedNode survivor = split.newNode();
-        split.grid.join(doomed);
-        split.grid.join(survivor);
-        split.runFor(5_000);
-        split.faults.separate(List.of(doomed), split.nodes(), 2);
-        split.grid.checkAfter(0);
-        split.runFor(30_000);
-        doomed.transport()
-                .asked(new ChildRequest.Start(SimulatedClients.pinned(NAME, doomed), new UUID(0, 1)), reply -> {});
-        split.runFor(3_000);
-        assertThat(doomed.host().hosts(NAME)).isTrue();
-
-        split.end(doomed, 0);
-        split.runFor(15_000);
-
-        assertThat(survivor.host().hosts(NAME)).isTrue();
     }
 
     /** An audit asks for such a check, and only once for a child that is stopping. */
@@ -176,20 +105,19 @@ class StoreFaultsTest {
         assertThat(simulation.grid.record(name).phase()).isEqualTo(Phase.REMOVED);
     }
 
-    private void slowDownStore(int millis) {
-        simulation.leastStoreMillis = millis;
-        simulation.storeMillis = millis + 100;
+    /** The map applies the next writes, but their authors do not learn of that yet. */
+    private void holdAnswers() {
+        simulation.nodes().forEach(node -> node.takesAnswered = answered);
     }
 
-    /** A node joins and is lost before the slow save ends. Then the store is fast again. */
+    /** A node joins and is lost before the writes are answered. */
     private void visitDuringSave() {
         SimulatedNode visitor = simulation.newNode();
         simulation.grid.join(visitor);
         simulation.runFor(1_000);
         simulation.end(visitor, 0);
         simulation.runFor(3_000);
-        simulation.leastStoreMillis = 1;
-        simulation.storeMillis = 10;
+        answered.complete(true);
         simulation.runFor(20_000);
     }
 
