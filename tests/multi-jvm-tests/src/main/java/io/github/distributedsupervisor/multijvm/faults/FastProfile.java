@@ -29,7 +29,7 @@ final class FastProfile {
         config.setProperty("hazelcast.wait.seconds.before.join", "0");
         RecommendedHazelcastSettings.applyTo(config);
         config.getNetworkConfig().getInterfaces().setEnabled(true).addInterface(options.address());
-        config.getNetworkConfig().setPort(options.port()).setPortCount(options.ports());
+        config.getNetworkConfig().setPort(options.port()).setPortAutoIncrement(false);
         JoinConfig join = config.getNetworkConfig().getJoin();
         join.getAutoDetectionConfig().setEnabled(false);
         join.getMulticastConfig().setEnabled(false);
@@ -53,6 +53,6 @@ final class FastProfile {
                 .sweepInterval(SWEEP)
                 .rebalance(STABLE_AFTER, MOVES)
                 .minResidency(Duration.ZERO);
-        builder.quorum(Quorum.parse(options.quorum())).lease(options.lease());
+        builder.quorum(Quorum.majority()).lease(options.lease());
     }
 }

@@ -41,12 +41,7 @@ final class FaultNode {
         DistributedSupervisorBuilder builder = DistributedSupervisor.builder(hazelcast)
                 .nodeName(options.node())
                 .messagePackage(CounterChild.class.getPackageName())
-                .childType(ChildSpec.typeOf(CounterChild.class), new Counters(services))
-                .childType(ChildSpec.typeOf(PoisonChild.class), new Poisons(options.directory()));
-        Path store = options.store();
-        if (store != null) {
-            builder.store(new FileChildStore(store, points));
-        }
+                .childType(ChildSpec.typeOf(CounterChild.class), new Counters(services));
         if (!options.defaults()) {
             FastProfile.applyTo(builder, options);
         }
@@ -59,13 +54,6 @@ final class FaultNode {
         @Override
         public Child create(List<@Nullable Object> arguments) {
             return new CounterChild(services);
-        }
-    }
-
-    private record Poisons(Path directory) implements ChildFactory {
-        @Override
-        public Child create(List<@Nullable Object> arguments) {
-            return new PoisonChild(directory, String.valueOf(arguments.get(0)));
         }
     }
 

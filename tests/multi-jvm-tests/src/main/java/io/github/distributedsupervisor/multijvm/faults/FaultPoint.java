@@ -8,16 +8,10 @@ public enum FaultPoint {
     STOPPING,
     /** On the old node, after the child has logged its stop. */
     STOPPED,
-    /** On the node that saves the record in the store: the record names no host any more. */
-    SAVING_RELEASED,
-    /** On the node that saves the record in the store: the record names the new node. */
-    SAVING_STARTING,
     /** On the new node, in {@code restoreState} of any child. */
     RESTORING,
     /** On the new node, at the beginning of {@code onStart}. The state is already restored. */
     STARTING,
     /** On the new node, at the end of {@code onStart}. */
-    STARTED,
-    /** On the node that saves the record in the store: the child runs on the new node. */
-    SAVING_RUNNING
+    STARTED
 }

@@ -57,6 +57,7 @@ final class NodeCommands {
         return switch (words[0]) {
             case "start" -> start(Integer.parseInt(words[1]), Integer.parseInt(words[2]));
             case "status" -> status();
+            case "local" -> "local=" + supervisor.localChildren().size();
             case "build" -> "released=" + (isReleased() ? 1 : 0);
             case "safe" -> "safe=" + (hazelcast.getPartitionService().isClusterSafe() ? 1 : 0);
             case "load", "load-commits" ->

@@ -2,9 +2,7 @@ package io.github.distributedsupervisor.multijvm.faults;
 
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The options of a {@link FaultNode}. Its process gets them as system properties that begin with {@code witness.}.
@@ -12,14 +10,11 @@ import org.jspecify.annotations.Nullable;
  * @param cluster the name of the cluster
  * @param node the name of the node
  * @param address the only address on which it listens
- * @param port the first port it tries
- * @param ports how many ports it tries
- * @param members the addresses of all nodes, with or without a port
+ * @param port the port on which it listens
+ * @param members the addresses of all nodes, with their ports
  * @param directory where it writes its witness file
  * @param ledger the socket of the resource for {@link LateWrites}
- * @param store the directory of its {@link FileChildStore}; null for none
- * @param quorum a number or {@code majority}
- * @param lease how long its children may run without an answer from a quorum
+ * @param lease how long its children may run without an answer from a majority
  * @param declared how many children it starts by itself, if they do not run yet
  * @param tick the interval at which a child logs that it runs
  * @param fine how many children, beginning with the first, do that every 20 ms instead
@@ -30,12 +25,9 @@ public record NodeOptions(
         String node,
         String address,
         int port,
-        int ports,
         List<String> members,
         Path directory,
         Path ledger,
-        @Nullable Path store,
-        String quorum,
         Duration lease,
         int declared,
         Duration tick,
@@ -49,18 +41,14 @@ public record NodeOptions(
     }
 
     static NodeOptions ofThisProcess() {
-        String store = System.getProperty(PREFIX + "store");
         return new NodeOptions(
                 text("cluster"),
                 text("node"),
                 text("address"),
                 Integer.parseInt(text("port")),
-                Integer.parseInt(text("ports")),
                 List.of(text("members").split(",")),
                 Path.of(text("directory")),
                 Path.of(text("ledger")),
-                store == null ? null : Path.of(store),
-                text("quorum"),
                 Duration.ofMillis(Long.parseLong(text("lease"))),
                 Integer.parseInt(text("declared")),
                 Duration.ofMillis(Long.parseLong(text("tick"))),
@@ -78,24 +66,19 @@ public record NodeOptions(
 
     /** The command line arguments that pass these options to a process. */
     public List<String> asArguments() {
-        List<String> arguments = new ArrayList<>(List.of(
+        List<String> arguments = List.of(
                 "cluster=" + cluster,
                 "node=" + node,
                 "address=" + address,
                 "port=" + port,
-                "ports=" + ports,
                 "members=" + String.join(",", members),
                 "directory=" + directory,
                 "ledger=" + ledger,
-                "quorum=" + quorum,
                 "lease=" + lease.toMillis(),
                 "declared=" + declared,
                 "tick=" + tick.toMillis(),
                 "fine=" + fine,
-                "defaults=" + defaults));
-        if (store != null) {
-            arguments.add("store=" + store);
-        }
+                "defaults=" + defaults);
         return arguments.stream().map(argument -> "-D" + PREFIX + argument).toList();
     }
 }

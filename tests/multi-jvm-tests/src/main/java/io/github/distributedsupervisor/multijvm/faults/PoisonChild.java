@@ -19,8 +19,8 @@ public final class PoisonChild implements Child {
     private final String harm;
 
     /** @param harm {@code throw}, {@code exit} or {@code halt} */
-    PoisonChild(Path directory, String harm) {
-        this.trigger = directory.resolve(TRIGGER);
+    PoisonChild(NodeServices services, String harm) {
+        this.trigger = services.options().directory().resolve(TRIGGER);
         this.harm = harm;
     }
 

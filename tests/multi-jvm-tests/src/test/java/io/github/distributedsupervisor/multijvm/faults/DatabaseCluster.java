@@ -39,6 +39,7 @@ final class DatabaseCluster implements AutoCloseable {
     private final List<String> options = new ArrayList<>();
     private Duration tolerance = DEFAULT_TOLERANCE;
     private int jobs;
+    private int notLoaded;
     private List<String> setUp = OF_LAST_RELEASE;
 
     private DatabaseCluster(Scenario scenario, FaultNetwork network, FaultDatabase database) throws IOException {
@@ -157,9 +158,14 @@ final class DatabaseCluster implements AutoCloseable {
     void load(int... indexes) throws InterruptedException {
         for (int index : indexes) {
             node(index)
-                    .ask("load-commits " + scenario.children + " " + scenario.callsPerSecond + " "
+                    .ask("load-commits " + (scenario.children - notLoaded) + " " + scenario.callsPerSecond + " "
                             + (Scenario.SEED + index) + " 1");
         }
+    }
+
+    /** From now on {@link #load} leaves out this many children, which are the last ones. */
+    void spare(int children) {
+        notLoaded = children;
     }
 
     Map<String, Long> role(int index) throws InterruptedException {
@@ -257,7 +263,12 @@ final class DatabaseCluster implements AutoCloseable {
      * incarnation went back, and no stored checkpoint was lost. Only a call that a pause has interrupted may end beside
      * the next instance.
      */
-    void judge(int rounds) throws Exception {
+    Verdict judge(int rounds) throws Exception {
+        return judge(rounds, "");
+    }
+
+    /** @param more text to add to the printed line, beginning with a space */
+    Verdict judge(int rounds, String more) throws Exception {
         processes.unloadAll();
         StateHistory states = states();
         Verdict verdict = Verdict.of(
@@ -265,7 +276,7 @@ final class DatabaseCluster implements AutoCloseable {
                 rounds,
                 gap -> true,
                 " stored=" + states.storedAfter(Long.MIN_VALUE) + " stored_lost="
-                        + states.lostCheckpoints().size());
+                        + states.lostCheckpoints().size() + more);
         assertThat(verdict.overlaps()).allMatch(Overlap::afterPause);
         assertThat(verdict.handledByReplaced())
                 .as("handled by replaced instances")
@@ -278,6 +289,7 @@ final class DatabaseCluster implements AutoCloseable {
         assertThat(states.storedAfter(Long.MIN_VALUE)).as("stored checkpoints").isPositive();
         assertThat(states.lostCheckpoints()).isEmpty();
         assertThat(isMarked()).as("whether the rows own the children").isTrue();
+        return verdict;
     }
 
     @Override

@@ -79,6 +79,25 @@ class DatabaseScalingIT {
     }
 
     @Test
+    void allChildrenReturnWithTheirStatesAfterAllNodesWereKilled() throws Exception {
+        try (DatabaseCluster cluster = DatabaseCluster.create("all-killed", 3)) {
+            cluster.tolerate(TOLERANCE);
+            cluster.start(0, 1, 2);
+            cluster.awaitActive(0, 1, 2);
+            cluster.startChildren(0);
+            cluster.load(0, 1, 2);
+            cluster.awaitSpreadOver(0, 1, 2);
+
+            long began = System.nanoTime();
+            IntStream.range(0, 3).parallel().mapToObj(cluster::node).forEach(NodeProcess::kill);
+            cluster.start(0, 1, 2);
+            cluster.awaitAllRunningOn(0, 1, 2);
+            cluster.awaySince(began, "all killed");
+            cluster.judge(1);
+        }
+    }
+
+    @Test
     void processThatReachesOnlyTheDatabaseWaitsUntilTheActiveNodeIsDead() throws Exception {
         try (DatabaseCluster cluster = DatabaseCluster.create("isolated", 2)) {
             cluster.tolerate(TOLERANCE);

@@ -5,8 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.distributedsupervisor.TimeLimits;
 import io.github.distributedsupervisor.operations.NodeRole.Kind;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -82,10 +80,10 @@ class DatabaseTwoNodesIT {
 
     private static void pause(DatabaseCluster cluster, int victim) throws Exception {
         cluster.awaitSpreadOver(0, 1);
-        Path armed = holdInRestore(cluster, victim);
+        MoveStep restore = holdInRestore(cluster, victim);
         long began = System.nanoTime();
         cluster.processes.pause(victim);
-        Files.delete(armed);
+        restore.release(cluster);
         cluster.awaitAllRunningOn(1 - victim);
         cluster.awaySince(began, "pause");
         cluster.assertStay(Kind.ACTIVE, PAUSE.minusNanos(System.nanoTime() - began), 1 - victim);
@@ -94,19 +92,15 @@ class DatabaseTwoNodesIT {
         awaitWhole(cluster, resumed, "merge after the pause");
     }
 
-    /** Moves a child to the victim, where one then waits in {@code restoreState} until the returned file is deleted. */
-    private static Path holdInRestore(DatabaseCluster cluster, int victim) throws Exception {
-        Path directory = cluster.processes.directory();
-        Path reached = directory.resolve(FaultPoints.REACHED);
-        Files.deleteIfExists(reached);
+    /** Moves a child to the victim, where one then waits in {@code restoreState} until the returned step is released. */
+    private static MoveStep holdInRestore(DatabaseCluster cluster, int victim) throws Exception {
         String child = childOn(cluster, 1 - victim);
-        Path armed = Files.move(
-                Files.writeString(directory.resolve("draft"), FaultPoint.RESTORING + " " + FaultPoints.ANY_CHILD),
-                directory.resolve(FaultPoints.ARMED));
+        MoveStep restore = new MoveStep.InChild(FaultPoint.RESTORING);
+        restore.hold(cluster, FaultPoints.ANY_CHILD);
         cluster.node(victim).ask("watch");
         cluster.node(1 - victim).ask("move " + child + " node-" + victim);
-        await("the restore of " + child).atMost(Duration.ofSeconds(30)).until(() -> Files.exists(reached));
-        return armed;
+        await("the restore of " + child).atMost(Duration.ofSeconds(30)).until(() -> restore.isReached(cluster));
+        return restore;
     }
 
     private static String childOn(DatabaseCluster cluster, int host) throws InterruptedException {

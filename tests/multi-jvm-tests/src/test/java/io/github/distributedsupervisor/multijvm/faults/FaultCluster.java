@@ -144,26 +144,26 @@ final class FaultCluster implements AutoCloseable {
     }
 
     private NodeOptions optionsOf(int index) {
-        FaultNetwork network = scenario.network;
-        Stream<String> members = network == null
-                ? IntStream.range(0, PORTS).mapToObj(i -> "127.0.0.1:" + (basePort + i))
-                : network.addresses().stream().map(each -> each + ":" + basePort);
         return new NodeOptions(
                 name,
                 "node-" + index,
-                network == null ? "127.0.0.1" : network.address(index),
-                basePort,
-                network == null ? PORTS : 1,
-                members.toList(),
+                addressOf(index),
+                basePort + index,
+                IntStream.range(0, nodes.length)
+                        .mapToObj(i -> addressOf(i) + ":" + (basePort + i))
+                        .toList(),
                 directory,
                 ledgerSocket,
-                scenario.stored ? directory.resolve("store") : null,
-                scenario.quorum,
                 scenario.lease,
                 scenario.declared,
                 scenario.tick,
                 scenario.fine,
                 scenario.defaults);
+    }
+
+    private String addressOf(int index) {
+        FaultNetwork network = scenario.network;
+        return network == null ? "127.0.0.1" : network.address(index);
     }
 
     NodeProcess node(int index) {
@@ -241,8 +241,8 @@ final class FaultCluster implements AutoCloseable {
     }
 
     void load(int index, long seed) throws Exception {
-        int children = scenario.children - scenario.notLoaded;
-        node(index).ask("load " + children + " " + scenario.callsPerSecond + " " + seed + " " + scenario.tries);
+        node(index)
+                .ask("load " + scenario.children + " " + scenario.callsPerSecond + " " + seed + " " + scenario.tries);
     }
 
     /** Waits until no child moves. Then each running node ends its calls and reports their results. */

@@ -3,10 +3,8 @@ package io.github.distributedsupervisor.multijvm.faults;
 import java.time.LocalTime;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Random;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
 /** Causes random faults in a cluster, one after the other. The same seed causes the same faults. */
 final class Nemesis {
@@ -15,8 +13,7 @@ final class Nemesis {
     private static final int LONGEST_CUT_MILLIS = 20_000;
     private static final int LONGEST_ABSENCE_MILLIS = 10_000;
 
-    private final FaultCluster cluster;
-    private final @Nullable FaultNetwork network;
+    private final DatabaseCluster cluster;
     private final Random random;
     private final int spared;
     private final Map<Fault, Integer> struck = new TreeMap<>();
@@ -28,23 +25,19 @@ final class Nemesis {
         CUT
     }
 
-    /**
-     * @param network null when there can be no cuts
-     * @param spared this node is paused and cut off, but its process is never ended
-     */
-    Nemesis(FaultCluster cluster, @Nullable FaultNetwork network, long seed, int spared) {
+    /** @param spared this node is paused and cut off, but its process is never ended */
+    Nemesis(DatabaseCluster cluster, long seed, int spared) {
         this.cluster = cluster;
-        this.network = network;
         this.random = new Random(seed);
         this.spared = spared;
     }
 
     /** Causes one fault and ends it. The node is back when this returns, but some children may not be. */
     void strike() throws Exception {
-        Fault fault = Fault.values()[random.nextInt(network == null ? 3 : 4)];
-        int victim = random.nextInt(cluster.size());
+        Fault fault = Fault.values()[random.nextInt(Fault.values().length)];
+        int victim = random.nextInt(cluster.processes.size());
         if (victim == spared && fault.compareTo(Fault.PAUSE) < 0) {
-            victim = (victim + 1) % cluster.size();
+            victim = (victim + 1) % cluster.processes.size();
         }
         struck.merge(fault, 1, Integer::sum);
         System.out.println(LocalTime.now() + " " + fault + " of node " + victim);
@@ -54,13 +47,13 @@ final class Nemesis {
                 rejoin(victim);
             }
             case LEAVE -> {
-                cluster.stop(victim);
+                cluster.processes.stop(victim);
                 rejoin(victim);
             }
             case PAUSE -> {
-                cluster.pause(victim);
+                cluster.processes.pause(victim);
                 Thread.sleep(1_000 + random.nextInt(LONGEST_PAUSE_MILLIS));
-                cluster.resume(victim);
+                cluster.processes.resume(victim);
             }
             case CUT -> cut(victim);
             default -> throw new IllegalStateException(fault.name());
@@ -69,15 +62,14 @@ final class Nemesis {
 
     private void rejoin(int victim) throws Exception {
         Thread.sleep(random.nextInt(LONGEST_ABSENCE_MILLIS));
-        cluster.restart(victim);
-        cluster.load(victim, random.nextLong());
+        cluster.start(victim);
+        cluster.load(victim);
     }
 
     private void cut(int victim) throws Exception {
-        FaultNetwork there = Objects.requireNonNull(network);
-        there.split(victim);
+        cluster.network.split(victim);
         Thread.sleep(1_000 + random.nextInt(LONGEST_CUT_MILLIS));
-        there.heal();
+        cluster.network.heal();
     }
 
     int strikes() {

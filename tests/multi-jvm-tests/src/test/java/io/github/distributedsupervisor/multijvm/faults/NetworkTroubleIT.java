@@ -6,7 +6,7 @@ import io.github.distributedsupervisor.TimeLimits;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** With a quorum, no child runs twice when only some connections or packets are lost. */
+/** No child runs twice when only some connections or packets are lost. */
 class NetworkTroubleIT {
 
     private static final int ROUNDS = Scenario.rounds(1);
@@ -17,8 +17,7 @@ class NetworkTroubleIT {
     void cutInOneDirectionStartsNoChildTwice() throws Exception {
         Random random = new Random(Scenario.SEED);
         try (FaultNetwork network = FaultNetwork.create(5);
-                FaultCluster cluster =
-                        Scenario.named("cut-one-way").in(network).withQuorum().start()) {
+                FaultCluster cluster = Scenario.named("cut-one-way").in(network).start()) {
             cluster.startChildren();
             cluster.loadAll(Scenario.SEED);
             for (int round = 1; round <= ROUNDS; round++) {
@@ -35,8 +34,7 @@ class NetworkTroubleIT {
     void flappingNodeStartsNothingTwice() throws Exception {
         Random random = new Random(Scenario.SEED);
         try (FaultNetwork network = FaultNetwork.create(5);
-                FaultCluster cluster =
-                        Scenario.named("flapping").in(network).withQuorum().start()) {
+                FaultCluster cluster = Scenario.named("flapping").in(network).start()) {
             cluster.startChildren();
             cluster.loadAll(Scenario.SEED);
             int victim = random.nextInt(5);
@@ -54,10 +52,8 @@ class NetworkTroubleIT {
     @Test
     void lostAndLatePacketsMoveNoChild() throws Exception {
         try (FaultNetwork network = FaultNetwork.create(5);
-                FaultCluster cluster = Scenario.named("loss-and-delay")
-                        .in(network)
-                        .withQuorum()
-                        .start()) {
+                FaultCluster cluster =
+                        Scenario.named("loss-and-delay").in(network).start()) {
             cluster.startChildren();
             cluster.awaitSpread();
             cluster.loadAll(Scenario.SEED);

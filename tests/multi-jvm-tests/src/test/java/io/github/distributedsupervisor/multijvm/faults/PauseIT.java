@@ -19,7 +19,7 @@ class PauseIT {
     @Test
     void replacedInstancesHandleNothingAfterPause() throws Exception {
         Random random = new Random(Scenario.SEED);
-        Scenario scenario = Scenario.named("pause").withQuorum();
+        Scenario scenario = Scenario.named("pause");
         try (FaultCluster cluster = scenario.start()) {
             cluster.startChildren();
             cluster.loadAll(random.nextLong());

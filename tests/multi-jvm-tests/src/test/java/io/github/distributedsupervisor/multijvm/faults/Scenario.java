@@ -6,8 +6,6 @@ import org.jspecify.annotations.Nullable;
 /** The settings of a scenario. {@code docs/design/faults.md} lists the system properties that change them. */
 final class Scenario {
 
-    /** The quorum of the scenarios that use one. {@code 1} shows what happens without. */
-    static final String QUORUM = System.getProperty("faults.quorum", "majority");
     /** The seed of all random choices. */
     static final long SEED = Long.getLong("faults.seed", System.nanoTime());
     /** How long it may take after a fault until all nodes are together again and run all children. */
@@ -16,10 +14,7 @@ final class Scenario {
     final String name;
     int nodes = 5;
     int children = Integer.getInteger("faults.children", 500);
-    int notLoaded;
     int declared;
-    boolean stored;
-    String quorum = "1";
     Duration lease = Duration.ofSeconds(6);
     Duration tick = Duration.ofMillis(100);
     int fine = 50;
@@ -73,23 +68,6 @@ final class Scenario {
         return this;
     }
 
-    /** The last {@code number} children are not called. */
-    Scenario notLoaded(int number) {
-        notLoaded = number;
-        return this;
-    }
-
-    /** Records are kept in files. */
-    Scenario stored() {
-        stored = true;
-        return this;
-    }
-
-    Scenario withQuorum() {
-        quorum = QUORUM;
-        return this;
-    }
-
     /** All children log that they run at this interval. By default, the first 50 do it more often. */
     Scenario tick(Duration period) {
         tick = period;
@@ -108,7 +86,7 @@ final class Scenario {
     }
 
     FaultCluster start() throws Exception {
-        System.out.println(name + ": seed=" + SEED + " quorum=" + quorum);
+        System.out.println(name + ": seed=" + SEED);
         return FaultCluster.start(this);
     }
 }

@@ -9,7 +9,7 @@ import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** With a quorum, only the larger side of a split network runs children. */
+/** Only the larger side of a split network runs children. */
 class SplitIT {
 
     private static final int ROUNDS = Scenario.rounds(1);
@@ -20,10 +20,8 @@ class SplitIT {
     void onlyLargerSideRunsChildren() throws Exception {
         Random random = new Random(Scenario.SEED);
         try (FaultNetwork network = FaultNetwork.create(5);
-                FaultCluster cluster = Scenario.named("split-three-two")
-                        .in(network)
-                        .withQuorum()
-                        .start()) {
+                FaultCluster cluster =
+                        Scenario.named("split-three-two").in(network).start()) {
             cluster.startChildren();
             cluster.loadAll(random.nextLong());
             for (int round = 1; round <= ROUNDS; round++) {

@@ -3,7 +3,6 @@ package io.github.distributedsupervisor.multijvm.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.distributedsupervisor.TimeLimits;
-import io.github.distributedsupervisor.multijvm.faults.Referee.Overlap;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -13,8 +12,8 @@ import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** No child is lost during a long series of random faults. {@code -Dfaults.soak=30m} sets the duration. */
-class SoakIT {
+/** No child and no stored checkpoint is lost during a long series of random faults. {@code -Dfaults.soak=30m} sets the duration. */
+class DatabaseSoakIT {
 
     private static final String NAME = "soak";
     private static final Duration LENGTH =
@@ -24,6 +23,8 @@ class SoakIT {
 
     private static final Duration OVERLAP = Duration.ofMillis(200);
     private static final double FLAT = 0.05;
+    private static final int[] NODES = {0, 1, 2, 3, 4};
+    private static final int CHILDREN = Integer.getInteger("faults.children", 500);
     private static final int SPARED = 0;
     private static final List<String> RESOURCES = List.of("heap_kb", "threads", "descriptors");
 
@@ -32,47 +33,32 @@ class SoakIT {
     @Test
     void randomFaultsLoseAndDuplicateNoChild() throws Exception {
         Random random = new Random(Scenario.SEED);
-        try (FaultNetwork network = FaultNetwork.create(5);
-                FaultCluster cluster = Scenario.named(NAME)
-                        .in(network)
-                        .withQuorum()
-                        .tick(Duration.ofMillis(200))
-                        .start()) {
-            cluster.startChildren();
-            cluster.loadAll(Scenario.SEED);
-            Nemesis nemesis = new Nemesis(cluster, network, Scenario.SEED, SPARED);
-            int unrepaired = 0;
+        try (DatabaseCluster cluster = DatabaseCluster.create(NAME, NODES.length, CHILDREN)) {
+            cluster.start(NODES);
+            cluster.awaitActive(NODES);
+            cluster.startChildren(0);
+            cluster.load(NODES);
+            Nemesis nemesis = new Nemesis(cluster, Scenario.SEED, SPARED);
             long end = System.nanoTime() + LENGTH.toNanos();
             while (System.nanoTime() < end) {
                 nemesis.strike();
-                unrepaired += cluster.isWholeInTime(cluster.names().size()) ? 0 : 1;
+                cluster.awaitAllRunningOn(NODES);
                 reports.add(cluster.node(SPARED).ask("report"));
                 Thread.sleep(random.nextInt(5_000));
             }
-            cluster.unloadAll();
-            judge(cluster, nemesis, unrepaired);
+            judge(cluster, nemesis);
         }
     }
 
-    private void judge(FaultCluster cluster, Nemesis nemesis, int unrepaired) throws Exception {
+    private void judge(DatabaseCluster cluster, Nemesis nemesis) throws Exception {
         Files.write(
                 FaultCluster.ROOT.resolve(NAME + "-reports.txt"),
                 reports.stream().map(Map::toString).toList());
         StringBuilder growth = new StringBuilder();
         RESOURCES.forEach(each -> growth.append(String.format(
                 Locale.ROOT, " %1$s=%2$d %1$s_growth=%3$.3f", each, median(each, 0.75, 1), growth(each))));
-        Verdict verdict = Verdict.of(
-                cluster,
-                nemesis.strikes(),
-                gap -> !gap.graceful(),
-                nemesis.summary() + " unrepaired=" + unrepaired + growth);
+        Verdict verdict = cluster.judge(nemesis.strikes(), nemesis.summary() + growth);
         TimeLimits.check("overlap after a pause", verdict.overlap(), OVERLAP);
-        assertThat(verdict.overlaps()).allMatch(Overlap::afterPause);
-        assertThat(verdict.handledByReplaced()).isZero();
-        assertThat(verdict.lost()).isEmpty();
-        assertThat(verdict.several()).isEmpty();
-        assertThat(verdict.regressions()).isEmpty();
-        assertThat(unrepaired).isZero();
         if (LENGTH.compareTo(FLAT_FROM) >= 0) {
             for (String each : RESOURCES) {
                 assertThat(growth(each)).as(each).isBetween(-FLAT, FLAT);

@@ -10,10 +10,12 @@ import org.awaitility.core.ConditionTimeoutException;
 import org.junit.jupiter.api.Test;
 
 /** A child that throws an exception or ends its process wherever it starts is quarantined. */
-class PoisonIT {
+class DatabasePoisonIT {
 
     private static final String CHILD = "poison-0";
     private static final Duration PATIENCE = Duration.ofSeconds(120);
+    private static final int[] NODES = {0, 1, 2, 3, 4};
+    private static final int CHILDREN = Integer.getInteger("faults.children", 500);
     private static final int MOST_LOST = 2;
 
     @Test
@@ -38,9 +40,12 @@ class PoisonIT {
     }
 
     private static void poison(String name, String harm, int mostLost, boolean calm) throws Exception {
-        try (FaultCluster cluster = Scenario.named(name).start()) {
-            cluster.startChildren();
-            cluster.loadAll(Scenario.SEED);
+        try (DatabaseCluster nodes = DatabaseCluster.create(name, NODES.length, CHILDREN)) {
+            FaultCluster cluster = nodes.processes;
+            nodes.start(NODES);
+            nodes.awaitActive(NODES);
+            nodes.startChildren(0);
+            nodes.load(NODES);
             if (calm) {
                 cluster.awaitCalm();
             }
@@ -55,12 +60,9 @@ class PoisonIT {
                         survivor(cluster),
                         status -> status.get("nodes") == cluster.size() - dead && status.get("running") == others);
             }
-            cluster.unloadAll();
-            Verdict verdict = Verdict.of(
-                    cluster, 1, gap -> !gap.graceful(), " processes_lost=" + dead + " quarantined=" + quarantined);
-            assertThat(dead).isLessThanOrEqualTo(mostLost);
-            assertThat(quarantined).isTrue();
-            verdict.assertOneInstanceOfEach();
+            assertThat(dead).as("lost processes").isLessThanOrEqualTo(mostLost);
+            assertThat(quarantined).as("whether the child is quarantined").isTrue();
+            nodes.judge(1, " processes_lost=" + dead).assertOneInstanceOfEach();
         }
     }
 
