@@ -68,7 +68,7 @@ public interface Child {
      *
      * <p>When this method returns, the run is recorded as done. If the child or its node crashes before that, the run
      * is repeated with the same {@link Due#scheduledFor}. So check whether the work was already done if it must not
-     * happen twice. With {@link Defaults#V0_6} or later, a run waits while the child does not override this method.
+     * happen twice. A run waits while the child does not override this method.
      *
      * @param due what is due
      * @throws InterruptedException when the child had to stop before the run was done; the run is repeated

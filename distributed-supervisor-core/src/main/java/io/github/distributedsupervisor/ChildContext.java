@@ -49,7 +49,7 @@ public interface ChildContext {
     long incarnation();
 
     /**
-     * A reference to this child. With {@link Defaults#V0_4} or later its messages {@linkplain ChildRef#existing create no child},
+     * A reference to this child. Its messages {@linkplain ChildRef#existing create no child},
      * so a late one does not bring back a child that was terminated.
      *
      * @return a reference that can be passed to other children
@@ -140,10 +140,10 @@ public interface ChildContext {
      * <p>Call this only from the child's own methods and timers. It blocks until the cluster has saved the reminder, at
      * most 30 seconds. {@link Child#onSchedule} may set the same reminder again; the delay then begins at that call.
      *
-     * <p>With {@link Defaults#V0_4} or later, a {@link Durable} child does not block here. The reminder is saved together with its
+     * <p>A {@link Durable} child does not block here. The reminder is saved together with its
      * state, and a crash takes back both.
      *
-     * <p>With {@link Defaults#V0_6} or later, a call in {@link Child#onStart} or the constructor keeps a reminder of that name that is
+     * <p>A call in {@link Child#onStart} or the constructor keeps a reminder of that name that is
      * pending from before the start. To move that one, {@linkplain #cancelReminder cancel} it first.
      *
      * @param name replaces the reminder of that name

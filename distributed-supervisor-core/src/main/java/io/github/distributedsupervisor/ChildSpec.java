@@ -360,7 +360,7 @@ public final class ChildSpec {
     }
 
     /**
-     * Whether {@link #shutdown(Shutdown)} was called. If not, and with {@link Defaults#V0_3}, a running method may use
+     * Whether {@link #shutdown(Shutdown)} was called. If not,  a running method may use
      * the time of a drain.
      *
      * @return false when the default applies

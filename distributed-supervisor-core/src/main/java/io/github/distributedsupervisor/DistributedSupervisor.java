@@ -283,7 +283,7 @@ public interface DistributedSupervisor extends AutoCloseable {
      * Sends a message to {@link Child#onCast} without waiting.
      *
      * <p>The message is dropped when there is no such child, or when it has not reached the child's mailbox within 30
-     * seconds. In the mailbox it does not expire, except with {@link Defaults#V0_2} or the setting {@code expire-casts}.
+     * seconds. In the mailbox it does not expire.
      * It can also be lost when the node of the child dies. The sender is not told, but {@link
      * SupervisorStatistics#droppedMessages} counts the dropped messages.
      *

@@ -58,7 +58,7 @@ import java.time.Duration;
  * <p>When a child ends, the messages that it has sent to itself are deleted, even those without a delay. So the
  * deadline of a paid order cannot cancel a new order with the same id. A failed message of another sender is refused
  * when its receiver ends, even after a {@code RetryLaterException} or on a node that lacks its method. The other
- * messages go to the next child with that name. With the defaults {@code v0.6}, so does a message whose last failure
+ * messages go to the next child with that name. So does a message whose last failure
  * was an unavailable receiver, or a conflict, a time limit or a lost connection of the database, unless it has used
  * more than three attempts. The timeout of an HTTP request or of a call to another child is the message's own failure.
  *

@@ -31,7 +31,7 @@ public abstract class EntityChild<S> implements Child, Stateful<S> {
      * The state. A method may change this object, or replace it with {@link #setState}.
      *
      * @return the state
-     * @throws IllegalStateException with {@link Defaults#V0_6}, while a supervisor creates this object, because the
+     * @throws IllegalStateException  while a supervisor creates this object, because the
      *     saved state is not restored yet. Use it from {@link #onStart} on
      */
     protected S state() {

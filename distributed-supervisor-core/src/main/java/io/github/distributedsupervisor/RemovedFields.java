@@ -7,9 +7,7 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Fields that a class had earlier, and whose saved values may be dropped. Without this annotation, a dropped value is
- * {@linkplain SupervisorListener#valueChanged reported}, or refused in strict mode. It is always refused when the class has
- * also gained a similar field, because that looks like a rename without {@link FormerName}.
+ * Fields that a class had earlier, and whose saved values may be dropped. Without this annotation, a dropped value is refused.
  */
 @Documented
 @Target(ElementType.TYPE)

@@ -21,7 +21,7 @@ import java.lang.annotation.Target;
  *
  * <p>{@code keepFor} takes no placeholder. An unchecked refusal by validation or security leaves the key free.
  *
- * <p>A retry does not pass the child's method security. From {@code Defaults.V0_4} on, a receipt therefore goes only to
+ * <p>A retry does not pass the child's method security. A receipt therefore goes only to
  * a caller with the same user name and propagated values, except the authorities, the MDC and the keys in
  * {@code receipts-ignore}. Without Spring, override {@code ContextPropagator.identityOf}.
  *

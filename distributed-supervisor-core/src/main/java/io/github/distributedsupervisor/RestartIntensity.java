@@ -22,7 +22,7 @@ public record RestartIntensity(int maxRestarts, Duration within) {
      * quarantine it. A child whose start takes several seconds until it fails never restarts that often. It is
      * restarted about every five minutes, without an end.
      *
-     * <p>From {@link Defaults#V0_6} on, a limit with these two values quarantines only a child whose state cannot be read.
+     * <p>A limit with these two values quarantines only a child whose state cannot be read.
      * After other failures the restarts go on, and an entity sleeps and waits for its next message.
      */
     public static final RestartIntensity DEFAULT = new RestartIntensity(10, Duration.ofMinutes(10));

@@ -14,21 +14,12 @@ import org.jspecify.annotations.Nullable;
  * <p>A child moves even if its state cannot be captured or is too large. The next instance then continues from the last
  * checkpoint, and listeners are {@linkplain SupervisorListener#childStateNotCaptured notified}.
  *
- * <p>During a rolling update, nodes may have different versions of the class. The cluster therefore keeps the newest
- * state and the last state of the {@linkplain #stateVersion version} before. A node that cannot read the newest state
- * continues from the older one, and listeners are {@linkplain SupervisorListener#childStateUnreadable notified}. If it
- * can read neither, the start fails with a {@link ChildStateUnreadableException}. The usual rules for restarts and
- * quarantine apply, the state is kept, and the child can continue on a node that can read it. So you can try a new
- * version on one node and go back.
+ * <p>During a rolling update, nodes may have different versions of the class. A node that cannot read the state
+ * {@linkplain SupervisorListener#childStateUnreadable notifies} the listeners, and the start fails with a {@link
+ * ChildStateUnreadableException}. The state is kept. The child starts on a node that can read it, or is quarantined.
+ * It never returns to an older state. To go back, raise the {@linkplain #stateVersion version} again and convert the state.
  *
- * <p>With {@link Defaults#V0_6}, a child never returns to the older state, which can be weeks old. It starts on a node
- * that reads the newest state, or is quarantined. To go back, raise the version again and convert the state.
- *
- * <p>A {@link Durable} child keeps only its newest state, because the older one lacks calls that it has answered. It does
- * not start on a node that cannot read the newest state.
- *
- * <p>In strict mode, a state that a changed class cannot read exactly is refused. Otherwise a dropped or guessed field is
- * only {@linkplain SupervisorListener#valueChanged reported}. See {@link FormerName}, {@link
+ * <p>A state that a changed class cannot read exactly is refused.  See {@link FormerName}, {@link
  * RemovedFields} and {@link #upgradeState}. With {@link Durable}, no answered call is lost.
  *
  * @param <S> the type of the state; it must be encodable as a message
@@ -64,15 +55,13 @@ public interface Stateful<S> {
     /**
      * Converts a state of another version to this version. To discard the old state, return a new one.
      *
-     * <p>With {@link Defaults#V0_6}, this method gets only older versions, and a newer state counts as unreadable. With
-     * earlier defaults, it also gets newer ones during a rolling update or a rollback, so check the version.
+     * <p>This method gets only older versions, and a newer state counts as unreadable.
      *
      * @param state the state that an instance of another version captured. Each object in it that today's classes
      *     cannot take, perhaps the whole state, is a {@link SavedObject}
      * @param version its version
      * @return a state of this version
-     * @throws IllegalStateException by default; the child then does not start. With defaults before v0.6, a child that
-     *     is not {@link Durable} continues from its last state of this version, if it has one
+     * @throws IllegalStateException by default; the child then does not start
      */
     default S upgradeState(Object state, int version) {
         throw new IllegalStateException("the state has version " + version + ", but "

@@ -22,7 +22,7 @@ import java.lang.annotation.Target;
  * <ul>
  *   <li>An exception rolls back all that its method has changed, unless Spring's rules commit the transaction of that method.
  *   <li>An exception that the interface declares, or that has an HTTP status from 400 to 499, reaches the caller as itself, and
- *       is no crash. With {@link Defaults#V0_6}, this holds for other exceptions too, which leave a request key free.
+ *       is no crash. This holds for other exceptions too, which leave a request key free.
  *   <li>A method of a transactional entity fails if it writes SQL without {@code @Transactional}. This is not
  *       noticed if it uses the {@code DataSource} directly, or a template on it that is not a bean.
  * </ul>
@@ -31,10 +31,10 @@ import java.lang.annotation.Target;
  * waiting message or a dead letter, or is in quarantine. A call at the moment of the expiry finds either the whole
  * entity or a new one. To run code at the end, set a reminder that terminates the entity.
  *
- * <p>Use a {@code transient} field only for what can be derived again. From {@code Defaults.V0_6} on, each rollback of
- * an entity or state with such a field starts a new instance. With earlier defaults, the field may keep its changed value.
+ * <p>Use a {@code transient} field only for what can be derived again. Each rollback of
+ * an entity or state with such a field starts a new instance.
  *
- * <p>From {@code Defaults.V0_6} on, a result that cannot be copied rolls the call
+ * <p>A result that cannot be copied rolls the call
  * back, and so does a change in a {@code readOnly} method, because JPA would discard its other changes.
  *
  * <p>A cached method must name a key or a key generator. A generator in {@code @CacheConfig} counts, but the

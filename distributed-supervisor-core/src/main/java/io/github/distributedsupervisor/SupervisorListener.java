@@ -79,14 +79,6 @@ public interface SupervisorListener {
     default void childStateUnreadable(ChildId id, String type, String why) {}
 
     /**
-     * A state or message changed or lost a field when this node read it.
-     *
-     * @param valueClass the name of the class whose value changed
-     * @param why what changed, and what to do about it
-     */
-    default void valueChanged(String valueClass, String why) {}
-
-    /**
      * A child of this node did not react to its interruption within the time that its {@link Shutdown} allows. It
      * handles no more messages, but its thread still runs. {@link #childStopped} follows.
      *

@@ -26,7 +26,6 @@ class DeclarationsTest {
     private final AtomicInteger runs = new AtomicInteger();
     private final MemoryStore store = new MemoryStore();
     private final LogLines log = new LogLines();
-    private Defaults defaults = Defaults.V0_6;
     private ChildSpec template = ChildSpec.of(MailerChild.class).args("one");
     private final TestCluster cluster = new TestCluster(builder -> builder.store(store)
             .childType(MailerChild.class)
@@ -189,37 +188,5 @@ class DeclarationsTest {
         assertThat(call("mailer:1", "get")).isEqualTo("one 1");
         awaitDifferences();
         assertThat(call("kept", "get")).isEqualTo("one 1");
-    }
-
-    @Test
-    void earlierDefaultsOnlyNameTheDifferencesAndAStepThatWorks() {
-        defaults = Defaults.V0_2;
-        deploy(
-                spec("changed", "one"),
-                spec("removed", "one"),
-                ChildSpec.of(CounterChild.class).name("typed"));
-        call("changed", "add");
-        call("mailer:1", "add");
-        stopOldest();
-        template = template.passivateAfter(Duration.ofHours(1));
-
-        DistributedSupervisor second =
-                deploy(spec("changed", "secret").answers(IllegalArgumentException.class), spec("typed", "one"));
-
-        awaitDifferences("changed", "mailer:1", "removed", "typed");
-        assertThat(call("changed", "get")).isEqualTo("one 1");
-        assertThat(call("removed", "get")).isEqualTo("one 0");
-        assertThat(log.with("'changed' differs"))
-                .singleElement()
-                .asString()
-                .contains("args", "answers", "update", "v0.3")
-                .doesNotContain("secret");
-        assertThat(log.with("passivateAfter none instead of PT1H")).hasSize(1);
-        assertThat(log.with("type counter instead of mailer")).hasSize(1);
-
-        assertThat(second.operations().applyDeclaration("changed")).isTrue();
-        assertThat(second.operations().applyDeclaration("mailer:1")).isTrue();
-        assertThat(call("changed", "get")).isEqualTo("secret 1");
-        awaitDifferences("removed", "typed");
     }
 }

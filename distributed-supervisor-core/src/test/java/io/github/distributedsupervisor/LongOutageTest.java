@@ -25,7 +25,6 @@ class LongOutageTest {
     private static volatile boolean down;
     private static volatile String onlyGoodNode = "";
 
-    private Defaults defaults = Defaults.V0_6;
     private Duration delay = SOON;
 
     private final TestCluster cluster =
@@ -215,15 +214,6 @@ class LongOutageTest {
         cluster.add()
                 .supervisor()
                 .startChild(ChildSpec.of("poller").name("prices").intensity(LIMIT, Duration.ofHours(1)));
-
-        awaitStatus("prices", ChildStatus.QUARANTINED);
-    }
-
-    @Test
-    void earlierDefaultsStillQuarantine() {
-        defaults = Defaults.V0_5;
-        down = true;
-        cluster.add().supervisor().startChild(ChildSpec.of("poller").name("prices"));
 
         awaitStatus("prices", ChildStatus.QUARANTINED);
     }

@@ -19,7 +19,6 @@ class StateVersionTest {
 
     private final Queue<String> unreadable = new ConcurrentLinkedQueue<>();
     private int version = 1;
-    private Defaults defaults = Defaults.V0_6;
     private final TestCluster cluster = new TestCluster(builder -> {
         int versionHere = version;
         return builder.childType("tally", arguments -> new Tally(versionHere))
@@ -100,26 +99,6 @@ class StateVersionTest {
     private void leave(TestCluster.Node node) {
         cluster.nodes.remove(node);
         node.leave();
-    }
-
-    @Test
-    void olderNodeUsesLastStateItCanRead() {
-        defaults = Defaults.V0_5; // with v0.6, the child waits for a node that reads its newest state
-        addNode(1);
-        startAndAdd();
-        TestCluster.Node canary = addNode(2);
-        await().until(cluster::settledWherePlaced);
-        long there = NAMES.stream()
-                .filter(name ->
-                        cluster.first().whereis(name).orElseThrow().node().id().equals(canary.id()))
-                .count();
-        assertThat(there).isPositive();
-        addToAll();
-        leave(canary);
-
-        assertThat(counts()).hasSize(NAMES.size()).allMatch(count -> (Long) count >= 1);
-        assertThat(counts().stream().filter(count -> (Long) count == 1)).hasSize((int) there);
-        assertThat(unreadable).hasSize((int) there).allMatch(why -> why.contains("version 1"));
     }
 
     @Test

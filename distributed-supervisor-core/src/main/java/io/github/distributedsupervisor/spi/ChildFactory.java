@@ -60,7 +60,7 @@ public interface ChildFactory {
 
     /**
      * Called right before {@link #attach}. A factory whose children have transactional methods calls {@code begin} each
-     * time that such a method is about to run in a transaction that may write. With {@code defaults: v0.4} or later, that
+     * time that such a method is about to run in a transaction that may write. That
      * captures the state of a child that is not durable, so that it can be taken back.
      *
      * @param child a child that this factory created

@@ -12,16 +12,15 @@ public interface ChildTransaction {
     ChildTransaction NONE = new ChildTransaction() {};
 
     /**
-     * Reports that the commit has failed. With {@code defaults: v0.4} or later, a new instance continues with the state from
-     * before the method. Otherwise a warning is logged.
+     * Reports that the commit has failed. A new instance continues with the state from
+     * before the method.
      *
      * @param failure what the call is about to throw
      */
     default void commitFailed(Throwable failure) {}
 
     /**
-     * Reports that the method has returned and its transaction has committed, but the call fails nevertheless. With
-     * {@code defaults: v0.4} or later, the exception is an answer.
+     * Reports that the method has returned and its transaction has committed, but the call fails nevertheless. The exception is an answer.
      *
      * @param failure what the call is about to throw
      */

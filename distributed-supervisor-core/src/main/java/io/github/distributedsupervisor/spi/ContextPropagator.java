@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.spi;
 
-import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.RequestKey;
 import org.jspecify.annotations.Nullable;
 
@@ -35,7 +34,7 @@ public interface ContextPropagator {
     Runnable restore(@Nullable Object value);
 
     /**
-     * Tells who a caller is. With {@link Defaults#V0_4} or later, a call with a {@link RequestKey} gets the answer of an earlier
+     * Tells who a caller is. A call with a {@link RequestKey} gets the answer of an earlier
      * one only if this is equal for both. Leave out what may differ in a repetition, such as roles or the id of a request.
      *
      * @param value a copy of the captured value

@@ -16,9 +16,9 @@ import org.jspecify.annotations.Nullable;
  * the checkpoint. A state class that cannot be saved is reported at the first start of its type
  * ({@code childStateNotCaptured}). To find that out, the node may capture the state once.
  *
- * <p>Strict mode compares a value with its copy if it has a record with code in its constructor, a class with
+ * <p>A node compares a value with its copy if it has a record with code in its constructor, a class with
  * {@code readResolve}, or a class that serializes itself. Validation and defensive copies are no change. A value that
- * another thread changes while it is written is only reported. A node reports each cause at most once in ten minutes.
+ * another thread changes while it is written is not refused.
  *
  * <h2>Events and durable messages</h2>
  *
@@ -28,18 +28,17 @@ import org.jspecify.annotations.Nullable;
  * subpackages, contains both that class and the receiver or the event.
  *
  * <p>Events and durable messages can contain {@code HttpStatus}, {@code HttpStatusCode}, {@code HttpMethod},
- * {@code MediaType} and the {@code JsonNode} of Jackson 2 and 3 without a setting, once all nodes have release 0.6.0.
+ * {@code MediaType} and the {@code JsonNode} of Jackson 2 and 3 without a setting.
  * For any other class of a library, list its package in {@code distributed-supervisor.message-packages}.
  *
  * <p>The start checks the declared types in each listener's event, including nested fields, type arguments and the
- * subclasses of a sealed type. It fails for a JPA entity, and for a class or interface that is not allowed; earlier
- * defaults warn. Everything else is checked when it is sent, such as the content of an {@code Object} field or the
+ * subclasses of a sealed type. It fails for a JPA entity, and for a class or interface that is not allowed. Everything else is checked when it is sent, such as the content of an {@code Object} field or the
  * implementations of an interface. These rules do not apply if you have a {@code MessageCodec} of your own.
  *
  * <h2>Changed classes</h2>
  *
- * <p>A value is refused if elements of a set have become equal, or if a constructor rejects it. Without
- * {@code @RemovedFields}, a removed field beside a similar new one is refused even outside strict mode.
+ * <p>A value is refused if elements of a set have become equal, or if a constructor rejects it.  A removed field
+ * needs {@code @RemovedFields}.
  *
  * <p>With {@code @FormerName} on a field, the previous version also reads the new name. Fields are similar if both are
  * numbers, texts or enums, booleans, times, collections, or other objects.
@@ -67,8 +66,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>The value in an object that the node constructs from copies of the saved values, with Kotlin's default
  *       arguments. The constructor must keep each argument in a field. For a record, add a constructor with the earlier
  *       components.
- *   <li>Without strict mode, the value that a constructor gives the field for several made-up arguments.
- *   <li>0 or null. Strict mode accepts this for a record component, a constructor parameter, and a class that
+ *   <li>0 or null. This is accepted only for a record component, a constructor parameter, and a class that
  *       serializes itself.
  * </ol>
  *

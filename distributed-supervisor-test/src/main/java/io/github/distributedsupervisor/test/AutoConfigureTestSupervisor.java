@@ -17,7 +17,7 @@ import org.springframework.context.annotation.Import;
  *
  * <p>JUnit runs the tests with this annotation one at a time, because the tests of a context share its children.
  *
- * <p>With {@code defaults: v0.6}, each call or message, a <em>turn</em>, follows the rules of a node:
+ * <p>Each call or message, a <em>turn</em>, follows the rules of a node:
  *
  * <ul>
  *   <li>It runs on another thread while its caller waits. It sees the propagated values, but no other thread-local
@@ -41,7 +41,7 @@ import org.springframework.context.annotation.Import;
  * first used or time passes. The {@code @Scheduled} methods of a child follow the real clock, outside the test's
  * transaction. Of {@code operations()}, only {@code restart(name)} works, which shows whether a state survives a move.
  *
- * <p>With {@code defaults: v0.6}, each test begins with the children and messages that {@code @BeforeAll} and
+ * <p>Each test begins with the children and messages that {@code @BeforeAll} and
  * {@code @BeforeTransaction} have left, and without those of the application's start. A module test of Spring Modulith
  * has the children and listeners of its module. A child cannot be called synchronously by its own subscriber, or by a
  * child that it has called asynchronously.

@@ -3,11 +3,9 @@ package io.github.distributedsupervisor.test;
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.ChildStatus;
-import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.StopReason;
 import io.github.distributedsupervisor.internal.child.ReflectiveChildFactory;
 import io.github.distributedsupervisor.internal.protocol.Envelope.Kind;
-import io.github.distributedsupervisor.internal.transactions.ChildClass;
 import io.github.distributedsupervisor.spi.ChildFactory;
 import io.github.distributedsupervisor.test.internal.transactions.CommitFaults.Fault;
 import java.time.Duration;
@@ -30,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The id of an entity in a probe is {@code probe}. To choose another, call
  * {@code spec(spec -> spec.name(EntityName.of("cart", "ann")))} before {@code start()}.
  *
- * <p>A {@code @SupervisedEntity} gets the defaults {@code v0.5} unless you name others. A rollback does not undo what
+ * <p> A rollback does not undo what
  * the child has done to a mock. A business exception of {@code onStart} comes out of {@code start}.
  *
  * @param <C> the class of the child
@@ -40,12 +38,10 @@ public final class ChildProbe<C extends Child> {
     private final Class<C> type;
     private final ChildFactory factory;
     private ChildSpec spec;
-    private Defaults defaults;
     private @Nullable LoneChild lone;
 
     private ChildProbe(Class<C> type, ChildFactory factory) {
         this.type = type;
-        this.defaults = ChildClass.of(type).entity() ? Defaults.V0_5 : Defaults.V0_2;
         this.factory = factory;
         this.spec = ChildSpec.of(type).name("probe");
     }
@@ -89,20 +85,6 @@ public final class ChildProbe<C extends Child> {
     }
 
     /**
-     * Chooses the defaults of your application, which decide what a crash takes back. Call this before {@link #start}.
-     *
-     * @param version by default {@link Defaults#V0_2}, and the newest for a {@code @SupervisedEntity}
-     * @return this
-     */
-    public ChildProbe<C> defaults(Defaults version) {
-        if (lone != null) {
-            throw new IllegalStateException("choose the defaults before start");
-        }
-        defaults = version;
-        return this;
-    }
-
-    /**
      * Starts the child.
      *
      * @param arguments the arguments of the child
@@ -114,7 +96,7 @@ public final class ChildProbe<C extends Child> {
         if (lone != null && lone.life.status() != null) {
             throw new IllegalStateException("the child has started already");
         }
-        lone = new LoneChild(spec.args(arguments), factory, type, defaults);
+        lone = new LoneChild(spec.args(arguments), factory, type);
         lone.life.begin();
         return this;
     }

@@ -17,12 +17,4 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)
 @ExtendWith(ChildTestExtension.class)
-public @interface ChildTest {
-
-    /**
-     * The version whose default behaviour the probes have, as with {@code distributed-supervisor.defaults}.
-     *
-     * @return such as {@code v0.6}; by default {@code v0.2}, and {@code v0.5} for a {@code @SupervisedEntity}
-     */
-    String defaults() default "";
-}
+public @interface ChildTest {}

@@ -29,20 +29,18 @@ final class EntityRestores {
     };
 
     private final ChildTypes types;
-    private final boolean enabled;
 
     /** The start ids of the children that have had a turn. */
     private final Set<UUID> used = new HashSet<>();
 
-    EntityRestores(ChildTypes types, boolean enabled) {
+    EntityRestores(ChildTypes types) {
         this.types = types;
-        this.enabled = enabled;
     }
 
     void beforeTurn(ProbedLife life) {
         ChildRecord record = life.record();
-        boolean restored = enabled
-                && types.classOf(record.spec().type()).filter(IS_RESTORED::get).isPresent();
+        boolean restored =
+                types.classOf(record.spec().type()).filter(IS_RESTORED::get).isPresent();
         if (restored && !used.add(record.startId()) && !life.thread.isRunning()) {
             life.host.stops().passivateEarly(life.name());
             life.thread.runAll();

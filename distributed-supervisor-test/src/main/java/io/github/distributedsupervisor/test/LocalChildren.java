@@ -42,15 +42,15 @@ final class LocalChildren {
 
     final EntityRestores restores;
 
-    LocalChildren(ProbedWorld world, ChildTypes types, List<ChildRecord> fixture, boolean strict) {
+    LocalChildren(ProbedWorld world, ChildTypes types, List<ChildRecord> fixture) {
         fixture.forEach(record -> stored.put(record.name(), record));
-        this.restores = new EntityRestores(types, strict);
+        this.restores = new EntityRestores(types);
         this.world = world;
         this.types = types;
     }
 
     private Map<String, StoredSpec> declared() {
-        return types.declarations(false).children();
+        return types.declarations().children();
     }
 
     List<ProbedLife> all() {

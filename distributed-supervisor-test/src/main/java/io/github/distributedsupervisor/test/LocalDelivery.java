@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.test;
 
-import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.exception.ChildStartException;
 import io.github.distributedsupervisor.exception.ChildUnavailableException;
 import io.github.distributedsupervisor.internal.calls.MessageContent;
@@ -8,7 +7,6 @@ import io.github.distributedsupervisor.internal.host.ChildTypes;
 import io.github.distributedsupervisor.internal.host.FailureReports;
 import io.github.distributedsupervisor.internal.outbox.MessageParts;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
-import io.github.distributedsupervisor.internal.support.Behaviour;
 import io.github.distributedsupervisor.internal.transactions.MessageFailure;
 import io.github.distributedsupervisor.internal.transactions.MessageTable;
 import io.github.distributedsupervisor.internal.transactions.RetryRules;
@@ -114,8 +112,7 @@ record LocalDelivery(LocalChildren children, ChildTypes types, MessageRows rows,
     }
 
     private RetryRules rulesOf(StoredMessage message) {
-        Defaults defaults = Behaviour.NOW.defaults();
-        return RetryRules.of(message, table(), defaults, children.world.time());
+        return RetryRules.of(message, table(), children.world.time());
     }
 
     private void refuse(StoredMessage message, String cause) {

@@ -1,13 +1,10 @@
 package io.github.distributedsupervisor.test;
 
-import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.EntityName;
 import io.github.distributedsupervisor.internal.calls.CallerContexts;
 import io.github.distributedsupervisor.internal.calls.MessageContent;
 import io.github.distributedsupervisor.internal.child.Observing;
-import io.github.distributedsupervisor.internal.codec.DefaultCodec;
-import io.github.distributedsupervisor.internal.codec.ValueRules;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
 import io.github.distributedsupervisor.internal.host.FailureReports;
 import io.github.distributedsupervisor.internal.host.HostedChild;
@@ -15,7 +12,6 @@ import io.github.distributedsupervisor.internal.messaging.CallerTransactions;
 import io.github.distributedsupervisor.internal.node.NodePlan;
 import io.github.distributedsupervisor.internal.outbox.SendingNode;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
-import io.github.distributedsupervisor.internal.support.Behaviour;
 import io.github.distributedsupervisor.internal.support.EventDispatcher;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.Settings;
@@ -61,14 +57,12 @@ final class LocalNode implements SendingNode {
     /**
      * @param ofTurns may change until the application has started
      * @param ofSenders the transactions with which this thread would commit a message
-     * @param strict whether the application has the defaults v0.6 or later
      */
     record Application(
             Supplier<Transactions> ofTurns,
             Supplier<Transactions> ofSenders,
             MessagePolicies policies,
-            CallerState caller,
-            boolean strict) {}
+            CallerState caller) {}
 
     LocalNode(
             NodePlan plan,
@@ -76,9 +70,6 @@ final class LocalNode implements SendingNode {
             Application application,
             Supplier<DistributedSupervisor> supervisor) {
         Settings settings = plan.settings();
-        if (plan.codec() instanceof DefaultCodec own) {
-            own.follow(ValueRules.standalone());
-        }
         this.plan = plan;
         this.threads = threads;
         this.application = application;
@@ -91,12 +82,9 @@ final class LocalNode implements SendingNode {
             return thread;
         });
         Supplier<MessageRows> rows = () -> delivery().rows();
-        this.table = application.strict() // an entity is restored only between batches
-                ? new MemoryMessages(rows, application.ofSenders(), application.policies(), null, 1)
-                : new MemoryMessages(rows, application.ofSenders(), application.policies());
-        this.callers = new CallerTransactions(
-                application.strict() ? application.caller()::writingTransaction : () -> null,
-                types::isTransactionalEntity);
+        // each batch has one message, because an entity is restored only between batches
+        this.table = new MemoryMessages(rows, application.ofSenders(), application.policies(), null, 1);
+        this.callers = new CallerTransactions(application.caller()::writingTransaction, types::isTransactionalEntity);
     }
 
     synchronized LocalDelivery delivery() {
@@ -116,7 +104,7 @@ final class LocalNode implements SendingNode {
                     supervisor.get()::ref,
                     this::ended);
             current = new LocalDelivery(
-                    new LocalChildren(world, types, first.children(), application.strict()),
+                    new LocalChildren(world, types, first.children()),
                     types,
                     first.messages().copy(),
                     new FailureReports(LogText.logger(LocalDelivery.class), world.time(), events));
@@ -174,7 +162,7 @@ final class LocalNode implements SendingNode {
     }
 
     private void ended(ChildRecord child) {
-        if (Behaviour.NOW.defaults().includes(Defaults.V0_5) && child.transactional()) {
+        if (child.transactional()) {
             delivery().ended(child);
         }
     }

@@ -1,7 +1,6 @@
 package io.github.distributedsupervisor.test;
 
 import com.hazelcast.core.HazelcastInstance;
-import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.DistributedSupervisorBuilder;
 import io.github.distributedsupervisor.internal.node.NodePlan;
@@ -27,7 +26,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
@@ -38,7 +36,6 @@ import org.springframework.boot.availability.ReadinessState;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.PayloadApplicationEvent;
 import org.springframework.context.annotation.Role;
-import org.springframework.core.env.Environment;
 
 /** The bean behind {@link AutoConfigureTestSupervisor}, which has all supervisors of its application. */
 @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
@@ -52,9 +49,6 @@ final class LocalSupervisors
 
     final CallerState caller;
 
-    /** Whether the application has the defaults v0.6 or later. */
-    final boolean strict;
-
     final RunningTests tests;
     private final CallingThreads threads;
     private final List<LocalNode> nodes = new CopyOnWriteArrayList<>();
@@ -63,28 +57,13 @@ final class LocalSupervisors
 
     private final AtomicBoolean started = new AtomicBoolean();
 
-    LocalSupervisors(Environment environment) {
-        this.strict = isStrict(environment);
-        this.tests = new RunningTests(strict);
+    LocalSupervisors() {
+        this.tests = new RunningTests();
         this.caller = CallerState.create();
         this.threads = new CallingThreads(
-                turns -> CallerUser.runWithout(() -> caller.runWithout(strict ? () -> TurnThread.run(turns) : turns)),
-                strict ? TurnThread::run : LocalSupervisors::runWithInheritedValues,
+                turns -> CallerUser.runWithout(() -> caller.runWithout(() -> TurnThread.run(turns))),
+                TurnThread::run,
                 () -> nodes.forEach(node -> node.used().ifPresent(children -> children.pass(Duration.ZERO))));
-    }
-
-    private static boolean isStrict(Environment environment) {
-        try {
-            return Defaults.parse(environment.getProperty("distributed-supervisor.defaults", "v0.2"))
-                    .includes(Defaults.V0_6);
-        } catch (IllegalArgumentException e) {
-            return false; // the starter explains a wrong value
-        }
-    }
-
-    private static void runWithInheritedValues(Runnable turns) {
-        CompletableFuture.runAsync(turns, task -> new Thread(task, "called-child").start())
-                .join();
     }
 
     @Override
@@ -104,7 +83,7 @@ final class LocalSupervisors
 
     @Override
     public Object postProcessAfterInitialization(Object bean, String name) {
-        if (strict && bean instanceof Clock clock) {
+        if (bean instanceof Clock clock) {
             return advancing(clock);
         }
         return bean instanceof DataSource source ? caller.share(source, threads::isInTurn) : bean;
@@ -116,8 +95,7 @@ final class LocalSupervisors
                 () -> application.get(),
                 () -> caller.sendsInTest() ? WITHOUT_SQL : application.get(),
                 policies,
-                caller,
-                strict);
+                caller);
         return DistributedSupervisor.builder((HazelcastInstance) Proxy.newProxyInstance(
                 getClass().getClassLoader(),
                 new Class<?>[] {HazelcastInstance.class, SupervisorAssembly.Replacement.class},
@@ -143,7 +121,7 @@ final class LocalSupervisors
 
     @Override
     public void onApplicationEvent(PayloadApplicationEvent<?> event) {
-        if (strict && event.getPayload() == ReadinessState.ACCEPTING_TRAFFIC && !started.getAndSet(true)) {
+        if (event.getPayload() == ReadinessState.ACCEPTING_TRAFFIC && !started.getAndSet(true)) {
             reset(); // what the start has done would otherwise be in the fixture of whichever class comes first
         }
         Runnable note = () -> events.add(event.getPayload());
@@ -231,12 +209,8 @@ final class LocalSupervisors
         forgetSends();
     }
 
-    /** Returns an action that goes back to the present children and messages. Earlier defaults keep none of them. */
+    /** Returns an action that goes back to the present children and messages.  */
     Runnable mark() {
-        if (!strict) {
-            reset();
-            return this::reset;
-        }
         Map<LocalNode, Runnable> marks = new HashMap<>();
         threads.run(() -> nodes.forEach(node -> marks.put(node, node.mark())));
         forgetSends();

@@ -2,7 +2,6 @@ package io.github.distributedsupervisor.test;
 
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.ChildSpec;
-import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.RestartIntensity;
 import io.github.distributedsupervisor.internal.calls.CallRules;
 import io.github.distributedsupervisor.internal.child.InstanceMaker;
@@ -38,14 +37,14 @@ final class LoneChild implements InstanceMaker {
     private final UnsavedFields fields = new UnsavedFields();
     private @Nullable Child child;
 
-    LoneChild(ChildSpec spec, ChildFactory factory, Class<? extends Child> type, Defaults defaults) {
+    LoneChild(ChildSpec spec, ChildFactory factory, Class<? extends Child> type) {
         Set<String> packages = Set.of(type.getPackageName());
         HandTime time = new HandTime();
         fields.checkClass(type);
         this.spec = spec;
         this.factory = factory;
         this.codec = new DefaultCodec(type.getClassLoader(), packages);
-        this.messages = new ProbedMessages(codec, time, type, defaults);
+        this.messages = new ProbedMessages(codec, time, type);
         ProbedWorld world = new ProbedWorld(
                 "",
                 time,

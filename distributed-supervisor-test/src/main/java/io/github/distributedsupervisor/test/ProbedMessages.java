@@ -1,7 +1,6 @@
 package io.github.distributedsupervisor.test;
 
 import io.github.distributedsupervisor.ChildSpec;
-import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.DurableMessages;
 import io.github.distributedsupervisor.EntityName;
@@ -42,12 +41,10 @@ final class ProbedMessages {
 
     private final List<SentMessage> sent = new ArrayList<>();
     private final DefaultCodec codec;
-    private final Defaults defaults;
     private final Time time;
     private final Class<?> ofChild;
 
-    ProbedMessages(DefaultCodec codec, Time time, Class<?> ofChild, Defaults defaults) {
-        this.defaults = defaults;
+    ProbedMessages(DefaultCodec codec, Time time, Class<?> ofChild) {
         this.ofChild = ofChild;
         MessageRows rows = new MessageRows();
         TransactionsWithoutSql transactions = new TransactionsWithoutSql();
@@ -155,7 +152,7 @@ final class ProbedMessages {
                                         + " result, which nobody would get. Only void methods can");
                     }
                     Object[] values = arguments == null ? new Object[0] : arguments;
-                    send.accept(method, codec.encodeDurable(values, api.getName(), List.of(api, ofChild), defaults));
+                    send.accept(method, codec.encodeDurable(values, List.of(api, ofChild)));
                     return null;
                 }));
     }

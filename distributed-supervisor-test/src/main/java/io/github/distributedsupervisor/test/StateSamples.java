@@ -2,7 +2,6 @@ package io.github.distributedsupervisor.test;
 
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.internal.codec.DefaultCodec;
-import io.github.distributedsupervisor.internal.codec.ValueRules;
 import io.github.distributedsupervisor.internal.state.CapturedState;
 import io.github.distributedsupervisor.spi.MessageCodec;
 import java.io.IOException;
@@ -21,7 +20,7 @@ import java.util.Set;
  * <pre>{@code
  * Path sample = Path.of("src/test/resources/states/room-1.state");
  * StateSamples.keep(sample, roomWithTwoUsers);
- * RoomChild room = StateSamples.assertRestores(sample, new RoomChild());
+ * RoomChild room = StateSamples.assertRestoresStrictly(sample, new RoomChild());
  * assertThat(room.users()).containsExactly("ada", "bo");
  * }</pre>
  */
@@ -42,7 +41,7 @@ public final class StateSamples {
         if (Files.exists(file)) {
             return;
         }
-        byte[] state = CapturedState.captureChecked(child, codecOf(child, true, messagePackages), bytes -> false);
+        byte[] state = CapturedState.captureChecked(child, codecOf(child, messagePackages), bytes -> false);
         try {
             Files.createDirectories(file.toAbsolutePath().getParent());
             Files.writeString(file, Base64.getMimeEncoder(76, new byte[] {'\n'}).encodeToString(state) + "\n");
@@ -53,22 +52,8 @@ public final class StateSamples {
 
     /**
      * Gives a new child the state in a file, as a node would: through {@link Stateful#upgradeState} if the version
-     * differs, then {@link Stateful#restoreState}.
-     *
-     * @param file what {@link #keep} has written
-     * @param child a new child
-     * @param messagePackages the packages whose classes the state may contain, besides that of the child
-     * @param <C> the class of the child
-     * @return the child, so that the test can check its values
-     * @throws AssertionError when the child cannot read the state; it says why
-     */
-    public static <C extends Stateful<?>> C assertRestores(Path file, C child, String... messagePackages) {
-        return restored(file, child, codecOf(child, false, messagePackages));
-    }
-
-    /**
-     * Like {@link #assertRestores}, as a node with {@code strict-values} would. It also fails when a saved field is dropped
-     * without {@code @RemovedFields}, or when the value of a new field would have to be guessed.
+     * differs, then {@link Stateful#restoreState}. It also fails when a saved field is dropped without
+     * {@code @RemovedFields}, or when a new field gets no value.
      *
      * @param file what {@link #keep} has written
      * @param child a new child
@@ -78,7 +63,7 @@ public final class StateSamples {
      * @throws AssertionError when the child cannot read the state; it says why
      */
     public static <C extends Stateful<?>> C assertRestoresStrictly(Path file, C child, String... messagePackages) {
-        return restored(file, child, codecOf(child, true, messagePackages));
+        return restored(file, child, codecOf(child, messagePackages));
     }
 
     private static <C extends Stateful<?>> C restored(Path file, C child, MessageCodec codec) {
@@ -91,11 +76,9 @@ public final class StateSamples {
         }
     }
 
-    private static MessageCodec codecOf(Stateful<?> child, boolean strict, String... messagePackages) {
+    private static MessageCodec codecOf(Stateful<?> child, String... messagePackages) {
         Set<String> packages = new HashSet<>(List.of(messagePackages));
         packages.add(child.getClass().getPackageName());
-        DefaultCodec codec = new DefaultCodec(child.getClass().getClassLoader(), packages);
-        codec.follow(ValueRules.standalone(strict));
-        return codec;
+        return new DefaultCodec(child.getClass().getClassLoader(), packages);
     }
 }

@@ -1,14 +1,11 @@
 package io.github.distributedsupervisor.test;
 
 import io.github.distributedsupervisor.Child;
-import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.test.internal.node.NodeLauncher;
 import io.github.distributedsupervisor.test.internal.node.PlainNodeLauncher;
 import io.github.distributedsupervisor.test.internal.node.SpringNodeLauncher;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,7 +27,6 @@ public final class SupervisorClusterBuilder {
     private boolean overlapAllowed = true;
     private @Nullable Duration outageTolerance;
     private boolean recordsInDatabase;
-    private @Nullable Defaults defaults;
 
     SupervisorClusterBuilder() {}
 
@@ -45,17 +41,6 @@ public final class SupervisorClusterBuilder {
             throw new IllegalArgumentException("nodes must be 1 to " + MOST_NODES + ", but is " + count);
         }
         this.nodes = count;
-        return this;
-    }
-
-    /**
-     * Sets the version whose default behaviour the nodes have.
-     *
-     * @param version by default that of the application, or {@link Defaults#V0_2} for nodes without Spring
-     * @return this
-     */
-    public SupervisorClusterBuilder defaults(Defaults version) {
-        this.defaults = Objects.requireNonNull(version);
         return this;
     }
 
@@ -176,7 +161,7 @@ public final class SupervisorClusterBuilder {
 
     private NodeLauncher launcher() {
         if (!childTypes.isEmpty()) {
-            return new PlainNodeLauncher(childTypes, Objects.requireNonNullElse(defaults, Defaults.V0_2));
+            return new PlainNodeLauncher(childTypes);
         }
         if (isPresent()) {
             List<Class<?>> sources = classes;
@@ -184,11 +169,7 @@ public final class SupervisorClusterBuilder {
                 sources = SpringNodeLauncher.applicationOf(testClass).stream().toList();
             }
             if (!sources.isEmpty()) {
-                List<String> all = new ArrayList<>(properties);
-                if (defaults != null) {
-                    all.add(0, "distributed-supervisor.defaults=" + defaults);
-                }
-                return new SpringNodeLauncher(sources, all);
+                return new SpringNodeLauncher(sources, properties);
             }
         }
         throw new IllegalStateException(

@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.test;
 
-import io.github.distributedsupervisor.Defaults;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.time.Duration;
@@ -85,9 +84,6 @@ final class SupervisorClusterExtension implements BeforeEachCallback, AfterEachC
                 .classes(wanted.classes())
                 .properties(wanted.properties())
                 .allowOverlapWhilePartitioned(wanted.allowOverlapWhilePartitioned());
-        if (!wanted.defaults().isEmpty()) {
-            builder.defaults(Defaults.parse(wanted.defaults()));
-        }
         if (wanted.recordsInDatabase()) {
             builder.recordsInDatabase();
         }

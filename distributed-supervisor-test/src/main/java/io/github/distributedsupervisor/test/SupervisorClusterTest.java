@@ -56,13 +56,6 @@ public @interface SupervisorClusterTest {
     int nodes() default 3;
 
     /**
-     * The version whose default behaviour the nodes have, as with {@code distributed-supervisor.defaults}.
-     *
-     * @return such as {@code v0.6}; by default that of the application, or {@code v0.2} for nodes without Spring
-     */
-    String defaults() default "";
-
-    /**
      * The classes of the children, for nodes without Spring.
      *
      * @return the classes; empty if the nodes are Spring Boot applications
@@ -105,7 +98,7 @@ public @interface SupervisorClusterTest {
      * Whether a database in memory decides which nodes run children, as with {@code cluster.type=database}. It also
      * stores the children, and {@link SupervisorCluster#database} makes it unavailable. Two instances of a child are
      * then an error also during a partition. An application with that setting gets this database without asking,
-     * unless the {@link #properties} set {@code store.type}. With the {@link #defaults} {@code v0.4} or later, the rows own the
+     * unless the {@link #properties} set {@code store.type}. The rows own the
      * children, and calls wait long enough for a failover.
      *
      * @return false by default

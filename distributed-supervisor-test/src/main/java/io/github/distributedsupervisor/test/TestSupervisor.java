@@ -13,7 +13,7 @@ import java.util.List;
  *
  * <h2>Real nodes</h2>
  *
- * <p>With {@code defaults: v0.6}, each context has its own cluster, children and messages, also on a shared database.
+ * <p>Each context has its own cluster, children and messages, also on a shared database.
  * To share them, set {@code distributed-supervisor.cluster.name} in the test's {@code properties}. When Spring pauses
  * such a context, the next test waits up to 5 s until the children have moved to its own context. An application with
  * its own Hazelcast configuration keeps its cluster name.
@@ -53,7 +53,7 @@ public interface TestSupervisor {
 
     /**
      * Lets time pass for the children. Messages, events, retries, reminders, sleep and expiry each happen at their own time.
-     * Jobs do not run. With the defaults v0.6, a bean that is a system {@link Clock} shows the time of
+     * Jobs do not run. A bean that is a system {@link Clock} shows the time of
      * {@link #clock} in its own zone, so it stands still between two calls of this method.
      *
      * @param duration how much time passes

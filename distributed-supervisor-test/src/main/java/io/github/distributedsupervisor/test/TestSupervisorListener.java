@@ -46,7 +46,7 @@ final class TestSupervisorListener extends AbstractTestExecutionListener {
         @Override
         public void beforeTestClass(TestContext test) {
             if (ClassUtils.isInnerClass(test.getTestClass())) {
-                ifStrict(test, supervisors -> atEnd(test, Scope.CLASS, supervisors.mark()));
+                ifUsed(test, supervisors -> atEnd(test, Scope.CLASS, supervisors.mark()));
             }
         }
 
@@ -56,7 +56,7 @@ final class TestSupervisorListener extends AbstractTestExecutionListener {
                 supervisors.tests.begin(ClassUtils.getQualifiedMethodName(test.getTestMethod()));
                 atEnd(test, Scope.RUN, supervisors.tests::end);
             });
-            ifStrict(test, supervisors -> atEnd(test, Scope.METHOD, supervisors.mark()));
+            ifUsed(test, supervisors -> atEnd(test, Scope.METHOD, supervisors.mark()));
         }
 
         @Override
@@ -70,7 +70,7 @@ final class TestSupervisorListener extends AbstractTestExecutionListener {
 
         @Override
         public void afterTestClass(TestContext test) {
-            ifStrict(test, LocalSupervisors::reset);
+            ifUsed(test, LocalSupervisors::reset);
             end(test, Scope.CLASS);
         }
     }
@@ -95,14 +95,6 @@ final class TestSupervisorListener extends AbstractTestExecutionListener {
         if (test.removeAttribute(scope.attribute()) instanceof Runnable action) {
             action.run();
         }
-    }
-
-    private static void ifStrict(TestContext test, Consumer<LocalSupervisors> action) {
-        ifUsed(test, supervisors -> {
-            if (supervisors.strict) {
-                action.accept(supervisors);
-            }
-        });
     }
 
     private static void ifUsed(TestContext test, Consumer<LocalSupervisors> action) {

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.ChildContext;
-import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.EntityChild;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.SupervisedEntity;
@@ -169,16 +168,14 @@ class EntityStateTest {
     @ParameterizedTest
     @MethodSource("sharing")
     void eachEntityHasItsOwnCopyOfAConstant(ChildFactory factory) {
-        for (Defaults defaults : List.of(Defaults.V0_5, Defaults.V0_6)) {
-            var probe = ChildProbe.of(Shopper.class, factory).defaults(defaults).start();
-            Shopping shopper = probe.as(Shopping.class);
+        var probe = ChildProbe.of(Shopper.class, factory).start();
+        Shopping shopper = probe.as(Shopping.class);
 
-            assertThat(shopper.add("tea")).containsExactly("tea");
-            assertThat(shopper.startOver("milk")).containsExactly("milk");
-            probe.move();
-            assertThat(shopper.add("jam")).containsExactly("milk", "jam");
-            assertThat(shopper.startOver("rice")).containsExactly("rice");
-        }
+        assertThat(shopper.add("tea")).containsExactly("tea");
+        assertThat(shopper.startOver("milk")).containsExactly("milk");
+        probe.move();
+        assertThat(shopper.add("jam")).containsExactly("milk", "jam");
+        assertThat(shopper.startOver("rice")).containsExactly("rice");
     }
 
     @Test
@@ -207,24 +204,21 @@ class EntityStateTest {
 
     @Test
     void theStateIsRefusedBeforeTheRestore() {
-        assertThatThrownBy(
-                        () -> ChildProbe.of(Early.class).defaults(Defaults.V0_6).start())
+        assertThatThrownBy(() -> ChildProbe.of(Early.class).start())
                 .hasStackTraceContaining(Early.class.getName() + " calls state()")
                 .hasStackTraceContaining("from onStart on");
     }
 
     @Test
-    void earlierDefaultsAndUnitTestsGetTheStateAtOnce() {
-        for (Early early : List.of(
-                ChildProbe.of(Early.class).defaults(Defaults.V0_5).start().child(), new Early())) {
-            assertThat(early.items).isSameAs(early.captureState().items);
-        }
+    void unitTestsGetTheStateAtOnce() {
+        Early early = new Early();
+
+        assertThat(early.items).isSameAs(early.captureState().items);
     }
 
     @Test
     void aConstructorMaySetTheInitialState() {
-        ChildProbe<Named> probe =
-                ChildProbe.of(Named.class).defaults(Defaults.V0_6).start();
+        ChildProbe<Named> probe = ChildProbe.of(Named.class).start();
         assertThat(probe.<String>call("state")).isEqualTo("probe+");
 
         probe.move();

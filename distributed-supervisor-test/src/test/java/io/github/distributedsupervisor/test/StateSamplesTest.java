@@ -67,16 +67,18 @@ class StateSamplesTest {
         StateSamples.keep(file, room);
         StateSamples.keep(file, new Before());
 
-        assertThat(StateSamples.assertRestores(file, new Before()).users).containsExactly("ada");
-        assertThat(StateSamples.assertRestores(file, new Upgrading()).users).containsExactly("ada");
-        assertThatThrownBy(() -> StateSamples.assertRestores(file, new After()))
+        assertThat(StateSamples.assertRestoresStrictly(file, new Before()).users)
+                .containsExactly("ada");
+        assertThat(StateSamples.assertRestoresStrictly(file, new Upgrading()).users)
+                .containsExactly("ada");
+        assertThatThrownBy(() -> StateSamples.assertRestoresStrictly(file, new After()))
                 .isInstanceOf(AssertionError.class)
                 .hasMessageContainingAll("room.state", "Set<java.lang.String>");
     }
 
     @Test
     void missingSampleFails() {
-        assertThatThrownBy(() -> StateSamples.assertRestores(directory.resolve("none"), new Before()))
+        assertThatThrownBy(() -> StateSamples.assertRestoresStrictly(directory.resolve("none"), new Before()))
                 .isInstanceOf(AssertionError.class);
     }
 
@@ -105,7 +107,7 @@ class StateSamplesTest {
     }
 
     @Test
-    void droppedFieldFailsOnlyTheStrictCheck() throws IOException {
+    void droppedFieldFailsTheCheck() throws IOException {
         Path file = directory.resolve("price.state");
         Holding child = new Holding(new Price1(500));
         StateSamples.keep(file, child);
@@ -118,7 +120,6 @@ class StateSamplesTest {
                         .encode(saved.replace(Price1.class.getName(), Price2.class.getName())
                                 .getBytes(StandardCharsets.ISO_8859_1)));
 
-        StateSamples.assertRestores(file, child);
         assertThatThrownBy(() -> StateSamples.assertRestoresStrictly(file, child))
                 .isInstanceOf(AssertionError.class)
                 .hasMessageContaining("@RemovedFields(\"cents\")");

@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.internal.calls;
 
-import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.internal.support.SizeLimits;
 import io.github.distributedsupervisor.spi.ContextPropagator;
 import io.github.distributedsupervisor.spi.MessageCodec;
@@ -18,10 +17,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record CallRules(
         Set<String> answers, CallerContexts contexts, ExceptionWriter writer, ExceptionReader reader, OnceRules once) {
-
-    public Defaults defaults() {
-        return Defaults.V0_6;
-    }
 
     public static CallRules of(
             Set<String> answers,
@@ -51,6 +46,6 @@ public record CallRules(
                 new ExceptionClasses(loader, packages, Map.of()),
                 codec,
                 SizeLimits.NONE,
-                new OnceRules(Integer.MAX_VALUE, null, false, () -> null));
+                new OnceRules(Integer.MAX_VALUE, null, () -> null));
     }
 }

@@ -24,20 +24,13 @@ public final class DefaultMethods {
 
     private static final Logger LOG = LogText.logger(DefaultMethods.class);
 
-    private static final ClassValue<Map<String, HiddenKey>> CACHE = new ClassValue<>() {
+    private static final ClassValue<Map<String, String>> CACHE = new ClassValue<>() {
         @Override
-        protected Map<String, HiddenKey> computeValue(Class<?> child) {
+        protected Map<String, String> computeValue(Class<?> child) {
             Map<String, OnceMethod> onceMethods = OnceMethod.allOf(child);
             return onceMethods.isEmpty() ? Map.of() : new DefaultMethods(child, onceMethods).find();
         }
     };
-
-    /**
-     * A default method that seems to pass a key on.
-     *
-     * @param isParameter whether the key is one of its parameters. Otherwise it may be in one, or be made up
-     */
-    public record HiddenKey(String why, boolean isParameter) {}
 
     private static final int INVOKESPECIAL = 0xb7;
     private static final int INVOKEINTERFACE = 0xb9;
@@ -54,17 +47,17 @@ public final class DefaultMethods {
         collectInterfaces(child);
     }
 
-    /** Returns those of a child's class by signature, and warns of each once. */
-    public static Map<String, HiddenKey> thatHideKeys(Class<?> child) {
+    /** Returns why each of them is refused, by its signature, and warns of each once. */
+    public static Map<String, String> thatHideKeys(Class<?> child) {
         return CACHE.get(child);
     }
 
-    private Map<String, HiddenKey> find() {
-        Map<String, HiddenKey> found = new HashMap<>();
+    private Map<String, String> find() {
+        Map<String, String> found = new HashMap<>();
         for (Method method : methods.values()) {
-            HiddenKey hidden = method.isDefault() && keyOf(method) == null ? keyBehind(method) : null;
+            String hidden = method.isDefault() && keyOf(method) == null ? keyBehind(method) : null;
             if (hidden != null) {
-                LOG.warn("a call of {} cannot take effect once, because {}", method, hidden.why());
+                LOG.warn("a call of {} cannot take effect once, because {}", method, hidden);
                 found.put(ChildMethods.signatureOf(method), hidden);
             }
         }
@@ -87,7 +80,7 @@ public final class DefaultMethods {
     }
 
     /** A method that makes up a key, or has no parameter from which one could come, promises its callers nothing. */
-    private @Nullable HiddenKey keyBehind(Method method) {
+    private @Nullable String keyBehind(Method method) {
         Set<ClassFile.Member> calls = new LinkedHashSet<>();
         follow(method.getDeclaringClass(), nameAndDescriptor(method), calls);
         if (calls.stream()
@@ -98,7 +91,7 @@ public final class DefaultMethods {
         for (ClassFile.Member call : calls) {
             Method target = interfaces.contains(call.owner()) ? methods.get(call.name() + call.descriptor()) : null;
             OnceMethod once = target == null ? null : keyOf(target);
-            HiddenKey hidden = target == null || once == null ? null : keyFor(target, once.keyIndex(), method);
+            String hidden = target == null || once == null ? null : keyFor(target, once.keyIndex(), method);
             if (hidden != null) {
                 return hidden;
             }
@@ -107,7 +100,7 @@ public final class DefaultMethods {
     }
 
     /** The key can come only from a parameter that the target does not take as it is. */
-    private static @Nullable HiddenKey keyFor(Method target, int keyIndex, Method method) {
+    private static @Nullable String keyFor(Method target, int keyIndex, Method method) {
         List<Class<?>> passedOn = new ArrayList<>(List.of(target.getParameterTypes()));
         Class<?> key = passedOn.remove(keyIndex);
         List<Class<?>> others = new ArrayList<>(List.of(method.getParameterTypes()));
@@ -115,12 +108,10 @@ public final class DefaultMethods {
         if (others.stream().noneMatch(type -> type == key || !type.isPrimitive())) {
             return null;
         }
-        return new HiddenKey(
-                "it is a default method, which runs in the child, where the @RequestKey of " + target.getName()
-                        + " has no effect. Put @RequestKey on a parameter of " + method.getName()
-                        + " too, or let the callers call " + target.getName()
-                        + ". If its callers have no key, move the method's body into the class of the child",
-                others.contains(key));
+        return "it is a default method, which runs in the child, where the @RequestKey of " + target.getName()
+                + " has no effect. Put @RequestKey on a parameter of " + method.getName()
+                + " too, or let the callers call " + target.getName()
+                + ". If its callers have no key, move the method's body into the class of the child";
     }
 
     /** Collects the calls of a method, of its lambdas, and of the private and default methods that they call. */

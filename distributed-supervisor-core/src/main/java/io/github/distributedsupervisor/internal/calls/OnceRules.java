@@ -1,8 +1,6 @@
 package io.github.distributedsupervisor.internal.calls;
 
-import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.exception.NodeUnavailableException;
-import io.github.distributedsupervisor.internal.support.Behaviour;
 import io.github.distributedsupervisor.internal.support.Settings;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -11,14 +9,11 @@ import org.jspecify.annotations.Nullable;
  * Whether the cluster can promise that a call takes effect once, and how much a child may remember for that.
  *
  * @param whyUnsafe null unless the settings break the promise
- * @param bindsToCaller whether a receipt is given only to the user and tenant that have made it
  */
-public record OnceRules(
-        int maxBytes, @Nullable String whyUnsafe, boolean bindsToCaller, Supplier<@Nullable String> search) {
+public record OnceRules(int maxBytes, @Nullable String whyUnsafe, Supplier<@Nullable String> search) {
 
     public static OnceRules of(int maxBytes, Settings settings, boolean stored) {
-        return new OnceRules(
-                maxBytes, unsafeIn(settings, stored), Behaviour.NOW.defaults().includes(Defaults.V0_4), () -> null);
+        return new OnceRules(maxBytes, unsafeIn(settings, stored), () -> null);
     }
 
     private static @Nullable String unsafeIn(Settings settings, boolean stored) {
@@ -36,7 +31,7 @@ public record OnceRules(
     }
 
     OnceRules inCluster(Supplier<@Nullable String> newSearch) {
-        return new OnceRules(maxBytes, whyUnsafe, bindsToCaller, newSearch);
+        return new OnceRules(maxBytes, whyUnsafe, newSearch);
     }
 
     /** Refuses what an earlier version cannot handle: a call that takes effect once, or a name with an escaped id. */

@@ -254,7 +254,7 @@ final class CallHandling {
                 return new Reply.Answer(child.isDurable() ? payload.encoded(services.codec()) : payload);
             } catch (InvalidMessageException e) {
                 String remedy = "Return a record or a list with the values that the caller needs";
-                if (beforeCommit && ends.refuses(this, "has a result that cannot be sent", remedy)) {
+                if (beforeCommit) {
                     unsendable = refusalOf(
                             e, "the call has rolled back, because its result cannot be sent. " + remedy + ": ");
                     throw e;

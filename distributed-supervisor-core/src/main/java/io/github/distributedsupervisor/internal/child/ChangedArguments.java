@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.internal.child;
 
-import io.github.distributedsupervisor.Defaults;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -29,8 +28,7 @@ final class ChangedArguments {
 
     /** Returns what must run after the method. A call consists of the signature and the arguments. */
     static Runnable watch(InstanceParts parts, Object call) {
-        if (!(call instanceof Object[] values && values.length > 1 && values[0] instanceof String signature)
-                || !parts.services().calls().defaults().includes(Defaults.V0_6)) {
+        if (!(call instanceof Object[] values && values.length > 1 && values[0] instanceof String signature)) {
             return () -> {};
         }
         long earlier = CALLS.get(parts.child().get().getClass())

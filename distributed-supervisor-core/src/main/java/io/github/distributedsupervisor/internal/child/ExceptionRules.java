@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.internal.child;
 
-import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.exception.ChildReplyException;
 import io.github.distributedsupervisor.exception.RetryLaterException;
 import io.github.distributedsupervisor.exception.SupervisorException;
@@ -95,14 +94,12 @@ public record ExceptionRules(Subject subject, ChildClass traits, Set<String> ofS
             return true;
         }
         if (subject == Subject.LISTENER) {
-            return !has(Defaults.V0_6)
-                    && (isInAnswers(failure) || (isChecked(failure) && !(failure instanceof InterruptedException)));
+            return false;
         }
         if (attempt.work() == WorkKind.RUN && containsFailures()) {
             return endsRun(failure);
         }
         boolean ofAnotherSystem = attempt.work() == WorkKind.MESSAGE
-                && has(Defaults.V0_6)
                 && !calls.writer().classes().isOfApplication(failure.getClass().getName());
         return (isChecked(failure) && !ofAnotherSystem) || isListed(failure) || isDeclared(attempt.method(), failure);
     }
@@ -123,8 +120,7 @@ public record ExceptionRules(Subject subject, ChildClass traits, Set<String> ofS
                     || attempt.work() == WorkKind.MESSAGE
                     || (attempt.work() == WorkKind.RUN && !attempt.isRetry());
         }
-        boolean ofJob = subject == Subject.JOB && attempt.work() == WorkKind.RUN;
-        return failure instanceof RetryLaterException && (!ofJob || has(Defaults.V0_5));
+        return failure instanceof RetryLaterException;
     }
 
     private boolean isChosen(Throwable failure, Attempt attempt) {
@@ -155,23 +151,19 @@ public record ExceptionRules(Subject subject, ChildClass traits, Set<String> ofS
 
     /** Whether an unexpected exception ends only its turn, and is no crash. */
     boolean containsFailures() {
-        return traits.entity() && has(Defaults.V0_6);
+        return traits.entity();
     }
 
     /** Whether the caller gets an exception as itself, although its interface may not declare it. */
     boolean keepsItsClass(Throwable failure) {
-        return !(failure instanceof ChildReplyException)
-                && (containsFailures()
-                        ? failure instanceof Exception && !isOfLibrary(FailureText.unwrapped(failure))
-                        : traits.entity() && isListed(failure));
+        return traits.entity()
+                && failure instanceof Exception
+                && !(failure instanceof ChildReplyException)
+                && !isOfLibrary(FailureText.unwrapped(failure));
     }
 
     /** Recognizes the failure of a nested call. A caller would take it for that of its own call, which has run. */
     private static boolean isOfLibrary(Throwable failure) {
         return failure.getClass().getPackageName().equals(SupervisorException.class.getPackageName());
-    }
-
-    boolean has(Defaults defaults) {
-        return calls.defaults().includes(defaults);
     }
 }

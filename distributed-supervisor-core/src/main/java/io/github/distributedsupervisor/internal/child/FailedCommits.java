@@ -1,7 +1,6 @@
 package io.github.distributedsupervisor.internal.child;
 
 import io.github.distributedsupervisor.Child;
-import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.internal.state.ChildChange;
 import io.github.distributedsupervisor.internal.support.FailureText;
@@ -62,18 +61,14 @@ final class FailedCommits {
         if (!thread.isCurrent() || child.isTransactional()) {
             return ChildTransaction.NONE;
         }
-        ChildChange copy = followsCommits() && !child.isDurable() ? copyOfState(target) : null;
+        ChildChange copy = !child.isDurable() ? copyOfState(target) : null;
         return new ChildTransaction() {
             @Override
             public void commitFailed(Throwable failure) {
                 reported = failure;
                 committed = false;
                 lastFailed = failure;
-                if (followsCommits()) {
-                    before = copy;
-                } else {
-                    warn(failure, "Set distributed-supervisor.defaults=v0.6, which takes them back");
-                }
+                before = copy;
             }
 
             @Override
@@ -90,10 +85,6 @@ final class FailedCommits {
         };
     }
 
-    private boolean followsCommits() {
-        return services.calls().defaults().includes(Defaults.V0_4);
-    }
-
     private @Nullable ChildChange copyOfState(Child target) {
         try {
             return target instanceof Stateful ? state.collect() : null;
@@ -105,7 +96,7 @@ final class FailedCommits {
 
     /** Whether the child must keep its state, because its method has returned and committed before this exception. */
     boolean cameAfterCommit(Throwable failure) {
-        return committed && followsCommits() && failure.equals(reported);
+        return committed && failure.equals(reported);
     }
 
     /** Whether the SQL of the method that has just failed is committed. */
@@ -116,7 +107,7 @@ final class FailedCommits {
     /** A failed commit whose exception has not ended the turn, as in a {@code @Scheduled} method; null when there is none. */
     @Nullable
     Throwable swallowed() {
-        return reported != null && !committed && followsCommits() ? reported : null;
+        return reported != null && !committed ? reported : null;
     }
 
     /**
@@ -127,29 +118,25 @@ final class FailedCommits {
         boolean ofMethod = swallowed() != null;
         boolean ofBean = !failure.equals(reported) && isFailedCommit(failure);
         reported = null;
-        if (ofMethod || (ofBean && followsCommits() && child.isDurable())) {
+        if (ofMethod || (ofBean && child.isDurable())) {
             return Loss.TURN;
         }
-        if (ofBean && followsCommits() && ending.terminates()) {
+        if (ofBean && ending.terminates()) {
             return Loss.INSTANCE;
         }
         if (ofBean && expected) {
-            warn(
-                    failure,
-                    "Change the child only after that commit, or put @Transactional on the method of the child"
-                            + (followsCommits() ? "" : " and set distributed-supervisor.defaults=v0.6")
-                            + ", which takes them back");
+            warn(failure);
         }
         return Loss.NONE;
     }
 
-    private void warn(Throwable failure, String advice) {
+    private void warn(Throwable failure) {
         LOG.warn(
                 "a commit of child '{}' has failed with {}. Unless the child crashes, the changes of its state and a"
-                        + " termination stay in effect, although the database has not taken its part. {}",
+                        + " termination stay in effect, although the database has not taken its part. Change the child only after that commit,"
+                        + " or put @Transactional on the method of the child, which takes them back",
                 name(),
-                FailureText.summaryOf(failure),
-                advice);
+                FailureText.summaryOf(failure));
     }
 
     boolean isFailedCommit(Throwable failure) {

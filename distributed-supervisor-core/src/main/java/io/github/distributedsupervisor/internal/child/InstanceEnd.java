@@ -12,12 +12,10 @@ import io.github.distributedsupervisor.internal.transactions.SeparateSqlExceptio
 
 /**
  * Why a failure has ended an instance, for its host.
- *
- * @param reported whether meters, events and the history show a crash and a restart
  */
-public record InstanceEnd(Kind kind, boolean reported, Warning warning) {
+public record InstanceEnd(Kind kind, Warning warning) {
 
-    public static final InstanceEnd CRASH = new InstanceEnd(Kind.CRASH, true, Warning.CRASH);
+    public static final InstanceEnd CRASH = new InstanceEnd(Kind.CRASH, Warning.CRASH);
 
     /** Decides on the start of the next instance. */
     public enum Kind {
@@ -37,22 +35,26 @@ public record InstanceEnd(Kind kind, boolean reported, Warning warning) {
         NONE,
         CRASH,
         MESSAGE,
-        COMMIT,
-        RETRY_LATER
+        COMMIT
     }
 
-    static InstanceEnd of(Instance instance, Warning warning, boolean rollbacksAreCrashes) {
+    static InstanceEnd of(Instance instance, Warning warning) {
         return switch (instance) {
-            case CRASH -> new InstanceEnd(Kind.CRASH, true, warning);
-            case UNCOUNTED_CRASH -> new InstanceEnd(Kind.UNCOUNTED_CRASH, true, warning);
-            case NEW_AFTER_PAUSE -> new InstanceEnd(Kind.TRANSIENT_FAILURE, rollbacksAreCrashes, warning);
-            case NEW, NEW_IF_CHANGED -> new InstanceEnd(Kind.ROLLBACK, rollbacksAreCrashes, warning);
+            case CRASH -> new InstanceEnd(Kind.CRASH, warning);
+            case UNCOUNTED_CRASH -> new InstanceEnd(Kind.UNCOUNTED_CRASH, warning);
+            case NEW_AFTER_PAUSE -> new InstanceEnd(Kind.TRANSIENT_FAILURE, warning);
+            case NEW, NEW_IF_CHANGED -> new InstanceEnd(Kind.ROLLBACK, warning);
             case CONTINUES -> throw new IllegalArgumentException("the instance does not end");
         };
     }
 
     InstanceEnd ofCall() {
-        return kind == Kind.ROLLBACK ? new InstanceEnd(Kind.ROLLBACK_OF_CALL, reported, warning) : this;
+        return kind == Kind.ROLLBACK ? new InstanceEnd(Kind.ROLLBACK_OF_CALL, warning) : this;
+    }
+
+    /** Whether meters, events and the history show a crash and a restart. */
+    public boolean reported() {
+        return !isRollback();
     }
 
     public boolean counts() {
@@ -70,14 +72,11 @@ public record InstanceEnd(Kind kind, boolean reported, Warning warning) {
             case CRASH -> "crashed" + adviceOn(failure);
             case MESSAGE -> "has failed in a durable message, which is retried until it has used up its attempts";
             case COMMIT ->
-                (reported ? "crashed" : "has rolled back") + ", because a commit has failed"
+                (reported() ? "crashed" : "has rolled back") + ", because a commit has failed"
                         + (counts()
                                 ? ", and its state may have changes that the database lacks"
                                 : ". It continues with its state from before this message, which does not count towards a quarantine")
                         + ". To refuse such input without a new instance, look for the conflict before the method changes anything";
-            case RETRY_LATER ->
-                "crashed, because a method threw RetryLaterException after it may have changed the child. It"
-                        + " continues with its state from before that method. Throw that exception before the method changes anything";
         };
     }
 

@@ -1,7 +1,6 @@
 package io.github.distributedsupervisor.internal.child;
 
 import io.github.distributedsupervisor.Child;
-import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.EntityChild;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.StopReason;
@@ -54,8 +53,7 @@ final class InstanceState {
 
     /** Creates the child's object, which must not use its state meanwhile. */
     void makeChild() throws Exception {
-        EntityState.Creation creation =
-                EntityState.beginCreation(services.codec(), services.calls().defaults(), this::warnOfOtherThread);
+        EntityState.Creation creation = EntityState.beginCreation(services.codec(), this::warnOfOtherThread);
         try {
             child.make();
         } catch (Exception e) {
@@ -177,9 +175,8 @@ final class InstanceState {
     }
 
     /**
-     * Restores the newest state. If this version of the class cannot read it, defaults before v0.6 restore the last state of the other
-     * version and keep the newest one too. If neither can be read, the start fails, because a start without state
-     * would overwrite the saved one.
+     * Restores the newest state. If this version of the class cannot read it, the start fails, because a start without
+     * state would overwrite the saved one, and the state from before a deployment can be weeks old.
      */
     private void restore(CapturedState kept, Stateful<?> stateful) throws Exception {
         try {
@@ -188,44 +185,18 @@ final class InstanceState {
             otherState = kept.otherThan(stateful.stateVersion(), child.isDurable());
         } catch (Throwable e) {
             ending.reportIfFatal(e);
-            byte[] before = kept.fallback();
-            // a durable child has answered calls from the newest state, and the state before a deployment can be weeks
-            // old
-            if (before == null
-                    || child.isDurable()
-                    || services.calls().defaults().includes(Defaults.V0_6)
-                    || CapturedState.versionOf(kept.newest()) == stateful.stateVersion()) {
-                throw unreadable(e);
-            }
-            makeChild(); // the state may have been restored in part
-
-            restoreOther(before, e);
-            otherState = kept.newest();
+            throw unreadable(e);
         }
     }
 
     /** Keeps a newer state from {@code upgradeState}, which was written before that version and would take it for an older one. */
     private void refuseNewer(byte[] state, Stateful<?> stateful) {
         int version = CapturedState.versionOf(state);
-        if (version > stateful.stateVersion() && services.calls().defaults().includes(Defaults.V0_6)) {
+        if (version > stateful.stateVersion()) {
             throw new IllegalStateException("the state has version " + version + ", but "
                     + child.classOf(child.get()).getName() + " reads version " + stateful.stateVersion()
                     + "; to roll back, it needs a stateVersion above " + version);
         }
-    }
-
-    private void restoreOther(byte[] before, Throwable newestFailed) throws Exception {
-        try {
-            CapturedState.restore((Stateful<?>) child.get(), before, true, services.codec());
-        } catch (Throwable e) {
-            ending.reportIfFatal(e);
-            newestFailed.addSuppressed(e);
-            throw unreadable(newestFailed);
-        }
-        String why = FailureText.summaryOf(newestFailed) + "; it continues from its last state of version "
-                + CapturedState.versionOf(before);
-        LOG.warn("child '{}' cannot read its newest state: {}", name, why);
-        owner.stateUnreadable(why);
     }
 
     private ChildStateUnreadableException unreadable(Throwable cause) {

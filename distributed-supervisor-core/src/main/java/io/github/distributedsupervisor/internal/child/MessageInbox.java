@@ -123,11 +123,7 @@ final class MessageInbox {
     }
 
     RetryRules rulesFor(StoredMessage message) {
-        return RetryRules.of(
-                message,
-                table,
-                parts.services().calls().defaults(),
-                parts.services().time());
+        return RetryRules.of(message, table, parts.services().time());
     }
 
     /** Whether the last read has found nothing that may create this child, although a hint may have done that. */

@@ -31,8 +31,7 @@ public record OnceCall(Receipts.Id id, @Nullable KeyedRequest request) {
         if (key == null) {
             return number == null ? null : new OnceCall(new Receipts.Id(number.sender(), number.number()), null);
         }
-        Map<String, @Nullable Object> caller =
-                rules.once().bindsToCaller() ? rules.contexts().identitiesIn(headers) : Map.of();
+        Map<String, @Nullable Object> caller = rules.contexts().identitiesIn(headers);
         return new OnceCall(
                 Receipts.Id.ofKey(new ValueHash(codec).ofKey(key)), new KeyedRequest(method, message, caller, codec));
     }

@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.internal.child;
 
-import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.internal.calls.CallNumber;
 import io.github.distributedsupervisor.internal.calls.DefaultMethods;
 import io.github.distributedsupervisor.internal.calls.OnceMethod;
@@ -66,7 +65,7 @@ final class OnceCalls {
     private final InstanceState state;
     private final Reminders reminders;
     private Map<String, OnceMethod> methods = Map.of();
-    private Map<String, DefaultMethods.HiddenKey> hiddenKeys = Map.of();
+    private Map<String, String> hiddenKeys = Map.of();
 
     /** The calls whose answer is not complete. Created on first use. */
     private Map<Receipts.Id, Begun> running = Map.of();
@@ -92,10 +91,9 @@ final class OnceCalls {
                 || !(kind == Envelope.Kind.INVOKE_ONCE || kind == Envelope.Kind.INVOKE)) {
             return null;
         }
-        DefaultMethods.HiddenKey hidden = hiddenKeys.get(signature);
-        if (hidden != null
-                && (hidden.isParameter() || services.calls().defaults().includes(Defaults.V0_4))) {
-            return new Answered(cannotPromise(Rejection.UNSUPPORTED, signature, hidden.why()));
+        String hidden = hiddenKeys.get(signature);
+        if (hidden != null) {
+            return new Answered(cannotPromise(Rejection.UNSUPPORTED, signature, hidden));
         }
         if (kind == Envelope.Kind.INVOKE && !methods.containsKey(signature)) {
             return null;

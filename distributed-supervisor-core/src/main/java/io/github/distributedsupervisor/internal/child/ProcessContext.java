@@ -5,7 +5,6 @@ import io.github.distributedsupervisor.ChildContext.Checkpoint;
 import io.github.distributedsupervisor.ChildContext.Timer;
 import io.github.distributedsupervisor.ChildRef;
 import io.github.distributedsupervisor.Consumption;
-import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.Schedule;
 import io.github.distributedsupervisor.Stateful;
@@ -99,15 +98,6 @@ final class ProcessContext implements ChildContext, JobContext {
     }
 
     @Override
-    public Defaults defaults() {
-        return services.calls().defaults();
-    }
-
-    private boolean hasNewDefaults() {
-        return defaults().includes(Defaults.V0_4);
-    }
-
-    @Override
     public String name() {
         return parts.name();
     }
@@ -119,8 +109,7 @@ final class ProcessContext implements ChildContext, JobContext {
 
     @Override
     public ChildRef self() {
-        ChildRef self = services.refs().apply(name());
-        return hasNewDefaults() ? self.existing() : self;
+        return services.refs().apply(name()).existing();
     }
 
     @Override
@@ -170,13 +159,13 @@ final class ProcessContext implements ChildContext, JobContext {
             throw new IllegalStateException("child '" + name() + "' already has " + MOST_REMINDERS
                     + " reminders; cancel some, or spread them over several children");
         }
-        if (!keepsPending(Schedule.checkName(name), present.get(name), due.toEpochMilli())) {
+        if (!keepsPending(Schedule.checkName(name), present.get(name))) {
             plan(name, due.toEpochMilli());
         }
     }
 
     /** Whether {@code onStart} leaves an earlier instance's reminder alone, which each start would otherwise move. */
-    private boolean keepsPending(String reminder, @Nullable Long pending, long due) {
+    private boolean keepsPending(String reminder, @Nullable Long pending) {
         if (!parts.thread().isCurrent() || setInStart == null) {
             return false;
         }
@@ -184,14 +173,7 @@ final class ProcessContext implements ChildContext, JobContext {
             setInStart.add(reminder);
             return false;
         }
-        boolean keeps = services.calls().defaults().includes(Defaults.V0_6);
-        if (!keeps && pending != due) {
-            String warning = "child '" + name() + "' moves its pending reminder '" + reminder + "' in onStart. If each"
-                    + " start postpones it, it may never run. Check reminders() first, or call cancelReminder to"
-                    + " move it on purpose. With defaults v0.6, the pending reminder stays";
-            parts.owner().owner().warnOnce(List.of(parts.child().maker.type(), "reminder in onStart"), warning);
-        }
-        return keeps;
+        return true;
     }
 
     @Override
@@ -240,7 +222,7 @@ final class ProcessContext implements ChildContext, JobContext {
             throw new IllegalStateException(
                     "child '" + name() + "' must not change a reminder after its turn was rolled back");
         }
-        boolean withTurn = transactional || (parts.child().isDurable() && hasNewDefaults());
+        boolean withTurn = transactional || parts.child().isDurable();
         ChildChange atOnce = reminders.plan(reminder, due, withTurn && !stopping);
         if (!atOnce.isEmpty()) {
             waits.confirmed("reminder '" + reminder + "'", turns.saveAhead(atOnce));

@@ -1,7 +1,6 @@
 package io.github.distributedsupervisor.internal.child;
 
 import io.github.distributedsupervisor.Child;
-import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.Due;
 import io.github.distributedsupervisor.exception.RetryLaterException;
 import io.github.distributedsupervisor.internal.calls.ChildMethods;
@@ -79,9 +78,7 @@ final class RunHandling {
 
         @Override
         public @Nullable Object run() throws Throwable {
-            if (ends.rules().has(Defaults.V0_6)) {
-                requireHandler();
-            }
+            requireHandler();
             Instant planned = Instant.ofEpochMilli(due.scheduledFor());
             return CurrentRun.during(ends::retriesRun, () -> {
                 parts.child().get().onSchedule(new Due(due.name(), planned, Instant.ofEpochMilli(firedAt)));

@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.internal.child;
 
-import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.internal.state.ChildChange;
 import io.github.distributedsupervisor.internal.transactions.ChildClass;
@@ -75,9 +74,7 @@ final class TurnChanges {
     }
 
     private boolean emitsUnseen() {
-        return indirectStreams
-                && parts.child().isTransactional()
-                && parts.services().calls().defaults().includes(Defaults.V0_5);
+        return indirectStreams && parts.child().isTransactional();
     }
 
     /** The fields of a child that is not stateful cannot be compared. */
@@ -98,8 +95,7 @@ final class TurnChanges {
      */
     private boolean mayHaveChangedCache() {
         Class<?> type = parts.child().classOf(parts.child().get());
-        if (!ChildClass.of(type).entity()
-                || !parts.services().calls().defaults().includes(Defaults.V0_6)) {
+        if (!ChildClass.of(type).entity()) {
             return false;
         }
         return state.hasTransientValue()

@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.internal.child;
 
-import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.exception.SupervisorException;
 import io.github.distributedsupervisor.internal.child.ExceptionRules.Subject;
 import io.github.distributedsupervisor.internal.child.InstanceEnd.Warning;
@@ -14,7 +13,6 @@ import io.github.distributedsupervisor.internal.transactions.TypeKind;
 import io.github.distributedsupervisor.internal.transactions.WorkInterruptedException;
 import io.github.distributedsupervisor.spi.ChildFactory;
 import java.lang.reflect.Method;
-import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -97,11 +95,9 @@ final class TurnEnds {
     /** Finds the failure of a method that has returned; null when there is none. */
     private @Nullable Throwable hiddenFailureOf(Work work) {
         Throwable ofCommit = commits.swallowed();
-        return ofCommit == null && work.kind().isStored() && isUnfinished() ? new WorkInterruptedException() : ofCommit;
-    }
-
-    private boolean isUnfinished() {
-        return ending.wasInterrupted() && (rules().subject() == Subject.JOB || rules().has(Defaults.V0_6));
+        return ofCommit == null && work.kind().isStored() && ending.wasInterrupted()
+                ? new WorkInterruptedException()
+                : ofCommit;
     }
 
     /** See {@code CurrentRun.Retry}. Can be called on any thread. */
@@ -110,7 +106,7 @@ final class TurnEnds {
         if (rules().subject() != Subject.JOB && (child.isTransactional() || !child.isDurable())) {
             return false;
         }
-        return isUnfinished() || (failure != null && rules().containsFailures() && !rules().endsRun(failure));
+        return ending.wasInterrupted() || (failure != null && rules().containsFailures() && !rules().endsRun(failure));
     }
 
     /** A state that cannot be captured ends the instance, whatever the application has listed. */
@@ -176,7 +172,7 @@ final class TurnEnds {
                 : orRollback(commitsAnyway ? End.COMMITTING_EXCEPTION : end, transaction);
     }
 
-    /** Reports a failure that is no crash. From {@code v0.5} on, a conflict is left to the caller that hears of it. */
+    /** Reports a failure that is no crash. A conflict is left to the caller that hears of it. */
     void warnOf(Work work, EndOfTurn turn) {
         if (turn.outcome().caller() == TurnRules.Caller.EXCEPTION) { // the caller's copy lacks the stack trace
             String next = work.kind().isStored() ? ", and is going to retry it" : "";
@@ -187,10 +183,9 @@ final class TurnEnds {
                             "entity '" + child.name + "' has rolled back " + describe(work) + next,
                             Objects.requireNonNull(turn.failure()));
         }
-        boolean toldCaller = work.kind().hasCaller() && hasNewDefaults();
         if (turn.end() == End.NO_TRANSACTION
                 || turn.end() == End.UNKNOWN_COMMIT
-                || (turn.end() == End.TRANSIENT_FAILURE && !toldCaller)) {
+                || (turn.end() == End.TRANSIENT_FAILURE && !work.kind().hasCaller())) {
             parts.owner().setBack(turn.why());
         }
     }
@@ -204,23 +199,9 @@ final class TurnEnds {
         };
     }
 
-    /** Whether a mistake fails its turn, as it does from {@code v0.6} on. Earlier defaults log it once instead. */
-    boolean refuses(Work work, String mistake, String remedy) {
-        boolean refuses = rules().has(Defaults.V0_6);
-        if (!refuses) {
-            parts.owner()
-                    .owner()
-                    .warnOnce(
-                            List.of(child.maker.type(), describe(work), mistake),
-                            "child '" + child.name + "' has committed " + describe(work) + ", which " + mistake + ". "
-                                    + remedy + ". With distributed-supervisor.defaults=v0.6, it would roll back");
-        }
-        return refuses;
-    }
-
     /** For a start that has met a conflict or an outage. */
     InstanceEnd ofTransientStart() {
-        return InstanceEnd.of(Instance.NEW_AFTER_PAUSE, Warning.NONE, !hasNewDefaults());
+        return InstanceEnd.of(Instance.NEW_AFTER_PAUSE, Warning.NONE);
     }
 
     /** See {@link ExceptionRules#isListed}. */
@@ -233,15 +214,11 @@ final class TurnEnds {
         return rules().keepsItsClass(failure);
     }
 
-    private boolean hasNewDefaults() {
-        return rules().has(Defaults.V0_5);
-    }
-
     /** Ends the instance as the rules say. */
     void endInstance(Work work, EndOfTurn turn) {
         Throwable failure = Objects.requireNonNullElseGet(
                 turn.failure(), () -> new SupervisorException("its transaction was rolled back"));
-        InstanceEnd end = InstanceEnd.of(turn.outcome().instance(), warningOn(turn, failure), !hasNewDefaults());
+        InstanceEnd end = InstanceEnd.of(turn.outcome().instance(), warningOn(turn, failure));
         ending.end(failure, work.kind().hasCaller() && rules().containsFailures() ? end.ofCall() : end);
     }
 
@@ -254,9 +231,6 @@ final class TurnEnds {
         }
         if (turn.end() == End.FAILED_COMMIT || commits.isFailedCommit(failure)) {
             return Warning.COMMIT;
-        }
-        if (turn.end() == End.RETRY_LATER && !child.isTransactional() && !hasNewDefaults()) {
-            return Warning.RETRY_LATER;
         }
         return turn.outcome().instance() == Instance.CRASH || turn.end() == End.SEPARATE_SQL
                 ? Warning.CRASH

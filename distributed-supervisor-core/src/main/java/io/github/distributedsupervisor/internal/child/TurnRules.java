@@ -30,7 +30,7 @@ package io.github.distributedsupervisor.internal.child;
  * meters, events and the history show no crash or restart. Its periodic {@code @Scheduled} methods keep their times.
  * The old instance gets {@code onStop(CRASHED)}, and its timers, streams and other fields end with it. To keep them,
  * throw the exception before you change anything. A child counts as <em>changed</em> if the turn has touched its state,
- * its reminders or a stream, or if it is not {@code Stateful}. From {@code v0.6} on, so does an entity with a
+ * its reminders or a stream, or if it is not {@code Stateful}. So does an entity with a
  * {@code transient} field, also inside its state.
  */
 public final class TurnRules {
@@ -202,7 +202,7 @@ public final class TurnRules {
         };
     }
 
-    /** Decides for an entity from {@code v0.6} on. Its turn has rolled back, so only the failed work waits. */
+    /** Decides for an entity . Its turn has rolled back, so only the failed work waits. */
     static Outcome decideContained(ChildKind child, WorkKind work, End end) {
         Outcome supervised = decide(child, work, end);
         Retry retry = retry(work, Retry.NO, Retry.BACK_OFF, Retry.ATTEMPT);

@@ -182,10 +182,7 @@ final class Turns {
     private @Nullable Throwable changeWhileReadOnly(Work work) {
         String mistake = "has changed the entity although it is @Transactional(readOnly = true)";
         String remedy = "Give that method a @Transactional without readOnly, or its changes of JPA entities are lost";
-        if (child.traits().entity()
-                && transactions.isReadOnly(work)
-                && (ending.terminates() || changes.ofState())
-                && ends.refuses(work, mistake, remedy)) {
+        if (child.traits().entity() && transactions.isReadOnly(work) && (ending.terminates() || changes.ofState())) {
             return new SeparateSqlException("the entity '" + child.name + "' has saved nothing, because its method "
                     + Objects.requireNonNull(work.method()).getName() + " " + mistake + ". " + remedy);
         }

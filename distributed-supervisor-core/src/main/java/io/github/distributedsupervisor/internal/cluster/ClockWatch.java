@@ -74,12 +74,10 @@ public final class ClockWatch {
         reported = leads;
         if (leads.differsFrom(NONE)) {
             LOG.warn(
-                    "compared with the time of the cluster, the clock of this node {}, and that of the database {}. {}",
+                    "compared with the time of the cluster, the clock of this node {}, and that of the database {}."
+                            + " The cluster keeps its time. Correct the clock that is wrong; if both are right, stop all nodes and start them again",
                     describe(leads.node()),
-                    describe(leads.database()),
-                    leads.lateMillis() > 0
-                            ? "Schedules, reminders and delayed messages are late. Set distributed-supervisor.defaults=v0.6, with which the cluster catches up"
-                            : "The cluster keeps its time. Correct the clock that is wrong; if both are right, stop all nodes and start them again");
+                    describe(leads.database()));
         }
     }
 

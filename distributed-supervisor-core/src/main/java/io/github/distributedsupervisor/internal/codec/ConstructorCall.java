@@ -34,7 +34,11 @@ record ConstructorCall(
                 .thenComparingInt(
                         member -> List.of(member.field().getDeclaringClass().getDeclaredFields())
                                 .indexOf(member.field())));
-        List<Constructor<?>> constructors = MadeUpArguments.constructorsOf(layout.type);
+        List<Constructor<?>> constructors = Stream.of(layout.type.getDeclaredConstructors())
+                .filter(Constructor::trySetAccessible)
+                .sorted(Comparator.<Constructor<?>>comparingInt(Constructor::getParameterCount)
+                        .thenComparing(Constructor::toString))
+                .toList();
         List<ConstructorCall> calls = new ArrayList<>();
         for (Constructor<?> constructor : constructors) {
             if (!constructor.isSynthetic() && (constructor.getParameterCount() > 0 || layout.isRecord)) {

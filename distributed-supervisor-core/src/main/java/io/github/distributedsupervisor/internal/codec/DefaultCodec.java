@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.internal.codec;
 
-import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.exception.InvalidMessageException;
 import io.github.distributedsupervisor.internal.codec.Layout.Member;
@@ -8,6 +7,7 @@ import io.github.distributedsupervisor.internal.state.CapturedState;
 import io.github.distributedsupervisor.internal.state.StateCodec;
 import io.github.distributedsupervisor.internal.support.DurableCodec;
 import io.github.distributedsupervisor.internal.support.SavedClasses;
+import io.github.distributedsupervisor.internal.support.SizeLimits;
 import java.lang.reflect.Field;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
@@ -33,7 +33,7 @@ public final class DefaultCodec implements StateCodec, SavedClasses, DurableCode
     private final DurableRules durable;
     private final Set<Class<?>> inspected = ConcurrentHashMap.newKeySet();
     private volatile BooleanSupplier allReadNewest = () -> true;
-    private volatile ValueRules rules = ValueRules.standalone(false);
+    private volatile SizeLimits limits = SizeLimits.NONE;
 
     /** Allows value types and collections of the JDK, and the classes in the given packages and their subpackages. */
     public DefaultCodec(ClassLoader loader, Set<String> packages) {
@@ -43,8 +43,9 @@ public final class DefaultCodec implements StateCodec, SavedClasses, DurableCode
         this.durable = new DurableRules(graphs, allowed);
     }
 
-    public void follow(ValueRules newRules) {
-        this.rules = newRules;
+    /** Makes the codec stop writing a value that exceeds the limits of its node. */
+    public void limitTo(SizeLimits newLimits) {
+        this.limits = newLimits;
     }
 
     /** Whether two values are equal by what is saved of them, whatever their {@code equals} says. */
@@ -99,7 +100,7 @@ public final class DefaultCodec implements StateCodec, SavedClasses, DurableCode
         }
         return writesNewest()
                 ? encodeNewest(Objects.requireNonNull(value), Purpose.MESSAGE)
-                : WriteLimit.apply(rules.limits(), () -> encodeEarlier(value));
+                : WriteLimit.apply(limits, () -> encodeEarlier(value));
     }
 
     @Override
@@ -111,22 +112,21 @@ public final class DefaultCodec implements StateCodec, SavedClasses, DurableCode
 
     /** Writes the newest format, which each release with durable messages reads. */
     @Override
-    public byte[] encodeDurable(
-            @Nullable Object[] arguments, String receiver, List<Class<?>> ownClasses, Defaults defaults) {
+    public byte[] encodeDurable(@Nullable Object[] arguments, List<Class<?>> ownClasses) {
         try {
-            return encodeNewest(arguments, Purpose.ofDurable(durable.newCheck(receiver, ownClasses, defaults)));
+            return encodeNewest(arguments, Purpose.ofDurable(durable.newCheck(ownClasses)));
         } catch (InvalidMessageException e) {
             throw new InvalidMessageException(Refusals.forDurable(String.valueOf(e.getMessage())), e.getCause());
         }
     }
 
     @Override
-    public void checkEvent(Type event, String receiver, Defaults defaults) {
-        durable.checkEvent(event, receiver, defaults);
+    public void checkEvent(Type event) {
+        durable.checkEvent(event);
     }
 
     private byte[] encodeNewest(Object value, Purpose purpose) {
-        return WriteLimit.apply(rules.limits(), () -> graphs.encode(value, purpose, rules));
+        return WriteLimit.apply(limits, () -> graphs.encode(value, purpose, limits));
     }
 
     private byte[] encodeEarlier(@Nullable Object value) {
@@ -134,7 +134,7 @@ public final class DefaultCodec implements StateCodec, SavedClasses, DurableCode
             return earlier.encode(value);
         } catch (InvalidMessageException e) {
             // it explains better what can never be encoded
-            graphs.encode(Objects.requireNonNull(value), Purpose.MESSAGE, rules);
+            graphs.encode(Objects.requireNonNull(value), Purpose.MESSAGE, limits);
             throw new InvalidMessageException(
                     "this " + value.getClass().getTypeName() + " needs format " + FORMAT + ", which the cluster does"
                             + " not write until all its nodes are upgraded. In the earlier format: " + e.getMessage(),
@@ -155,21 +155,8 @@ public final class DefaultCodec implements StateCodec, SavedClasses, DurableCode
 
     @Override
     public void check(Object immutable) {
-        if (!earlier.isAlwaysAllowed(immutable.getClass())) {
+        if (!earlier.isAlwaysAllowed(immutable.getClass()) || !survivesItsConstructors(immutable, 0)) {
             encode(immutable);
-        } else if (!survivesItsConstructors(immutable, 0)) {
-            try {
-                encode(immutable);
-            } catch (InvalidMessageException e) {
-                if (rules.strict()) {
-                    throw e;
-                }
-                // a child on this node gets the object itself
-                rules.report(new Change(
-                        immutable.getClass(),
-                        "the constructors in a " + immutable.getClass().getName()
-                                + " refuse its own values, so it cannot be sent to another node"));
-            }
         }
     }
 
@@ -190,31 +177,21 @@ public final class DefaultCodec implements StateCodec, SavedClasses, DurableCode
 
     @Override
     public @Nullable Object decode(byte[] bytes) {
-        Changes changes = Changes.ofMessage(rules);
-        Decoded decoded = read(bytes, changes);
+        Decoded decoded = read(bytes, Changes.OF_MESSAGE);
         if (decoded.problem() != null) {
             throw new InvalidMessageException("cannot decode a message: " + decoded.problem(), null);
         }
-        changes.report();
         return decoded.value();
     }
 
     @Override
     public Decoded decodeLeniently(byte[] bytes, Type expected) {
-        Changes changes = Changes.ofState(rules);
-        Decoded decoded = Types.fitted(read(bytes, changes), expected);
-        changes.report();
-        return decoded;
+        return Types.fitted(inspect(bytes), expected);
     }
 
     @Override
     public Decoded inspect(byte[] bytes) {
-        List<String> found = new ArrayList<>();
-        Changes changes =
-                Changes.ofState(new ValueRules(rules.strict(), rules.limits(), (type, why) -> found.add(why)));
-        Decoded decoded = read(bytes, changes);
-        changes.report();
-        return decoded.problem() != null || found.isEmpty() ? decoded : new Decoded(decoded.value(), found.get(0));
+        return read(bytes, Changes.OF_STATE);
     }
 
     private Decoded read(byte[] bytes, Changes changes) {
@@ -245,7 +222,7 @@ public final class DefaultCodec implements StateCodec, SavedClasses, DurableCode
         String problem =
                 graphs.classes().problemOfEarlier(new Shape(type.getName(), List.of(), slots), type, losses::add);
         for (Change loss : losses) {
-            problem = problem != null ? problem : changes.add(loss);
+            problem = problem != null ? problem : changes.refusalOf(loss);
         }
         if (problem != null) {
             problems.add(problem);
@@ -270,7 +247,7 @@ public final class DefaultCodec implements StateCodec, SavedClasses, DurableCode
         }
         try {
             byte[] bytes = encode(state);
-            if (bytes.length <= rules.limits().state()) { // a larger one is refused when it is saved
+            if (bytes.length <= limits.state()) { // a larger one is refused when it is saved
                 decode(bytes);
             }
             return null;

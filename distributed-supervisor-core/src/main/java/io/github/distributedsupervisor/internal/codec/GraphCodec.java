@@ -20,7 +20,6 @@ final class GraphCodec implements Copies {
 
     static final byte FORMAT = ValueFormat.NEWEST;
 
-    private static final ValueRules UNREPORTED = new ValueRules(false, SizeLimits.NONE, (type, why) -> {});
     private static final int KEPT_WORKERS = 32;
     /** So that no two places share a cache line. */
     private static final int APART = 16;
@@ -54,7 +53,7 @@ final class GraphCodec implements Copies {
         }
         // the value has been read, perhaps from an event, so all that a reader takes must be written
         Purpose unchecked = Purpose.ofDurable(new DurableCheck(type -> false, this, why -> {}));
-        return decode(encode(value, unchecked, UNREPORTED), Changes.ofMessage(UNREPORTED))
+        return decode(encode(value, unchecked, SizeLimits.NONE, Changes.OF_COPY), Changes.OF_COPY)
                 .value();
     }
 
@@ -63,10 +62,14 @@ final class GraphCodec implements Copies {
         return new Comparison(allowed, written -> null).of(one, other) == null;
     }
 
-    /** Encodes a value. If it would arrive changed, the rules decide whether that is reported or refused. */
-    byte[] encode(Object value, Purpose purpose, ValueRules rules) {
+    /** Encodes a value, and refuses it if it would arrive changed. */
+    byte[] encode(Object value, Purpose purpose, SizeLimits limits) {
+        return encode(value, purpose, limits, Changes.OF_STATE);
+    }
+
+    private byte[] encode(Object value, Purpose purpose, SizeLimits limits, Changes changes) {
         try {
-            return withWorker(worker -> encode(worker, value, purpose, rules));
+            return withWorker(worker -> encode(worker, value, purpose, limits, changes));
         } catch (Throwable e) {
             throw Failures.of(
                     "cannot encode "
@@ -75,30 +78,28 @@ final class GraphCodec implements Copies {
         }
     }
 
-    private static byte[] encode(Worker worker, Object value, Purpose purpose, ValueRules rules) {
-        Written first = worker.write(value, Set.of(), purpose, rules);
-        Written written = first.difference() == null ? first : mended(first, worker, value, purpose, rules);
+    private static byte[] encode(Worker worker, Object value, Purpose purpose, SizeLimits limits, Changes changes) {
+        Function<Set<Class<?>>, Written> write = byFields -> worker.write(value, byFields, purpose, changes);
+        Written first = write.apply(Set.of());
+        Written written = first.difference() == null ? first : mended(first, write, purpose.limitIn(limits));
         Difference difference = written.difference();
-        if (difference != null) {
-            Change change = difference.asChange(value.getClass());
-            if (rules.strict() && isAtRest(first, worker, value, purpose, rules)) {
-                throw new Unfit(change.why());
-            }
-            rules.report(change);
+        String refusal = difference == null ? null : changes.refusalOf(difference.asChange(value.getClass()));
+        if (refusal != null && isAtRest(first, write)) {
+            throw new Unfit(refusal);
         }
         return written.bytes();
     }
 
     /** Writes classes whose {@code writeReplace} loses something by their fields instead, which every reader understands. */
-    private static Written mended(Written first, Worker worker, Object value, Purpose purpose, ValueRules rules) {
+    private static Written mended(Written first, Function<Set<Class<?>>, Written> write, int limit) {
         Written best = first;
         Set<Class<?>> byFields = new HashSet<>();
         for (Class<?> replacer = replacerOf(best);
                 replacer != null && byFields.add(replacer);
                 replacer = replacerOf(best)) {
             try {
-                Written next = worker.write(value, byFields, purpose, rules);
-                best = next.bytes().length <= purpose.limitIn(rules.limits()) ? next : best;
+                Written next = write.apply(byFields);
+                best = next.bytes().length <= limit ? next : best;
             } catch (RuntimeException e) {
                 break; // the fields contain something that cannot be written
             }
@@ -107,13 +108,11 @@ final class GraphCodec implements Copies {
     }
 
     /** A value that another thread changes meanwhile, such as a counter, differs from its copy although nothing is lost. */
-    private static boolean isAtRest(Written first, Worker worker, Object value, Purpose purpose, ValueRules rules) {
-        Written second = worker.write(value, Set.of(), purpose, rules);
+    private static boolean isAtRest(Written first, Function<Set<Class<?>>, Written> write) {
+        Written second = write.apply(Set.of());
         return second.difference() != null
                 && (Arrays.equals(first.bytes(), second.bytes())
-                        || Arrays.equals(
-                                second.bytes(),
-                                worker.write(value, Set.of(), purpose, rules).bytes()));
+                        || Arrays.equals(second.bytes(), write.apply(Set.of()).bytes()));
     }
 
     private static @Nullable Class<?> replacerOf(Written written) {

@@ -270,7 +270,7 @@ final class GraphReader extends ReadObjects {
             return singleton.instance();
         }
         String problem =
-                singleton.kind() == Singleton.Kind.JAVA ? null : changes().add(singleton.changeOfCopy());
+                singleton.kind() == Singleton.Kind.JAVA ? null : changes().refusalOf(singleton.changeOfCopy());
         return problem == null ? copy : withProblem(copy, problem);
     }
 
@@ -326,7 +326,7 @@ final class GraphReader extends ReadObjects {
             if (problem == null && mapping.targets[i] != null) {
                 problem = builder.set(i, values[i], problemOf(values[i]));
             } else if (problem == null && loss != null) {
-                problem = changes().addLoss(loss, slot, values[i]);
+                problem = changes().refusalOfLoss(loss, slot, values[i]);
             }
             if (incomplete != null) {
                 incomplete.set(i, backwards != beforeField);

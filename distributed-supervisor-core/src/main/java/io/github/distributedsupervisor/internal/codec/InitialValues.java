@@ -9,11 +9,9 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -36,7 +34,6 @@ final class InitialValues {
     private final List<ConstructorCall> calls;
     private final boolean hasPlainConstructor;
     private final Map<Member, Method> lombokDefaults = new HashMap<>();
-    private final Map<Member, Optional<Supplier<@Nullable Object>>> guesses = new ConcurrentHashMap<>();
     private final Set<Member> warned = ConcurrentHashMap.newKeySet();
 
     InitialValues(Mapping mapping, Copies copies) {
@@ -71,12 +68,10 @@ final class InitialValues {
      *
      * @param saved the saved values that are completely read
      * @param shared makes the arguments
-     * @param guess whether a constructor may be called with made-up arguments
-     * @param doubts gets each field whose value is guessed or not known
+     * @param doubts gets each field whose value is not known
      * @return the values; a field that is missing there stays as it is
      */
-    Map<Member, @Nullable Object> of(
-            Map<Member, @Nullable Object> saved, Copies shared, boolean guess, Consumer<Change> doubts) {
+    Map<Member, @Nullable Object> of(Map<Member, @Nullable Object> saved, Copies shared, Consumer<Change> doubts) {
         Object plain = hasPlainConstructor ? layout.instantiator().newInstance() : null;
         Map<Member, @Nullable Object> values = new HashMap<>();
         lombokDefaults.forEach((member, method) -> {
@@ -100,7 +95,7 @@ final class InitialValues {
                     && (plain == null ? givesValue(made, member) : isBetterThan(plain, made, member, saved))) {
                 values.put(member, valueIn(made, member, known));
             } else if (plain == null) {
-                values.put(member, fallback(member, usable || layout.isRecord, guess, doubts));
+                values.put(member, fallback(member, usable || layout.isRecord, doubts));
             } else if (layout.serializesItself) {
                 values.put(member, member.access().get(plain)); // Java serialization runs no constructor
             }
@@ -198,21 +193,14 @@ final class InitialValues {
     }
 
     /** A field that is a parameter of the constructor has no initial value, so 0 or null is right for it. */
-    private @Nullable Object fallback(Member member, boolean isParameter, boolean guess, Consumer<Change> doubts) {
-        Optional<Supplier<@Nullable Object>> guessed = guess
-                ? guesses.computeIfAbsent(
-                        member, field -> Optional.ofNullable(MadeUpArguments.of(layout.type, field, copies::areSame)))
-                : Optional.empty();
+    private @Nullable Object fallback(Member member, boolean isParameter, Consumer<Change> doubts) {
         Object zero = Types.zero(member.field().getType());
-        if (guessed.isPresent() || !isParameter) {
+        if (!isParameter) {
             doubts.accept(new Change(
                     layout.type,
                     layout.type.getName() + " was written without its field '"
                             + member.slot().name()
-                            + "', and no constructor sets it from the saved values, so it "
-                            + (guessed.isPresent()
-                                    ? "gets the value that a constructor gives it for made-up arguments"
-                                    : "stays " + zero)
+                            + "', and no constructor sets it from the saved values, so it stays " + zero
                             + ". Add a constructor "
                             + (layout.isRecord ? "with the earlier components" : "without parameters")
                             + " that sets it"));
@@ -224,6 +212,6 @@ final class InitialValues {
                     member.slot().name(),
                     zero);
         }
-        return guessed.isPresent() ? guessed.get().get() : zero;
+        return zero;
     }
 }

@@ -138,7 +138,7 @@ final class ObjectBuilder {
         }
         try {
             initialValues
-                    .of(saved, copies, !changes.areRefused(), doubt -> problem = changes.add(doubt))
+                    .of(saved, copies, doubt -> problem = changes.refusalOf(doubt))
                     .forEach(this::assign);
         } catch (RuntimeException e) {
             refusedBy("the constructor", e);

@@ -168,7 +168,7 @@ final class SelfWritten {
     }
 
     private void note(Change change) {
-        problem = problem != null ? problem : changes.add(change);
+        problem = problem != null ? problem : changes.refusalOf(change);
     }
 
     private void requireDeclaredTypes(Object value) {
@@ -217,7 +217,7 @@ final class SelfWritten {
         Stream.of(plan.mapping().targets)
                 .filter(Objects::nonNull)
                 .forEach(member -> saved.put(member, member.access().get(value)));
-        initialValues.of(saved, copies, false, doubt -> {}).forEach((member, initial) -> {
+        initialValues.of(saved, copies, doubt -> {}).forEach((member, initial) -> {
             if (member.isEmptyIn(value)) {
                 member.access().set(value, initial);
             }

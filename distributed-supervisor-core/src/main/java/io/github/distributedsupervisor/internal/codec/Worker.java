@@ -58,7 +58,7 @@ final class Worker {
      *
      * @param byFields the classes whose {@code writeReplace} is left out
      */
-    Written write(Object value, Set<Class<?>> byFields, Purpose purpose, ValueRules rules) {
+    Written write(Object value, Set<Class<?>> byFields, Purpose purpose, Changes changes) {
         try {
             buffer.writerIndex(0);
             buffer.writeByte(GraphCodec.MARK);
@@ -69,16 +69,16 @@ final class Worker {
                     || writer.mayLoseFields()
                     || ((writer.mayChange() || purpose.isState())
                             && !purpose.checked().test(bytes));
-            return new Written(bytes, readsBack ? readBack(value, bytes, purpose, rules) : null);
+            return new Written(bytes, readsBack ? readBack(value, bytes, purpose, changes) : null);
         } finally {
             writer.finish();
             buffer = buffer.size() > KEPT_BUFFER ? MemoryBuffer.newHeapBuffer(256) : buffer;
         }
     }
 
-    private @Nullable Difference readBack(Object value, byte[] bytes, Purpose purpose, ValueRules rules) {
+    private @Nullable Difference readBack(Object value, byte[] bytes, Purpose purpose, Changes changes) {
         try {
-            Decoded copy = reader.read(contentOf(bytes), Changes.ofState(rules));
+            Decoded copy = reader.read(contentOf(bytes), changes);
             String problem = Types.fitted(copy, purpose.type()).problem();
             if (problem != null) {
                 throw new Unfit(purpose.isState() ? "the state could not be read again: " + problem : problem);

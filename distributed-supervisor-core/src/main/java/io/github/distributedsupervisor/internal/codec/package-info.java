@@ -21,7 +21,7 @@
  *
  * <h2>Values that change</h2>
  *
- * <p>For strict mode, the sender reads a value back, and {@code Comparison} walks through the original and the copy
+ * <p>The sender reads a value back, and {@code Comparison} walks through the original and the copy
  * together. Its Javadoc says when the comparison is skipped.
  *
  * <h2>Events and durable messages</h2>

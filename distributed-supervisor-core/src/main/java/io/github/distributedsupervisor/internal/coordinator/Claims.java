@@ -14,7 +14,6 @@ import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Condition;
 import io.github.distributedsupervisor.internal.records.Outcome;
 import io.github.distributedsupervisor.internal.records.Phase;
-import io.github.distributedsupervisor.internal.support.Behaviour;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -170,9 +169,7 @@ public final class Claims {
 
     /** Whether a sleeping child stays although it has expired, because its declaration keeps it longer. Any thread. */
     public boolean postponesExpiry(ChildRecord record) {
-        return record.phase() == Phase.PASSIVE
-                && Behaviour.NOW.applyDeclarations()
-                && types.postponesExpiry(record.spec());
+        return record.phase() == Phase.PASSIVE && types.postponesExpiry(record.spec());
     }
 
     /** Writes this node into the record as the host, then starts the child. */

@@ -18,7 +18,6 @@ import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Condition;
 import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
-import io.github.distributedsupervisor.internal.support.Behaviour;
 import io.github.distributedsupervisor.internal.support.FailureText;
 import io.github.distributedsupervisor.internal.support.Time;
 import java.util.ArrayList;
@@ -92,7 +91,7 @@ public final class Coordinator {
         this.directory = context.directory();
         this.claims = claims;
         this.taken = taken;
-        this.firstNodes = new FirstNodes(Behaviour.NOW.defaults());
+        this.firstNodes = new FirstNodes();
         this.wakings = new Wakings(context, this, records, host, types, claims, assignments, firstNodes);
         this.terminations = new Terminations(context, this, records, host, claims);
         this.time = context.time();

@@ -1,7 +1,6 @@
 package io.github.distributedsupervisor.internal.coordinator;
 
 import io.github.distributedsupervisor.ChildFailure;
-import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.internal.decisions.ClusterView;
 import io.github.distributedsupervisor.internal.decisions.FailedStarts;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
@@ -12,14 +11,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses the node of a new child. From {@code v0.6} on, each failed first start leads to another node, so that one
+ * Chooses the node of a new child. Each failed first start leads to another node, so that one
  * replica with a bad release or setting cannot keep a name down. Control thread only.
  */
 final class FirstNodes {
 
     private static final int MAX_NAMES = 10_000;
-
-    private final Defaults defaults;
 
     /** The node of the last attempt for each name that has failed before, because a tombstone has no host. */
     private final Map<String, String> tried = new LinkedHashMap<>() {
@@ -29,14 +26,9 @@ final class FirstNodes {
         }
     };
 
-    FirstNodes(Defaults defaults) {
-        this.defaults = defaults;
-    }
-
     /** Whether the next start after a failed one would be on another node. */
     boolean hasAlternative(StoredSpec spec, ClusterView view) {
-        return defaults.includes(Defaults.V0_6)
-                && FailedStarts.mayRunAnywhere(spec, view)
+        return FailedStarts.mayRunAnywhere(spec, view)
                 && view.nodesFor(spec.type()).size() > 1;
     }
 

@@ -24,8 +24,6 @@ public record DeclarationRules(List<Declarations> nodes, boolean complete, BiPre
     /** Children of these types have always been declared, also by releases that did not note it. */
     private static final String JOB = "once-per-cluster:";
 
-    private static final String SWITCH =
-            "set distributed-supervisor.defaults=v0.3 or apply-declarations=true on all nodes";
     private static final String UPDATE = "call supervisor.update(spec), or send the action 'update' to the endpoint";
     private static final String LATE_RUN =
             "When it is declared or switched on again, it runs at once if it has missed a run. ";
@@ -55,7 +53,7 @@ public record DeclarationRules(List<Declarations> nodes, boolean complete, BiPre
             }
         }
         return !current.notes().suspended()
-                && !lacksOrigin(current, wanted, node.applies())
+                && !lacksOrigin(current, wanted)
                 && SpecChanges.differences(current, wanted).isEmpty();
     }
 
@@ -67,10 +65,8 @@ public record DeclarationRules(List<Declarations> nodes, boolean complete, BiPre
         return current.notes().origin() != Origin.CALLER && current.type().equals(template.type());
     }
 
-    /** There can be very many children of a template, so their records are rewritten only if that has a use. */
-    private static boolean lacksOrigin(StoredSpec current, StoredSpec wanted, boolean applies) {
-        Origin origin = wanted.notes().origin();
-        return current.notes().origin() != origin && (applies || origin == Origin.DECLARATION);
+    private static boolean lacksOrigin(StoredSpec current, StoredSpec wanted) {
+        return current.notes().origin() != wanted.notes().origin();
     }
 
     public Verdict about(StoredSpec current) {
@@ -115,8 +111,6 @@ public record DeclarationRules(List<Declarations> nodes, boolean complete, BiPre
         String advice;
         if (template && current.notes().origin() == Origin.UNKNOWN && SpecChanges.needsStop(current, wanted)) {
             advice = "Its args may be its own. To keep or replace them, " + UPDATE;
-        } else if (!applies()) {
-            advice = "To apply the change and keep the state, " + UPDATE + ", or " + SWITCH;
         } else if (!agreeOn(wanted)) {
             advice = "It is updated once all nodes declare the same. Finish the deployment, or " + UPDATE;
         } else {
@@ -130,7 +124,7 @@ public record DeclarationRules(List<Declarations> nodes, boolean complete, BiPre
 
     /** Keeps the settings, but notes their origin and ends a suspension. Null when neither is needed. */
     private @Nullable StoredSpec noted(StoredSpec current, StoredSpec wanted) {
-        if (complete && lacksOrigin(current, wanted, applies())) {
+        if (complete && lacksOrigin(current, wanted)) {
             return current.with(new SpecNotes(
                     wanted.notes().origin(),
                     SpecChanges.comparedPin(current, wanted),
@@ -139,10 +133,6 @@ public record DeclarationRules(List<Declarations> nodes, boolean complete, BiPre
                     current.notes().expireMillis()));
         }
         return current.notes().suspended() ? current.suspended(false) : null;
-    }
-
-    private boolean applies() {
-        return !nodes.isEmpty() && nodes.stream().allMatch(Declarations::applies);
     }
 
     /** A node that has neither the name nor the type belongs to another application, and has no say. */
@@ -171,16 +161,9 @@ public record DeclarationRules(List<Declarations> nodes, boolean complete, BiPre
                             "is no longer declared, and was stopped",
                             (job ? LATE_RUN : "It continues with its state when it is declared again. ") + ways));
         }
-        if (!complete) {
+        if (!complete || nodes.isEmpty()) {
             return Verdict.NOTHING; // the node that has not answered may declare it
         }
-        return applies()
-                ? new Verdict(current.suspended(true), null)
-                : new Verdict(
-                        null,
-                        new SpecDifference(
-                                current.name(),
-                                "is no longer declared",
-                                job ? ways : "To stop it and keep its state, " + SWITCH + ". " + ways));
+        return new Verdict(current.suspended(true), null);
     }
 }

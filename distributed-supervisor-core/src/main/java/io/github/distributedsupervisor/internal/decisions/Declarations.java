@@ -11,10 +11,8 @@ import org.jspecify.annotations.Nullable;
  * @param children the declared children, by name
  * @param templates the specs of on-demand types, by type
  * @param types the types that the node can run
- * @param applies whether the node lets existing children follow
  */
-public record Declarations(
-        Map<String, StoredSpec> children, Map<String, StoredSpec> templates, Set<String> types, boolean applies) {
+public record Declarations(Map<String, StoredSpec> children, Map<String, StoredSpec> templates, Set<String> types) {
 
     /** The declaration for a name, or else its template; null when there is neither. */
     public @Nullable StoredSpec of(String name) {

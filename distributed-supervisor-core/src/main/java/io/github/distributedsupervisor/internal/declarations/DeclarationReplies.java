@@ -36,7 +36,7 @@ public final class DeclarationReplies {
             for (String type : declarations.types()) {
                 out.writeUTF(type);
             }
-            out.writeBoolean(declarations.applies());
+            out.writeBoolean(true); // nodes of 0.6.0 read here whether this node applies declarations
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -62,7 +62,7 @@ public final class DeclarationReplies {
             for (int left = in.readInt(); left > 0; left--) {
                 types.add(in.readUTF());
             }
-            return new Declarations(children, templates, types, in.readBoolean());
+            return new Declarations(children, templates, types);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

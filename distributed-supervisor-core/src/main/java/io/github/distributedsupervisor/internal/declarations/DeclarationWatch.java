@@ -12,7 +12,6 @@ import io.github.distributedsupervisor.internal.protocol.NodeRequest.Query;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.SpecNotes;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
-import io.github.distributedsupervisor.internal.support.Behaviour;
 import io.github.distributedsupervisor.internal.support.LimitedWarnings;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.operations.SpecDifference;
@@ -101,7 +100,7 @@ public final class DeclarationWatch {
 
     /** Takes part with the current declarations of this node. */
     public void begin() {
-        Declarations declarations = types.declarations(Behaviour.NOW.applyDeclarations());
+        Declarations declarations = types.declarations();
         own = new Own(declarations, DeclarationReplies.of(declarations));
         if (!declarations.children().isEmpty()) {
             thread.execute(() -> dueAtSweep.addAll(declarations.children().keySet()));
@@ -168,7 +167,7 @@ public final class DeclarationWatch {
      * stop of all nodes. Returns null when the child can start at once.
      */
     public @Nullable CompletableFuture<Optional<StoredSpec>> beforeStart(ChildRecord record) {
-        if (!Behaviour.NOW.applyDeclarations() || !record.established() || matches(record)) {
+        if (!record.established() || matches(record)) {
             return null;
         }
         var change = polls.poll().thenApplyAsync(poll -> changeOf(record.spec(), poll), thread);

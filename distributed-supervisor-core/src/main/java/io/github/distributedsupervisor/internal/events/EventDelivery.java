@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.internal.events;
 
-import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.internal.calls.MessageContent;
 import io.github.distributedsupervisor.internal.child.FailedAttempt;
 import io.github.distributedsupervisor.internal.child.ProcessServices;
@@ -210,9 +209,8 @@ final class EventDelivery {
         }
     }
 
-    /** Listeners have no earlier behaviour to keep. */
     private RetryRules rulesFor(StoredMessage event) {
-        return RetryRules.of(event, parts.table(), Defaults.V0_5, parts.time());
+        return RetryRules.of(event, parts.table(), parts.time());
     }
 
     private Result note(StoredMessage event, MessageFailure failure, boolean reports) {

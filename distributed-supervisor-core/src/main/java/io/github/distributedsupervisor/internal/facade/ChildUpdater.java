@@ -82,9 +82,8 @@ record ChildUpdater(
         }
         StoredSpec truth = rules.about(wanted).change();
         if (truth != null && !SpecChanges.differences(wanted, truth).isEmpty()) {
-            throw new IllegalArgumentException(
-                    "child '" + wanted.name()
-                            + "' follows its declaration, which would undo this update. Change the declaration, or set distributed-supervisor.apply-declarations=false");
+            throw new IllegalArgumentException("child '" + wanted.name()
+                    + "' follows its declaration, which would undo this update. Change the declaration instead");
         }
     }
 

@@ -313,7 +313,7 @@ final class DefaultOperations implements SupervisorOperations {
     @Override
     public boolean applyDeclaration(String name) {
         requireNode("apply the declaration of child '" + name + "'");
-        StoredSpec spec = parts.types().declarations(true).of(ChildSpec.checkName(name));
+        StoredSpec spec = parts.types().declarations().of(ChildSpec.checkName(name));
         if (spec == null && record(name).isPresent()) {
             throw new NodeUnavailableException("child '" + name + "' stays as it is: node '"
                     + parts.directory().localNode().name() + "' has no declaration or template for it");

@@ -23,7 +23,7 @@ public final class NodeReset {
     /** Jobs keep their schedules, and other declared children start anew. */
     public static void run(DefaultSupervisor supervisor) {
         DefaultSupervisor.Parts parts = supervisor.parts;
-        Map<Boolean, Map<String, StoredSpec>> byIsJob = parts.types().declarations(false).children().values().stream()
+        Map<Boolean, Map<String, StoredSpec>> byIsJob = parts.types().declarations().children().values().stream()
                 .collect(Collectors.partitioningBy(
                         spec -> parts.types().kindOf(spec.type()) == TypeKind.JOB,
                         Collectors.toMap(StoredSpec::name, spec -> spec)));

@@ -22,7 +22,6 @@ import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.RestartHistory;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
-import io.github.distributedsupervisor.internal.support.Behaviour;
 import io.github.distributedsupervisor.internal.support.FailureText;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.Time;
@@ -95,7 +94,7 @@ final class ChildLife {
         this.owner = owner;
         this.control = parts.threads().control();
         this.time = parts.time();
-        this.restarts = new CrashRestarts(parts.settings().restartBackOff(), Behaviour.NOW.defaults(), time);
+        this.restarts = new CrashRestarts(parts.settings().restartBackOff(), time);
         this.departures = new Departures(time, parts.settings().drainTimeout());
         this.fencing = new Fencing(parts.records(), parts.threads());
         this.abandoned = new AbandonedChildren(events);

@@ -239,12 +239,12 @@ public final class ChildTypes {
         return declared.containsKey(name);
     }
 
-    public Declarations declarations(boolean applies) {
+    public Declarations declarations() {
         Map<String, StoredSpec> templates = new TreeMap<>();
         onDemand.keySet()
                 .forEach(type -> templates.put(
                         type, Objects.requireNonNull(onDemand(type + ":")).named(type)));
-        return new Declarations(declared, templates, known(), applies);
+        return new Declarations(declared, templates, known());
     }
 
     private byte[] encode(String name, List<@Nullable Object> arguments) {

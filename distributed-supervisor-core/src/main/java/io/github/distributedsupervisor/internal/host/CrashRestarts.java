@@ -1,7 +1,6 @@
 package io.github.distributedsupervisor.internal.host;
 
 import io.github.distributedsupervisor.ChildFailure;
-import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.Restart;
 import io.github.distributedsupervisor.RestartBackOff;
 import io.github.distributedsupervisor.RestartIntensity;
@@ -19,10 +18,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides when a child restarts that has crashed or stopped by itself. The delay grows with each crash. A child that
- * restarts too often goes into quarantine. From {@code v0.6} on, the default limit does so only for a state that cannot be
+ * restarts too often goes into quarantine. The default limit does so only for a state that cannot be
  * read, because other causes, such as a provider that is down, end without an operator.
  */
-record CrashRestarts(RestartBackOff backOff, Defaults defaults, Time time) {
+record CrashRestarts(RestartBackOff backOff, Time time) {
 
     /** Slows a child down that sends itself a failing message in {@code onStart}. */
     private static final long SHORTEST_LIFE_MILLIS = 50;
@@ -111,14 +110,12 @@ record CrashRestarts(RestartBackOff backOff, Defaults defaults, Time time) {
             ChildRecord record, boolean isEntity, Life life, @Nullable ChildFailure failure, long ranMillis) {
         RestartIntensity intensity = record.spec().intensity();
         int failures = RestartDelay.failuresAfter(backOff, record.history().failures(), ranMillis);
-        ChildFailure ofStart = life.inStart() && failure != null && defaults.includes(Defaults.V0_6)
-                ? FailedStarts.marked(failure)
-                : null;
+        ChildFailure ofStart = life.inStart() && failure != null ? FailedStarts.marked(failure) : null;
         RestartHistory history = record.history()
                 .restarted(failures, ofStart != null ? ofStart : failure, intensity, time.epochMillis());
         long delay = RestartDelay.millis(backOff, record.name(), failures);
         boolean unreadable = FailedStarts.isUnreadable(failure);
-        boolean endless = defaults.includes(Defaults.V0_6) && intensity.equals(RestartIntensity.DEFAULT) && !unreadable;
+        boolean endless = intensity.equals(RestartIntensity.DEFAULT) && !unreadable;
         if (endangersNodes(failure, history) || (history.exceeds(intensity) && !endless)) {
             return new Decision(history, Next.QUARANTINE, 0, Rollbacks.NONE);
         }

@@ -13,7 +13,7 @@
  * <p>In Erlang's OTP, a supervisor whose children crash too often gives up, and its own supervisor restarts it. There
  * is no higher supervisor here. So each child has its own restart limit, beyond which it is quarantined until a person
  * releases it. With OTP's default limit, a short outage of a database would quarantine every child that uses it. So the
- * default keeps trying: for about eight minutes, and from {@code v0.6} on without an end, unless the state cannot be read.
+ * default keeps trying without an end, unless the state cannot be read.
  *
  * <p>The limit and the number of restarts are in the record, so they survive a move. The random part of a delay is
  * derived from the child's name, so that a simulation can be repeated.

@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.internal.messaging;
 
-import io.github.distributedsupervisor.exception.ChildCallTimeoutException;
 import io.github.distributedsupervisor.exception.InvalidMessageException;
 import io.github.distributedsupervisor.exception.OutcomeUnknownException;
 import io.github.distributedsupervisor.internal.protocol.Reply;
@@ -27,10 +26,7 @@ public final class DroppedCasts {
         String what = cause instanceof InvalidMessageException
                 ? "dropped an invalid message"
                 : cause instanceof OutcomeUnknownException ? "may have dropped a cast" : "dropped a cast";
-        String why = cause instanceof ChildCallTimeoutException
-                ? "it has waited in the mailbox for 30 s. With distributed-supervisor.defaults=v0.3 or expire-casts=false, a cast in a mailbox does not expire"
-                : cause.getMessage();
-        warnings.warn(what + " to child '" + name + "': " + why);
+        warnings.warn(what + " to child '" + name + "': " + cause.getMessage());
     }
 
     public long count() {

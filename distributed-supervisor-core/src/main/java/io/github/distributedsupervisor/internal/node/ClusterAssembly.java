@@ -12,7 +12,6 @@ import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
 import io.github.distributedsupervisor.internal.cluster.NodeEvents;
 import io.github.distributedsupervisor.internal.codec.DefaultCodec;
-import io.github.distributedsupervisor.internal.codec.ValueRules;
 import io.github.distributedsupervisor.internal.history.FlightRecorder;
 import io.github.distributedsupervisor.internal.messaging.Channels;
 import io.github.distributedsupervisor.internal.records.MapAccess;
@@ -93,7 +92,7 @@ record ClusterAssembly(
         NodeContext context =
                 new NodeContext(hazelcast, directory, records, transport, threads, guard, base.time(), settings);
         if (plan.codec() instanceof DefaultCodec own) { // the builder has created it, before there was a node
-            own.follow(ValueRules.ofNode(settings, base.time(), events));
+            own.limitTo(settings.sizeLimits());
             own.writesNewestWhen(directory::allReadNewestFormat);
         }
         return new ClusterAssembly(context, records, transport, events, recorder);

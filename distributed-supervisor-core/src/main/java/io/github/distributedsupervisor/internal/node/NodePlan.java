@@ -7,8 +7,6 @@ import io.github.distributedsupervisor.SupervisorListener;
 import io.github.distributedsupervisor.internal.calls.CallRules;
 import io.github.distributedsupervisor.internal.child.Observing;
 import io.github.distributedsupervisor.internal.cluster.ClusterTime;
-import io.github.distributedsupervisor.internal.codec.DefaultCodec;
-import io.github.distributedsupervisor.internal.codec.ValueRules;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
 import io.github.distributedsupervisor.internal.store.ClusterDatabase;
 import io.github.distributedsupervisor.internal.store.StoreClock;
@@ -68,9 +66,6 @@ public record NodePlan(
     }
 
     ChildTypes types() {
-        if (codec instanceof DefaultCodec own) { // for the arguments of templates, until there are listeners
-            own.follow(ValueRules.standalone());
-        }
         return new ChildTypes(factories, onDemand, codec, settings.sizeLimits(), settings.restartIntensity());
     }
 

@@ -1,11 +1,9 @@
 package io.github.distributedsupervisor.internal.outbox;
 
-import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.internal.calls.MessageContent;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
-import io.github.distributedsupervisor.internal.support.Behaviour;
 import io.github.distributedsupervisor.internal.support.Timer;
 import io.github.distributedsupervisor.internal.transactions.DurableListener;
 import io.github.distributedsupervisor.internal.transactions.MessageFailure;
@@ -19,10 +17,6 @@ import io.github.distributedsupervisor.operations.FailedMessage;
  * @param blocking runs short statements about single receivers
  */
 public record MessageParts(NodeContext context, MessageTable table, ChildHost host, ChildTypes types, Timer blocking) {
-
-    Defaults defaults() {
-        return Behaviour.NOW.defaults();
-    }
 
     /** Runs user code. */
     public FailedMessage describe(StoredMessage message, MessageFailure failure) {

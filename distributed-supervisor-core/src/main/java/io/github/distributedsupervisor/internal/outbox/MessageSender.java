@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.internal.outbox;
 
-import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.DurableMessages;
 import io.github.distributedsupervisor.EntityName;
 import io.github.distributedsupervisor.Stateful;
@@ -19,7 +18,6 @@ import io.github.distributedsupervisor.internal.host.HostedChild;
 import io.github.distributedsupervisor.internal.messaging.Messenger;
 import io.github.distributedsupervisor.internal.protocol.Envelope;
 import io.github.distributedsupervisor.internal.protocol.Payload;
-import io.github.distributedsupervisor.internal.support.Behaviour;
 import io.github.distributedsupervisor.internal.support.CurrentChild;
 import io.github.distributedsupervisor.internal.support.CurrentChild.InTransaction;
 import io.github.distributedsupervisor.internal.support.DurableCodec;
@@ -134,8 +132,7 @@ public record MessageSender(SendingNode parts, Duration delay) implements Durabl
     @Override
     public void checkEvents(String listener, Method method) {
         if (parts.types().codec() instanceof DurableCodec codec) {
-            codec.checkEvent(
-                    method.getGenericParameterTypes()[0], describeListener(listener), Behaviour.NOW.defaults());
+            codec.checkEvent(method.getGenericParameterTypes()[0]);
         }
     }
 
@@ -202,8 +199,7 @@ public record MessageSender(SendingNode parts, Duration delay) implements Durabl
 
     /** See {@link MessageContent#onlyFor()}. */
     private @Nullable UUID onlyFor(String receiver, boolean creates) {
-        boolean endsWithSender =
-                receiver.equals(CurrentChild.name()) && Behaviour.NOW.defaults().includes(Defaults.V0_5);
+        boolean endsWithSender = receiver.equals(CurrentChild.name());
         HostedChild self = endsWithSender ? parts.find(receiver) : null;
         if (creates && self == null) {
             return null;
@@ -284,7 +280,6 @@ public record MessageSender(SendingNode parts, Duration delay) implements Durabl
     private byte[] encode(String receiver, Method method, @Nullable Object[] arguments) {
         String type = MessageTable.typeOf(receiver);
         DurableListener listener = parts.types().listenerOf(type);
-        String target = listener == null ? "child '" + receiver + "'" : describeListener(type);
         List<Class<?>> ownClasses = new ArrayList<>(List.of(method.getDeclaringClass()));
         if (listener == null) {
             parts.types().classOf(type).ifPresent(ownClasses::add);
@@ -295,7 +290,7 @@ public record MessageSender(SendingNode parts, Duration delay) implements Durabl
         byte[] encoded;
         try {
             encoded = parts.types().codec() instanceof DurableCodec codec
-                    ? codec.encodeDurable(arguments, target, ownClasses, Behaviour.NOW.defaults())
+                    ? codec.encodeDurable(arguments, ownClasses)
                     : parts.types().codec().encode(arguments);
             if (arguments.length > 0) {
                 parts.types().codec().decode(encoded); // it is kept, so it must be readable
@@ -304,6 +299,7 @@ public record MessageSender(SendingNode parts, Duration delay) implements Durabl
             throw e;
         } catch (InvalidMessageException e) {
             String what = listener == null ? "an argument of " + ChildMethods.signatureOf(method) : "the event";
+            String target = listener == null ? "child '" + receiver + "'" : describeListener(type);
             throw new InvalidMessageException(what + " cannot be sent to " + target + ": " + e.getMessage(), e);
         }
         return parts.settings().sizeLimits().checkMessage("the arguments", receiver, encoded);

@@ -98,8 +98,7 @@ final class Undelivered {
                 .filter(first -> !first.holdsBack(time.epochMillis()))
                 .ifPresent(first -> parts.fail(
                         first,
-                        RetryRules.of(first, parts.table(), parts.defaults(), time)
-                                .unreached(cause),
+                        RetryRules.of(first, parts.table(), time).unreached(cause),
                         MessageTable.ANY_INCARNATION));
     }
 }

@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.internal.outbox;
 
-import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.internal.calls.MessageContent;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Outcome;
@@ -77,9 +76,6 @@ public final class WaitingMessages {
      * that too. What it has sent to itself is deleted afterwards, which may fail, because no other child accepts such a message.
      */
     public CompletableFuture<Outcome> end(ChildRecord child, Supplier<CompletableFuture<Outcome>> tombstone) {
-        if (!parts.defaults().includes(Defaults.V0_5)) {
-            return tombstone.get();
-        }
         return setAside(child)
                 .thenComposeAsync(ready -> tombstone.get(), Runnable::run)
                 .thenApplyAsync(
@@ -123,8 +119,7 @@ public final class WaitingMessages {
     }
 
     private void setAside(StoredMessage message, ChildRecord child) {
-        RetryRules rules = RetryRules.of(
-                message, parts.table(), parts.defaults(), parts.context().time());
+        RetryRules rules = RetryRules.of(message, parts.table(), parts.context().time());
         if (MessageContent.isToItself(message)) {
             parts.table().fail(message, rules.receiverEnded(), child.incarnation());
         } else if (!rules.outlivesItsReceiver()) {

@@ -24,7 +24,7 @@ import org.slf4j.Logger;
 
 /**
  * The state of a child, in the format in which its record stores it: the version as an int, then the encoded state. A
- * record can also hold the last state of another version, so that nodes with that version can continue from it. The
+ * record can also hold the last state of another version, from which no child continues. The
  * format is then {@link #TWO}, the length of the newest state, the newest state, the other state.
  *
  * @param newest the state that was captured last
@@ -97,18 +97,12 @@ public record CapturedState(byte[] newest, byte @Nullable [] other) {
     }
 
     /**
-     * What to save beside the states of this version; null when there was no other version. A durable child never goes back
-     * to an older state, so it keeps only that state's version. This still tells a node after a rollback to refuse a newer
-     * state that does not fit its classes, instead of passing it to {@code upgradeState}.
+     * What to save beside the states of this version; null when there was no other version. A durable child keeps only that
+     * state's version.
      */
     public byte @Nullable [] otherThan(int version, boolean durable) {
         byte[] state = versionOf(newest) == version ? other : newest;
         return state != null && durable ? Arrays.copyOf(state, Integer.BYTES) : state;
-    }
-
-    /** The other state, unless only its version was kept. */
-    public byte @Nullable [] fallback() {
-        return other != null && other.length > Integer.BYTES ? other : null;
     }
 
     public static int versionOf(byte[] state) {

@@ -1,12 +1,8 @@
 package io.github.distributedsupervisor.internal.state;
 
-import io.github.distributedsupervisor.Defaults;
-import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.spi.MessageCodec;
 import java.util.Objects;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
 
 /**
  * Holds the state of an {@code EntityChild}. It refuses access before the restore, and shares the state with no other
@@ -16,15 +12,7 @@ import org.slf4j.Logger;
  */
 public final class EntityState<S> {
 
-    private static final Logger LOG = LogText.logger(EntityState.class);
     private static final ThreadLocal<@Nullable Creation> CREATION = new ThreadLocal<>();
-
-    private static final ClassValue<AtomicBoolean> WARNED = new ClassValue<>() {
-        @Override
-        protected AtomicBoolean computeValue(Class<?> type) {
-            return new AtomicBoolean();
-        }
-    };
 
     private final @Nullable Creation creation = CREATION.get();
     private final Class<?> entity;
@@ -39,15 +27,13 @@ public final class EntityState<S> {
     public static final class Creation {
 
         private final MessageCodec codec;
-        private final Defaults defaults;
         private final Runnable checkThread;
         private boolean ended;
         private @Nullable IllegalStateException refusal;
 
-        private Creation(MessageCodec codec, Defaults defaults, Runnable checkThread) {
+        private Creation(MessageCodec codec, Runnable checkThread) {
             this.checkThread = checkThread;
             this.codec = codec;
-            this.defaults = defaults;
         }
 
         /** Returns the refusal behind a failed creation, if any, because Spring's exceptions leave out its text. */
@@ -66,8 +52,8 @@ public final class EntityState<S> {
         this.initial = initial;
     }
 
-    public static Creation beginCreation(MessageCodec codec, Defaults defaults, Runnable checkThread) {
-        Creation begun = new Creation(codec, defaults, checkThread);
+    public static Creation beginCreation(MessageCodec codec, Runnable checkThread) {
+        Creation begun = new Creation(codec, checkThread);
         CREATION.set(begun);
         return begun;
     }
@@ -78,13 +64,8 @@ public final class EntityState<S> {
             String problem = entity.getName() + " calls state() in its constructor, a field initializer or"
                     + " @PostConstruct. The saved state replaces that object afterwards, so changes to it are lost."
                     + " Call state() from onStart on, and pass the initial state to super(...) or setState(...)";
-            if (creation.defaults.includes(Defaults.V0_6)) {
-                creation.refusal = new IllegalStateException(problem);
-                throw creation.refusal;
-            }
-            if (!WARNED.get(entity).getAndSet(true)) {
-                LOG.warn("{}. 'defaults: v0.6' refuses this.", problem);
-            }
+            creation.refusal = new IllegalStateException(problem);
+            throw creation.refusal;
         }
         checkThread();
         return capture();

@@ -17,12 +17,12 @@ public record MessagePolicy(
 
     private static final Duration YEAR = Duration.ofDays(366);
 
-    /** The default from {@code v0.6} on. With the usual delays, these attempts take more than a day. */
+    /** With the usual delays, these attempts take more than a day. */
     public static final int ATTEMPTS_FOR_A_DAY = 400;
 
-    /** The defaults of the starter up to {@code v0.5}. */
+    /** The defaults. */
     public static final MessagePolicy USUAL =
-            new MessagePolicy(32, 10, Duration.ofSeconds(1), Duration.ofMinutes(5), Duration.ofDays(7));
+            new MessagePolicy(32, ATTEMPTS_FOR_A_DAY, Duration.ofSeconds(1), Duration.ofMinutes(5), Duration.ofDays(7));
 
     /** What the properties of one type change. */
     public record Overrides(

@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.internal.transactions;
 
-import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.internal.support.Time;
 import java.time.Duration;
 import java.time.Instant;
@@ -13,11 +12,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides when a failed message is tried again, and when it is a dead letter. Pure functions. The row has a column only for the
- * attempts. The other counts begin the text of its failure, where operators and earlier releases can read them.
+ * attempts. The other counts begin the text of its failure, where operators can read them.
  *
  * @param now in epoch millis
  */
-public record RetryRules(StoredMessage message, MessagePolicy policy, Defaults defaults, long now) {
+public record RetryRules(StoredMessage message, MessagePolicy policy, long now) {
 
     /** After so many nodes have failed during its attempts, a message is a dead letter. */
     public static final int MOST_LOSSES = 3;
@@ -45,9 +44,9 @@ public record RetryRules(StoredMessage message, MessagePolicy policy, Defaults d
     private static final Pattern LOSSES =
             Pattern.compile("its node has failed (\\d) of \\d times(" + UNDER_WAY + ")?: ");
 
-    public static RetryRules of(StoredMessage message, MessageTable table, Defaults defaults, Time time) {
+    public static RetryRules of(StoredMessage message, MessageTable table, Time time) {
         return new RetryRules(
-                message, table.policies().of(MessageTable.typeOf(message.receiver())), defaults, time.epochMillis());
+                message, table.policies().of(MessageTable.typeOf(message.receiver())), time.epochMillis());
     }
 
     /** Its method or its commit has failed. */
@@ -57,9 +56,6 @@ public record RetryRules(StoredMessage message, MessagePolicy policy, Defaults d
 
     /** Its method has asked for a retry, which says that the message itself is sound. */
     public MessageFailure retryLater(String cause, @Nullable Duration asked) {
-        if (!defaults.includes(Defaults.V0_5)) {
-            return asked == null ? crashed(cause) : attempt(asked.toMillis(), cause);
-        }
         Streak streak = streak();
         boolean over =
                 now - streak.since().toEpochMilli() >= policy.retryLaterLimit().toMillis();
@@ -75,7 +71,7 @@ public record RetryRules(StoredMessage message, MessagePolicy policy, Defaults d
     public MessageFailure failedTransiently(String cause, boolean cheap) {
         Streak streak = streak();
         int counted = streak.failures() - (cheap ? RETRIED_AT_ONCE : 0);
-        return counted > 0 && defaults.includes(Defaults.V0_5)
+        return counted > 0
                 ? attempt(delayAfter(counted), streak.before(cause))
                 : free(delayAfter(counted), streak.before(cause));
     }
@@ -103,8 +99,7 @@ public record RetryRules(StoredMessage message, MessagePolicy policy, Defaults d
     /** Whether this failed message is probably sound, and so goes to the next child with its receiver's name like the others. */
     public boolean outlivesItsReceiver() {
         MessageFailure last = Objects.requireNonNull(message.failure());
-        return defaults.includes(Defaults.V0_6)
-                && last.retryAt() != MessageFailure.NEVER
+        return last.retryAt() != MessageFailure.NEVER
                 && last.attempts() <= EXCUSED_ATTEMPTS
                 && last.cause().startsWith(counts() + ITS_RECEIVER);
     }

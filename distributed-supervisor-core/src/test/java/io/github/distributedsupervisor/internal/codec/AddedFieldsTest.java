@@ -48,7 +48,7 @@ class AddedFieldsTest {
             })
     void computedFieldFollowsTheSavedValues(String today) {
         for (String names : List.of("-parameters", "-g:none")) {
-            assertThat(next(today, "-proc:none", names).strictCodec().decode(saved))
+            assertThat(next(today, "-proc:none", names).codec().decode(saved))
                     .as(names)
                     .extracting("name", "country", "log", "currency")
                     .containsExactly("Ada", "DE", List.of("made"), "EUR");
@@ -60,7 +60,7 @@ class AddedFieldsTest {
         DefaultCodec codec = next(
                         "static class A { FIELDS final UUID id = UUID.randomUUID(); A(String name) { this.name = name; } }",
                         "-proc:none")
-                .strictCodec();
+                .codec();
 
         assertThat(List.of(codec.decode(saved), codec.decode(saved)))
                 .extracting("id")
@@ -76,7 +76,7 @@ class AddedFieldsTest {
                 "-processor",
                 "lombok.launch.AnnotationProcessorHider$AnnotationProcessor");
 
-        assertThat(next.strictCodec().decode(saved)).extracting("name", "limit").containsExactly("Ada", 50);
+        assertThat(next.codec().decode(saved)).extracting("name", "limit").containsExactly("Ada", 50);
     }
 
     @Test
@@ -89,17 +89,13 @@ class AddedFieldsTest {
     }
 
     @Test
-    void madeUpArgumentsAreReportedAndNeverUsedInStrictMode() {
+    void noConstructorIsCalledWithMadeUpArguments() {
         String today =
                 "static int calls; static int calls() { return calls; } static class A { FIELDS int limit = 50; A(long seed) { calls++; } }";
-        Versions lenient = next(today, "-proc:none");
-        Versions strict = next(today, "-proc:none");
+        Versions version = next(today, "-proc:none");
 
-        assertThat(lenient.codec().decode(saved)).extracting("limit").isEqualTo(50);
-        assertThat(lenient.reported()).singleElement().asString().contains("'limit'", "made-up");
-        assertThatThrownBy(() -> strict.strictCodec().decode(saved))
-                .hasMessageContainingAll("'limit'", "Add a constructor");
-        assertThat(strict.<Integer>get("calls")).isZero();
+        assertThatThrownBy(() -> version.codec().decode(saved)).hasMessageContainingAll("'limit'", "Add a constructor");
+        assertThat(version.<Integer>get("calls")).isZero();
     }
 
     @ParameterizedTest
@@ -109,8 +105,8 @@ class AddedFieldsTest {
                 "static class A { FIELDS long bonus; A(String name) { this.name = name; } }",
                 "static class A { FIELDS long bonus; A(String name, long bonus) { this.name = name; this.bonus = bonus; } }"
             })
-    void fieldWithoutInitialValueIsZeroInStrictModeToo(String today) {
-        assertThat(next(today, "-proc:none").strictCodec().decode(saved))
+    void fieldWithoutInitialValueIsZero(String today) {
+        assertThat(next(today, "-proc:none").codec().decode(saved))
                 .extracting("bonus")
                 .isEqualTo(0L);
     }
@@ -125,9 +121,8 @@ class AddedFieldsTest {
         Versions plain = next(classes.replace("NEW", "int limit = 50; Line() {}"), "-proc:none");
         Versions without = next(classes.replace("NEW", "int limit = 50;"), "-proc:none");
 
-        assertThat(plain.strictCodec().decode(bytes)).usingRecursiveComparison().isEqualTo(plain.get("value"));
-        assertThatThrownBy(() -> without.strictCodec().decode(bytes))
-                .hasMessageContaining("constructor without parameters");
+        assertThat(plain.codec().decode(bytes)).usingRecursiveComparison().isEqualTo(plain.get("value"));
+        assertThatThrownBy(() -> without.codec().decode(bytes)).hasMessageContaining("constructor without parameters");
     }
 
     @ParameterizedTest
@@ -137,7 +132,7 @@ class AddedFieldsTest {
                 "static class A { FIELDS Object view; A(List<String> log) { this.log = log; view = " + value + "; } }",
                 "-proc:none");
 
-        assertThatThrownBy(() -> next.strictCodec().decode(saved)).hasMessageContaining("'view'");
+        assertThatThrownBy(() -> next.codec().decode(saved)).hasMessageContaining("'view'");
     }
 
     @Test
@@ -148,7 +143,7 @@ class AddedFieldsTest {
                         + " static Object value() { return Collections.nCopies(100, new Catalog()).stream().map(Line::new).toList(); }";
         Versions next = next(classes.replace("NEW", "int limit = 50;"), "-proc:none");
 
-        List<?> lines = (List<?>) next.strictCodec()
+        List<?> lines = (List<?>) next.codec()
                 .decode(next(classes.replace("NEW", ""), "-proc:none").write());
 
         assertThat(lines).extracting("limit").containsOnly(50);

@@ -65,7 +65,7 @@ class AdviceTest {
 
         assertThat(message).contains("add the line shop.App$A#cents=<");
         assertThat(Versions.compile(directory, next, "shop.App$A#cents=amount")
-                        .strictCodec()
+                        .codec()
                         .decode(bytes))
                 .hasToString("A[amount=5]");
     }

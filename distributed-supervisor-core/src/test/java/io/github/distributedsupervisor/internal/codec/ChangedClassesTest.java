@@ -273,10 +273,8 @@ class ChangedClassesTest {
         Versions next =
                 version("record P(int n) {} static class A { long cents; long limit; A(" + constructor + "} }", "null");
 
-        assertThat(next.codec().decode(version(CENTS, "new A()").write()))
-                .extracting("cents", "limit")
-                .containsExactly(500L, 0L);
-        assertThat(next.reported()).singleElement().asString().contains("shop.App$A", "'limit'");
+        assertThatThrownBy(() -> next.codec().decode(version(CENTS, "new A()").write()))
+                .hasMessageContainingAll("shop.App$A", "'limit'");
     }
 
     /** The classes are public, because the earlier format fails on others in a class loader like this one. */

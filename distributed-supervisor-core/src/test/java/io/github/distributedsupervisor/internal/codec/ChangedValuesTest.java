@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import io.github.distributedsupervisor.exception.InvalidMessageException;
-import io.github.distributedsupervisor.internal.support.SizeLimits;
 import java.io.Externalizable;
 import java.io.IOException;
 import java.io.ObjectInput;
@@ -44,15 +43,18 @@ class ChangedValuesTest {
 
     private static final int SEEDS = Integer.getInteger("codec.seeds", 1_000);
 
-    private final List<String> reported = new ArrayList<>();
-    private final DefaultCodec lenient = codec(false);
-    private final DefaultCodec strict = codec(true);
+    private final DefaultCodec codec = newCodec();
 
-    private DefaultCodec codec(boolean refuses) {
-        DefaultCodec codec =
-                new DefaultCodec(getClass().getClassLoader(), Set.of(getClass().getPackageName()));
-        codec.follow(new ValueRules(refuses, SizeLimits.NONE, (type, why) -> reported.add(why)));
-        return codec;
+    private DefaultCodec newCodec() {
+        return new DefaultCodec(getClass().getClassLoader(), Set.of(getClass().getPackageName()));
+    }
+
+    /** A copy that the codec makes without refusing any change. */
+    private Object uncheckedCopyOf(Object value) {
+        return new GraphCodec(
+                        getClass().getClassLoader(),
+                        AllowedTypes.ofFormat7(Set.of(getClass().getPackageName())))
+                .of(value);
     }
 
     record Comment(String html) {
@@ -252,21 +254,20 @@ class ChangedValuesTest {
 
     @ParameterizedTest
     @MethodSource("changing")
-    void changeIsReportedOrRefused(Object value, String cause) {
-        assertThat(lenient.decode(lenient.encode(value))).isNotNull();
-        assertThatThrownBy(() -> strict.encode(value))
+    void changeIsRefused(Object value, String cause) {
+        assertThatThrownBy(() -> codec.encode(value))
                 .isInstanceOf(InvalidMessageException.class)
-                .hasMessageContaining(cause);
-        assertThat(reported).singleElement().asString().contains(cause).doesNotContain("secret");
+                .hasMessageContaining(cause)
+                .hasMessageNotContaining("secret");
     }
 
     record Post(Comment comment) {}
 
     @Test
     void messageForTheSameNodeIsCheckedToo() {
-        strict.check(new Post(new Comment("plain")));
+        codec.check(new Post(new Comment("plain")));
 
-        assertThatThrownBy(() -> strict.check(new Post(new Comment("&")))).hasMessageContaining("'html'");
+        assertThatThrownBy(() -> codec.check(new Post(new Comment("&")))).hasMessageContaining("'html'");
     }
 
     record Sealed(String text) {
@@ -279,11 +280,8 @@ class ChangedValuesTest {
     }
 
     @Test
-    void messageThatWorksOnlyOnTheSameNodeIsRefusedOnlyInStrictMode() {
-        lenient.check(new Sealed("a"));
-
-        assertThat(reported).singleElement().asString().contains("Sealed", "another node");
-        assertThatThrownBy(() -> strict.check(new Sealed("a"))).hasMessageContaining("sealed already");
+    void messageThatWorksOnlyOnTheSameNodeIsRefused() {
+        assertThatThrownBy(() -> codec.check(new Sealed("a"))).hasMessageContaining("sealed already");
     }
 
     /** Its constructor stands for another thread that counts between the writing and the comparison. */
@@ -296,15 +294,14 @@ class ChangedValuesTest {
     }
 
     @Test
-    void valueThatChangesWhileItIsWrittenIsOnlyReported() {
-        assertThat(strict.encode(List.of(Busy.COUNTER, new Busy(List.of())))).isNotEmpty();
-        assertThat(reported).singleElement().asString().contains("other thread");
+    void valueThatChangesWhileItIsWrittenIsAccepted() {
+        assertThat(codec.encode(List.of(Busy.COUNTER, new Busy(List.of())))).isNotEmpty();
     }
 
     private Object afterThreeTrips(Object value) {
         Object copy = value;
         for (int i = 0; i < 3; i++) {
-            copy = strict.decode(strict.encode(copy));
+            copy = codec.decode(codec.encode(copy));
         }
         return copy;
     }
@@ -330,11 +327,12 @@ class ChangedValuesTest {
     void nodeThatHasReadAValueWritesItLikeAnyOther() {
         Defaults defaults = new Defaults();
         defaults.setProperty("mode", "usual");
-        byte[] first = strict.encode(defaults);
+        DefaultCodec other = newCodec();
+        byte[] first = codec.encode(defaults);
 
-        byte[] second = lenient.encode(lenient.decode(first));
+        byte[] second = other.encode(other.decode(first));
 
-        assertThat(codec(true).decode(second)).isEqualTo(defaults);
+        assertThat(newCodec().decode(second)).isEqualTo(defaults);
         assertThat(second).isEqualTo(first);
     }
 
@@ -350,7 +348,7 @@ class ChangedValuesTest {
     }
 
     @Test
-    void valuesOfTheJdkAreNeverReported() throws IOException {
+    void valuesOfTheJdkAreNeverRefused() throws IOException {
         List<Object> values = new ArrayList<>(JdkValuesTest.values());
         JdkValuesTest.holders().forEach(values::add);
         JdkValuesTest.collections().forEach(make -> values.add(make.apply(List.of(3, 100, 2))));
@@ -360,9 +358,7 @@ class ChangedValuesTest {
             values.add(new HashMap<>(map).entrySet());
         }
 
-        values.forEach(value -> lenient.encode(new Copying(List.of(value), Set.of(value))));
-
-        assertThat(reported).isEmpty();
+        assertThat(values).allSatisfy(value -> codec.encode(new Copying(List.of(value), Set.of(value))));
     }
 
     @Test
@@ -385,7 +381,7 @@ class ChangedValuesTest {
         assertThat(List.of(Comment.class, Swapping.class, Appending.class)).noneMatch(RecordConstructors::onlyAssigns);
     }
 
-    /** A value is refused exactly if the lenient codec changes it, as {@link #textOf} shows without the codec's help. */
+    /** A value is refused exactly if an unchecked copy differs from it, as {@link #textOf} shows without the codec's help. */
     @Test
     void generatedValueIsEqualAfterThreeTripsOrRefused() throws IOException {
         List<Object> leaves = JdkValuesTest.values();
@@ -399,7 +395,7 @@ class ChangedValuesTest {
                 if (!e.getMessage()
                         .contains("messages cannot contain")) { // a subclass of a collection takes fewer values
                     refused++;
-                    assertThat(textOf(lenient.decode(lenient.encode(value))))
+                    assertThat(textOf(uncheckedCopyOf(value)))
                             .as("seed %d: %s", seed, e)
                             .isNotEqualTo(before);
                 }

@@ -7,9 +7,6 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 import io.github.distributedsupervisor.SavedObject;
 import io.github.distributedsupervisor.exception.InvalidMessageException;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -45,17 +42,15 @@ class DroppedFieldsTest {
 
     @ParameterizedTest
     @MethodSource("drops")
-    void isReportedOrRefusedUnlessDeclared(String before, String after) {
+    void isRefusedUnlessDeclared(String before, String after) {
         byte[] bytes = version(before, "new A()").write();
         Versions next = version(after.replace("REMOVED", ""), "null");
 
-        assertThat(next.codec().decode(bytes)).isNotNull();
-        assertThat(next.reported()).singleElement().asString().contains("shop.App$", "@RemovedFields(\"cents\")");
-        assertThatThrownBy(() -> next.strictCodec().decode(bytes))
+        assertThatThrownBy(() -> next.codec().decode(bytes))
                 .isInstanceOf(InvalidMessageException.class)
-                .hasMessageContaining("'cents'");
+                .hasMessageContainingAll("'cents'", "shop.App$", "@RemovedFields(\"cents\")");
         assertThat(version(after.replace("REMOVED", "@RemovedFields(\"cents\")"), "null")
-                        .strictCodec()
+                        .codec()
                         .decode(bytes))
                 .isNotNull();
     }
@@ -64,18 +59,18 @@ class DroppedFieldsTest {
     void emptyFieldCountsOnlyInAState() {
         byte[] bytes = version("record A(int n, long bonus, String note, boolean on) {}", "new A(1, 0, null, false)")
                 .write();
-        DefaultCodec old = version("record A(int n) {}", "null").strictCodec();
+        DefaultCodec old = version("record A(int n) {}", "null").codec();
 
         assertThat(old.decode(bytes)).hasToString("A[n=1]");
         assertThat(old.decodeLeniently(bytes, Object.class).problem()).contains("'bonus'");
     }
 
     @Test
-    void strictModeKeepsTheValueForUpgradeState() {
+    void theValueIsKeptForUpgradeState() {
         byte[] bytes = version("record A(long cents) {}", "new A(500)").write();
 
         Object read = version("record A(Object amount) {}", "null")
-                .strictCodec()
+                .codec()
                 .decodeLeniently(bytes, Object.class)
                 .value();
 
@@ -88,10 +83,7 @@ class DroppedFieldsTest {
         old.codec().writesNewestWhen(() -> false);
         Versions next = version("public static class A { int n; }", "null");
 
-        next.codec().decode(old.write());
-
-        assertThat(next.reported()).singleElement().asString().contains("'cents'");
-        assertThatThrownBy(() -> next.strictCodec().decode(old.write())).hasMessageContaining("'cents'");
+        assertThatThrownBy(() -> next.codec().decode(old.write())).hasMessageContaining("'cents'");
     }
 
     @Test
@@ -103,19 +95,6 @@ class DroppedFieldsTest {
         Versions next =
                 version("static class B extends ArrayList<String> { long cents; } static class A extends B {}", "null");
 
-        assertThatThrownBy(() -> next.strictCodec().decode(bytes)).hasMessageContainingAll("'cents'", "move it back");
-    }
-
-    @Test
-    void eachCauseIsReportedOnceInTenMinutes() {
-        AtomicLong now = new AtomicLong();
-        List<String> events = new ArrayList<>();
-        ChangeWarnings warnings = new ChangeWarnings(now::get, (type, why) -> events.add(why));
-
-        List.of("a", "b", "a").forEach(why -> warnings.accept("A", why));
-        now.set(ChangeWarnings.REPEAT_MILLIS);
-        warnings.accept("A", "b");
-
-        assertThat(events).containsExactly("a", "b", "b");
+        assertThatThrownBy(() -> next.codec().decode(bytes)).hasMessageContainingAll("'cents'", "move it back");
     }
 }

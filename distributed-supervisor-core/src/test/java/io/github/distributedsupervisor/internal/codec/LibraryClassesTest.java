@@ -49,10 +49,8 @@ class LibraryClassesTest {
         return Versions.compile(directory, classes + " static Object value() { return " + value + "; }", renames);
     }
 
-    private static DefaultCodec strict(String... packages) {
-        DefaultCodec codec = new DefaultCodec(LibraryClassesTest.class.getClassLoader(), Set.of(packages));
-        codec.follow(ValueRules.standalone(true));
-        return codec;
+    private static DefaultCodec codecFor(String... packages) {
+        return new DefaultCodec(LibraryClassesTest.class.getClassLoader(), Set.of(packages));
     }
 
     static List<Object> values() {
@@ -119,8 +117,8 @@ class LibraryClassesTest {
     }
 
     @Test
-    void arriveEqualInStrictMode() {
-        DefaultCodec codec = strict("com.fasterxml.jackson", "tools.jackson", "com.google", "org.springframework");
+    void arriveEqual() {
+        DefaultCodec codec = codecFor("com.fasterxml.jackson", "tools.jackson", "com.google", "org.springframework");
 
         assertThat(values())
                 .allSatisfy(value -> assertThat(codec.decode(codec.encode(codec.decode(codec.encode(value)))))
@@ -133,11 +131,11 @@ class LibraryClassesTest {
     void adviceForAMediaTypeLeadsToSuccess() {
         Upload type = new Upload(MediaType.parseMediaType("text/plain;charset=UTF-8"));
         String own = getClass().getPackageName();
-        DefaultCodec advised = strict(own, "org.springframework.http", "org.springframework.util");
+        DefaultCodec advised = codecFor(own, "org.springframework.http", "org.springframework.util");
 
-        assertThatThrownBy(() -> strict(own).encode(type))
+        assertThatThrownBy(() -> codecFor(own).encode(type))
                 .hasMessageContaining("message-packages=org.springframework.http");
-        assertThatThrownBy(() -> strict(own, "org.springframework.http").encode(type))
+        assertThatThrownBy(() -> codecFor(own, "org.springframework.http").encode(type))
                 .hasMessageContaining("message-packages=org.springframework.util")
                 .hasMessageNotContaining("fory");
         assertThat(advised.decode(advised.encode(type))).isEqualTo(type);
@@ -150,7 +148,7 @@ class LibraryClassesTest {
                 .decode(Files.readAllBytes(Path.of("src/test/resources/fixtures/protobuf-4.28.base64")));
 
         var read = (DescriptorProtos.FileDescriptorProto)
-                strict("com.google.protobuf").decode(bytes);
+                codecFor("com.google.protobuf").decode(bytes);
 
         assertThat(read.getName()).isEqualTo("order.proto");
         assertThat(read.getOptionDependencyCount()).isZero();
@@ -180,7 +178,7 @@ class LibraryClassesTest {
                 "shop.App$Old=shop.App$New",
                 "shop.App$S=shop.App$T");
 
-        assertThat(next.strictCodec().decode(bytes)).isEqualTo(next.get("value"));
+        assertThat(next.codec().decode(bytes)).isEqualTo(next.get("value"));
         Files.delete(Path.of(next.loader().getResource(Renames.FILE).toURI()));
         assertThat(new DefaultCodec(next.loader(), Set.of("shop", "com.google")).decode(next.write()))
                 .as("the old names are not written again")
@@ -211,6 +209,6 @@ class LibraryClassesTest {
                 "shop.App$S=shop.App$S2",
                 "shop.App$R=shop.App$R2");
 
-        assertThat(next.strictCodec().decode(bytes)).usingRecursiveComparison().isEqualTo(next.get("value"));
+        assertThat(next.codec().decode(bytes)).usingRecursiveComparison().isEqualTo(next.get("value"));
     }
 }

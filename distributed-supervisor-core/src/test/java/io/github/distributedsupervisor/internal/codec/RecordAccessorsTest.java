@@ -57,15 +57,12 @@ class RecordAccessorsTest {
     @ParameterizedTest
     @MethodSource("records")
     void aCopyIsEqual(Object original) {
-        for (boolean strict : List.of(false, true)) {
-            DefaultCodec codec = new DefaultCodec(
-                    getClass().getClassLoader(), Set.of(getClass().getPackageName()));
-            codec.follow(ValueRules.standalone(strict));
-            codec.check(original);
+        DefaultCodec codec =
+                new DefaultCodec(getClass().getClassLoader(), Set.of(getClass().getPackageName()));
+        codec.check(original);
 
-            assertThat(codec.decode(codec.encode(original))).isEqualTo(original);
-            assertThat(codec.decode(codec.encodeAndReadBack(original, Object.class, bytes -> false)))
-                    .isEqualTo(original);
-        }
+        assertThat(codec.decode(codec.encode(original))).isEqualTo(original);
+        assertThat(codec.decode(codec.encodeAndReadBack(original, Object.class, bytes -> false)))
+                .isEqualTo(original);
     }
 }

@@ -120,9 +120,8 @@ class RemovedClassesTest {
     void opensOnlyWhenTheFieldIsRemoved(String container, String elements) {
         byte[] bytes = bytesOf(container, elements);
 
-        assertThat(removed.strictCodec().decode(bytes)).hasToString("Cart[note=Note[text=kept]]");
-        assertThatThrownBy(() -> undeclared.strictCodec().decode(bytes))
-                .hasMessageContaining("@RemovedFields(\"coupons\")");
+        assertThat(removed.codec().decode(bytes)).hasToString("Cart[note=Note[text=kept]]");
+        assertThatThrownBy(() -> undeclared.codec().decode(bytes)).hasMessageContaining("@RemovedFields(\"coupons\")");
         assertThatThrownBy(() -> kept.codec().decode(bytes))
                 .isInstanceOf(InvalidMessageException.class)
                 .hasMessageContaining(
@@ -135,7 +134,7 @@ class RemovedClassesTest {
 
     @Test
     void comparatorCanBeRemovedToo() {
-        assertThat(removed.strictCodec().decode(before.write())).hasToString("Cart[note=Note[text=kept]]");
+        assertThat(removed.codec().decode(before.write())).hasToString("Cart[note=Note[text=kept]]");
     }
 
     @Test

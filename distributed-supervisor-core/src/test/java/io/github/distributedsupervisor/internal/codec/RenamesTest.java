@@ -44,7 +44,7 @@ class RenamesTest {
     void oldAndNewValuesAreRead(String file) {
         Versions next = version("record New(int n) {}", "new New(2)", file);
 
-        assertThat(next.strictCodec().decode(old())).hasToString("New[n=1]");
+        assertThat(next.codec().decode(old())).hasToString("New[n=1]");
         assertThat(next.codec().decode(next.write())).hasToString("New[n=2]");
     }
 
@@ -87,7 +87,7 @@ class RenamesTest {
     void oldNameThatIsUsedAgainIsNoticedByTheWriter() {
         Versions next = version("record New(int n) {} record Old(int n) {}", "new Old(1)", "shop.App$Old=shop.App$New");
 
-        assertThatThrownBy(() -> next.strictCodec().encode(next.get("value")))
+        assertThatThrownBy(() -> next.codec().encode(next.get("value")))
                 .hasMessageContainingAll("shop.App$New instead of", Renames.FILE);
     }
 
@@ -97,6 +97,6 @@ class RenamesTest {
                 version("record A(int cents, int hash) {}", "new A(500, 7)").write();
         Versions next = version("record A(int amount) {}", "null", "shop.App$A#cents=amount", "shop.App$A#hash=");
 
-        assertThat(next.strictCodec().decode(bytes)).hasToString("A[amount=500]");
+        assertThat(next.codec().decode(bytes)).hasToString("A[amount=500]");
     }
 }

@@ -6,7 +6,6 @@ import io.github.distributedsupervisor.FormerName;
 import io.github.distributedsupervisor.SavedObject;
 import io.github.distributedsupervisor.Sensitive;
 import io.github.distributedsupervisor.internal.state.StateCodec.Decoded;
-import io.github.distributedsupervisor.internal.support.SizeLimits;
 import io.github.distributedsupervisor.internal.support.ValueTree;
 import io.github.distributedsupervisor.operations.StateNode;
 import io.github.distributedsupervisor.operations.StateNode.Kind;
@@ -286,15 +285,12 @@ class ValueTreeTest {
     }
 
     @Test
-    void aDroppedFieldIsAProblemOfWhichNoListenerHears() {
-        List<String> reported = new ArrayList<>();
-        codec.follow(new ValueRules(false, SizeLimits.NONE, (type, why) -> reported.add(why)));
+    void aDroppedFieldIsAProblem() {
 
         Decoded decoded = cartAs("Cart5");
 
-        assertThat(decoded.value()).isInstanceOf(Cart5.class);
+        assertThat(decoded.value()).isInstanceOf(SavedObject.class);
         assertThat(decoded.problem()).contains("'number'", "drops its value");
-        assertThat(reported).isEmpty();
     }
 
     @Test

@@ -3,7 +3,6 @@ package io.github.distributedsupervisor.internal.codec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.distributedsupervisor.Stateful;
-import io.github.distributedsupervisor.internal.support.SizeLimits;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
@@ -24,12 +23,9 @@ public final class Versions {
     private final ClassLoader loader;
     private final DefaultCodec codec;
 
-    private final List<String> reported = new ArrayList<>();
-
     private Versions(ClassLoader loader) {
         this.loader = loader;
         this.codec = new DefaultCodec(loader, Set.of("shop", "com.google", "org.springframework"));
-        codec.follow(new ValueRules(false, SizeLimits.NONE, (type, why) -> reported.add(why)));
     }
 
     public static Versions compile(Path parent, String body, String... renamedClasses) {
@@ -80,17 +76,6 @@ public final class Versions {
 
     public ClassLoader loader() {
         return loader;
-    }
-
-    /** The changes that the codec has reported. */
-    List<String> reported() {
-        return reported;
-    }
-
-    /** Turns strict mode on. */
-    DefaultCodec strictCodec() {
-        codec.follow(ValueRules.standalone(true));
-        return codec;
     }
 
     /** Calls a static method of the class. */

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.NullNode;
-import io.github.distributedsupervisor.Defaults;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -19,25 +18,23 @@ class WebValuesTest {
 
     record Hook(JsonNode two, tools.jackson.databind.JsonNode three) {}
 
-    private static DefaultCodec strict(String... packages) {
-        DefaultCodec codec = new DefaultCodec(WebValuesTest.class.getClassLoader(), Set.of(packages));
-        codec.follow(ValueRules.standalone(true));
-        return codec;
+    private static DefaultCodec codecFor(String... packages) {
+        return new DefaultCodec(WebValuesTest.class.getClassLoader(), Set.of(packages));
     }
 
     private static void assertArrive(List<?> values, String... packages) {
-        DefaultCodec writer = strict(packages);
-        DefaultCodec reader = strict(packages);
+        DefaultCodec writer = codecFor(packages);
+        DefaultCodec reader = codecFor(packages);
         assertThat(values).isNotEmpty().allSatisfy(value -> {
             Object[] arguments = {value};
-            byte[] bytes = writer.encodeDurable(arguments, "a child", List.of(Hook.class), Defaults.V0_6);
+            byte[] bytes = writer.encodeDurable(arguments, List.of(Hook.class));
             assertThat(reader.decode(bytes)).isEqualTo(arguments);
         });
     }
 
     @Test
     void needNoSettingInAnEvent() {
-        strict(getClass().getPackageName()).checkEvent(Hook.class, "a listener", Defaults.V0_6);
+        codecFor(getClass().getPackageName()).checkEvent(Hook.class);
         assertArrive(LibraryClassesTest.values().stream()
                 .filter(value -> value.getClass().getName().contains("jackson"))
                 .toList());
@@ -55,7 +52,7 @@ class WebValuesTest {
 
     @Test
     void stillNeedTheirPackagesElsewhere() {
-        assertThatThrownBy(() -> strict().encode(HttpStatus.OK)).hasMessageContaining("message-packages");
+        assertThatThrownBy(() -> codecFor().encode(HttpStatus.OK)).hasMessageContaining("message-packages");
     }
 
     @Test

@@ -32,7 +32,7 @@ class WriteLimitTest {
     void writingStopsAtTheLimit(boolean newestFormat) {
         DefaultCodec codec =
                 new DefaultCodec(getClass().getClassLoader(), Set.of(getClass().getPackageName()));
-        codec.follow(new ValueRules(true, LIMITS, (type, why) -> {}));
+        codec.limitTo(LIMITS);
         codec.writesNewestWhen(() -> newestFormat);
         String text = "x".repeat(20_000);
         Notes notes = new Notes();

@@ -50,8 +50,7 @@ class DeclarationRulesTest {
         return new Declarations(
                 declared.length == 0 ? Map.of() : Map.of("room:1", stored(declared[0], Origin.DECLARATION)),
                 Map.of(),
-                Set.of("room", "hall"),
-                true);
+                Set.of("room", "hall"));
     }
 
     private static Verdict verdict(StoredSpec current, Declarations... nodes) {
@@ -86,15 +85,12 @@ class DeclarationRulesTest {
     }
 
     @Test
-    void nodeThatIsSilentOrHasEarlierDefaultsPreventsChanges() {
+    void nodeThatIsSilentPreventsChanges() {
         StoredSpec current = stored(PLAIN, Origin.DECLARATION);
         for (Declarations node : List.of(node(), node(PLAIN.args(1)))) {
             assertThat(verdict(current, node).change()).isNotNull();
             assertThat(new DeclarationRules(List.of(node), false, Arrays::equals)
                             .about(current)
-                            .change())
-                    .isNull();
-            assertThat(verdict(current, node, new Declarations(node.children(), Map.of(), node.types(), false))
                             .change())
                     .isNull();
         }
@@ -129,8 +125,7 @@ class DeclarationRulesTest {
         Declarations node = new Declarations(
                 Map.of(),
                 Map.of("room", stored(PLAIN.passivateAfter(Duration.ofSeconds(1)), Origin.TEMPLATE)),
-                Set.of("room"),
-                true);
+                Set.of("room"));
 
         assertThat(verdict(stored(PLAIN, Origin.UNKNOWN), node).change().passivateMillis())
                 .isEqualTo(1_000);

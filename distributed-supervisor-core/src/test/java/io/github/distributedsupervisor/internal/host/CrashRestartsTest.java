@@ -4,7 +4,6 @@ import static io.github.distributedsupervisor.internal.records.PoisonSuspicion.W
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.distributedsupervisor.ChildFailure;
-import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.Restart;
 import io.github.distributedsupervisor.RestartBackOff;
 import io.github.distributedsupervisor.Shutdown;
@@ -18,6 +17,7 @@ import io.github.distributedsupervisor.internal.support.Time;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.UUID;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -35,26 +35,22 @@ class CrashRestartsTest {
     @ParameterizedTest
     @EnumSource(InstanceEnd.Kind.class)
     void longStayOnTheNodeGivesTrustHoweverShortTheLastInstanceWas(InstanceEnd.Kind kind) {
-        InstanceEnd end = new InstanceEnd(kind, true, InstanceEnd.Warning.NONE);
+        InstanceEnd end = new InstanceEnd(kind, InstanceEnd.Warning.NONE);
 
-        for (Defaults defaults : Defaults.values()) {
-            assertThat(after(defaults, new Life(false, 1, WELL_MILLIS), end)).isEqualTo(PoisonSuspicion.TRUSTED);
-            assertThat(after(defaults, new Life(false, 1, WELL_MILLIS - 1), end).deaths())
-                    .isOne();
-        }
+        assertThat(after(new Life(false, 1, WELL_MILLIS), end)).isEqualTo(PoisonSuspicion.TRUSTED);
+        assertThat(after(new Life(false, 1, WELL_MILLIS - 1), end).deaths()).isOne();
     }
 
-    @ParameterizedTest
-    @EnumSource(Defaults.class)
-    void slowStartThatFailsKeepsTheSuspicion(Defaults defaults) {
-        PoisonSuspicion suspicion = after(defaults, new Life(true, 0, 10 * WELL_MILLIS), InstanceEnd.CRASH);
+    @Test
+    void slowStartThatFailsKeepsTheSuspicion() {
+        PoisonSuspicion suspicion = after(new Life(true, 0, 10 * WELL_MILLIS), InstanceEnd.CRASH);
 
         assertThat(suspicion.deaths()).isOne();
         assertThat(suspicion.trusted()).isFalse();
     }
 
-    private static PoisonSuspicion after(Defaults defaults, Life life, InstanceEnd end) {
-        return new CrashRestarts(RestartBackOff.DEFAULT, defaults, Time.SYSTEM)
+    private static PoisonSuspicion after(Life life, InstanceEnd end) {
+        return new CrashRestarts(RestartBackOff.DEFAULT, Time.SYSTEM)
                 .decide(SUSPECT, false, life, end, FAILURE, Rollbacks.NONE)
                 .history()
                 .suspicion();

@@ -7,6 +7,7 @@ import io.github.distributedsupervisor.internal.store.RowTable.Head;
 import io.github.distributedsupervisor.internal.transactions.EventRows;
 import io.github.distributedsupervisor.internal.transactions.MessageFailure;
 import io.github.distributedsupervisor.internal.transactions.MessagePolicies;
+import io.github.distributedsupervisor.internal.transactions.MessagePolicy;
 import io.github.distributedsupervisor.internal.transactions.MessageTable;
 import io.github.distributedsupervisor.internal.transactions.MessageTable.NewMessage;
 import io.github.distributedsupervisor.internal.transactions.StoredMessage;
@@ -29,7 +30,9 @@ record SimulatedMessageTable(Simulation simulation, SimulatedMessages messages, 
 
     @Override
     public MessagePolicies policies() {
-        return MessagePolicies.USUAL;
+        // few attempts, so that a run also has dead letters
+        return new MessagePolicies(
+                MessagePolicy.USUAL.with(new MessagePolicy.Overrides(null, 10, null, null, null)), Map.of());
     }
 
     @Override

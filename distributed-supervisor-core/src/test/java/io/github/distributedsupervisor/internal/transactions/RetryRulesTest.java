@@ -3,7 +3,6 @@ package io.github.distributedsupervisor.internal.transactions;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.github.distributedsupervisor.Defaults;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -14,36 +13,30 @@ import org.junit.jupiter.api.Test;
 
 class RetryRulesTest {
 
-    private static RetryRules rules(long id, MessageFailure last, Defaults defaults) {
+    private static RetryRules rules(long id, MessageFailure last) {
         return new RetryRules(
                 new StoredMessage(id, "mail:a", 0, new byte[0], last),
                 MessagePolicy.USUAL,
-                defaults,
                 last == null ? 0 : last.retryAt());
     }
 
     private static RetryRules after(MessageFailure last) {
-        return rules(1, last, Defaults.V0_5);
+        return rules(1, last);
     }
 
     /** The retries until the dead letter, or the first 5,000. */
-    private static List<MessageFailure> retries(Defaults defaults, Function<RetryRules, MessageFailure> attempt) {
+    private static List<MessageFailure> retries(Function<RetryRules, MessageFailure> attempt) {
         return Stream.iterate(
-                        attempt.apply(rules(1, null, defaults)),
+                        attempt.apply(rules(1, null)),
                         each -> each.retryAt() != MessageFailure.NEVER,
-                        last -> attempt.apply(rules(1, last, defaults)))
+                        last -> attempt.apply(rules(1, last)))
                 .limit(5_000)
                 .toList();
     }
 
     @Test
-    void theAttemptsOfTheNewestDefaultsOutlastADay() {
-        MessagePolicy policy = MessagePolicy.USUAL.with(
-                new MessagePolicy.Overrides(null, MessagePolicy.ATTEMPTS_FOR_A_DAY, null, null, null));
-
-        List<MessageFailure> all = retries(
-                Defaults.V0_6,
-                usual -> new RetryRules(usual.message(), policy, usual.defaults(), usual.now()).crashed("down"));
+    void theUsualAttemptsOutlastADay() {
+        List<MessageFailure> all = retries(rules -> rules.crashed("down"));
 
         assertThat(Duration.ofMillis(all.get(all.size() - 1).retryAt()).toHours())
                 .isBetween(24L, 34L);
@@ -51,9 +44,9 @@ class RetryRulesTest {
 
     @Test
     void theEndOfItsReceiverRefusesOnlyAMessageThatMayBeAtFault() {
-        RetryRules first = rules(1, null, Defaults.V0_6);
+        RetryRules first = rules(1, null);
         String conflict = RetryRules.ITS_RECEIVER + "has met a conflict";
-        List<MessageFailure> timeouts = retries(Defaults.V0_6, rules -> rules.failedTransiently(conflict, false));
+        List<MessageFailure> timeouts = retries(rules -> rules.failedTransiently(conflict, false));
 
         assertThat(List.of(
                         first.failedTransiently(conflict, true),
@@ -61,8 +54,7 @@ class RetryRulesTest {
                         first.notBegun(RetryRules.ITS_RECEIVER + "has got no connection"),
                         first.unreached("a standby"),
                         after(first.beforeAttempt(1)).unreached("a standby")))
-                .allMatch(sound -> rules(1, sound, Defaults.V0_6).outlivesItsReceiver())
-                .noneMatch(sound -> rules(1, sound, Defaults.V0_5).outlivesItsReceiver());
+                .allMatch(sound -> rules(1, sound).outlivesItsReceiver());
         assertThat(List.of(
                         timeouts.get(3),
                         first.crashed("a bug"),
@@ -70,39 +62,33 @@ class RetryRulesTest {
                         first.untried("no such method"),
                         first.failedFatally(0, "no memory"),
                         first.deadLetter(conflict)))
-                .noneMatch(own -> rules(1, own, Defaults.V0_6).outlivesItsReceiver());
+                .noneMatch(own -> rules(1, own).outlivesItsReceiver());
     }
 
     @Test
     void anOutageIsRetriedForAWeekAndLeavesAllAttempts() {
-        List<MessageFailure> all = retries(Defaults.V0_5, rules -> rules.retryLater("down", null));
+        List<MessageFailure> all = retries(rules -> rules.retryLater("down", null));
 
         MessageFailure last = all.get(all.size() - 1);
         assertThat(Duration.ofMillis(last.retryAt()).toHours()).isEqualTo(7 * 24);
         assertThat(after(last).crashed("a bug").attempts()).isOne();
-        assertThat(retries(Defaults.V0_4, rules -> rules.retryLater("down", null)))
-                .hasSize(9);
     }
 
     @Test
-    void transientFailuresHaveGrowingPausesAndALimitOnlyWithTheNewDefaults() {
-        List<MessageFailure> endless = retries(Defaults.V0_4, rules -> rules.failedTransiently("timeout", false));
+    void transientFailuresHaveGrowingPausesAndALimit() {
+        List<MessageFailure> all = retries(rules -> rules.failedTransiently("timeout", false));
 
-        assertThat(endless)
-                .hasSize(5_000)
+        assertThat(all)
+                .hasSize(MessagePolicy.USUAL.maxAttempts() - 1)
                 .filteredOn(each -> each.retryAt() < 30_000)
                 .hasSizeBetween(4, 5);
-        assertThat(retries(Defaults.V0_5, rules -> rules.failedTransiently("timeout", false)))
-                .hasSize(9);
-        assertThat(retries(Defaults.V0_5, rules -> rules.notBegun("no connection")))
-                .hasSize(5_000);
+        assertThat(retries(rules -> rules.notBegun("no connection"))).hasSize(5_000);
     }
 
     @Test
     void messagesThatFailTogetherReturnApart() {
         assertThat(LongStream.range(0, 100)
-                        .map(id ->
-                                rules(id, null, Defaults.V0_5).crashed("a bug").retryAt())
+                        .map(id -> rules(id, null).crashed("a bug").retryAt())
                         .distinct())
                 .hasSizeGreaterThan(50)
                 .allMatch(delay -> delay >= 750 && delay <= 1_000);
@@ -116,7 +102,7 @@ class RetryRulesTest {
         assertThat(after(begun).losses(false)).as("after an orderly stop").isOne();
         assertThat(after(after(begun).untried("no node")).losses(true)).isEqualTo(2);
         assertThat(after(after(begun).crashed("it has survived")).losses(false)).isZero();
-        assertThat(retries(Defaults.V0_4, rules -> rules.failedFatally(rules.losses(false), "no memory")))
+        assertThat(retries(rules -> rules.failedFatally(rules.losses(false), "no memory")))
                 .hasSize(2);
     }
 
@@ -125,7 +111,7 @@ class RetryRulesTest {
         MessagePolicy.Overrides slow = new MessagePolicy.Overrides(null, null, Duration.ofHours(1), null, null);
 
         assertThat(new MessagePolicies(MessagePolicy.USUAL, Map.of("textmessage", slow)).of("text-message"))
-                .isEqualTo(new MessagePolicy(32, 10, Duration.ofHours(1), Duration.ofHours(1), Duration.ofDays(7)));
+                .isEqualTo(new MessagePolicy(32, 400, Duration.ofHours(1), Duration.ofHours(1), Duration.ofDays(7)));
         assertThatThrownBy(() -> new MessagePolicies(
                         MessagePolicy.USUAL, Map.of("mail", new MessagePolicy.Overrides(0, null, null, null, null))))
                 .hasMessage("messages.types.mail.concurrency must be at least 1");

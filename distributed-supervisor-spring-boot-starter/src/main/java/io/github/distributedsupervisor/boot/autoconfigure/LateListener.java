@@ -94,11 +94,6 @@ final class LateListener implements SupervisorListener {
     }
 
     @Override
-    public void valueChanged(String valueClass, String why) {
-        listener().valueChanged(valueClass, why);
-    }
-
-    @Override
     public void nodeUp(SupervisorNode node) {
         listener().nodeUp(node);
     }

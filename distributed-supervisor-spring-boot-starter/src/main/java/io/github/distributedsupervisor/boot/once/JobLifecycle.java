@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.boot.once;
 
-import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.internal.support.LogText;
 import java.time.Duration;
 import java.util.HashSet;
@@ -51,8 +50,7 @@ final class JobLifecycle implements SmartLifecycle, SchedulingConfigurer {
     void handle(ApplicationContextEvent event) {
         if (event instanceof ContextRefreshedEvent) {
             ScheduledTaskRegistrar tasks = registrar;
-            Defaults defaults = Defaults.V0_6;
-            beans.jobs().use(tasks == null ? null : tasks.getScheduler(), beanFactory, defaults);
+            beans.jobs().use(tasks == null ? null : tasks.getScheduler(), beanFactory);
             stopBeforeBeansOfJobs();
             start();
         } else if (event instanceof ContextStartedEvent) {

@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.boot.once;
 
-import io.github.distributedsupervisor.Defaults;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -31,13 +30,11 @@ final class Jobs implements ScheduledJob.Runner {
     }
 
     /** @param configured the scheduler to which Spring gives its scheduled methods */
-    void use(@Nullable TaskScheduler configured, BeanFactory beanFactory, Defaults defaults) {
+    void use(@Nullable TaskScheduler configured, BeanFactory beanFactory) {
         for (Schedule schedule : schedules) {
             TaskScheduler scheduler = JobScheduler.find(configured, schedule.scheduler(), beanFactory);
             // a mock in a test has no clock
-            Optional.ofNullable(scheduler.getClock())
-                    .map(Clock::getZone)
-                    .ifPresent(zone -> schedule.useZone(zone, defaults));
+            Optional.ofNullable(scheduler.getClock()).map(Clock::getZone).ifPresent(schedule::useZone);
             schedulers.put(schedule, JobScheduler.of(scheduler));
         }
         chosen.complete(null);

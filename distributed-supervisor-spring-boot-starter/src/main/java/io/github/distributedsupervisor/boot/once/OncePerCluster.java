@@ -21,8 +21,7 @@ import java.lang.annotation.Target;
  * }</pre>
  *
  * <p><b>A scheduled method</b> runs on one node each time it is due, and its runs never overlap. When its node leaves,
- * the current run finishes first. When its node dies, another node repeats the current run. With the defaults
- * v0.6, it waits 5 to 80 minutes if three or more nodes were lost during that run. If runs were due while no
+ * the current run finishes first. When its node dies, another node repeats the current run. It waits 5 to 80 minutes if three or more nodes were lost during that run. If runs were due while no
  * node could run the method, one late run replaces all of them. The {@code ErrorHandler} of the scheduler gets an
  * exception, and the next run is at its normal time. {@link ScheduledRun} tells the method which run it is.
  *
@@ -51,7 +50,7 @@ import java.lang.annotation.Target;
  *   <li>Each method has a thread outside {@code child-threads}, so neither jobs nor children delay it.
  *       Different methods therefore run at the same time, even if Spring's scheduler has one thread. Only a scheduler
  *       that is neither Spring's nor based on an executor of the JDK runs them on its own threads.
- *   <li>With the defaults v0.6, a cron expression without a zone uses that of the scheduler's clock.
+ *   <li>A cron expression without a zone uses that of the scheduler's clock.
  *   <li>{@code ScheduledTask.cancel()} only logs a warning; call {@code SupervisorOperations.pauseSchedules} instead.
  *   <li>Each run writes to the cluster. A run of more than 30 s logs a warning.
  *   <li>With {@code distributed-supervisor.enabled: false}, each node runs everything.

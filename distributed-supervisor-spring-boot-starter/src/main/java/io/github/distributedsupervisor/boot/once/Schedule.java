@@ -1,7 +1,5 @@
 package io.github.distributedsupervisor.boot.once;
 
-import io.github.distributedsupervisor.Defaults;
-import io.github.distributedsupervisor.internal.support.LogText;
 import java.lang.reflect.Method;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
@@ -11,7 +9,6 @@ import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
 import org.springframework.scheduling.config.CronTask;
@@ -29,8 +26,6 @@ import org.springframework.util.StringValueResolver;
 /** The schedule of one {@code @Scheduled} annotation, as Spring reads it. */
 final class Schedule {
 
-    private static final Logger LOG = LogText.logger(Schedule.class);
-
     /** Later times never come. The limit leaves room to calculate with them. */
     private static final Instant END_OF_TIME = Instant.parse("9999-01-01T00:00:00Z");
 
@@ -42,7 +37,6 @@ final class Schedule {
     private final ScheduledTask scheduled;
     private final String text;
     private final String scheduler;
-    private final boolean needsZone;
 
     /** The zone of a cron expression that names none. */
     private volatile ZoneId defaultZone = ZoneId.systemDefault();
@@ -51,8 +45,6 @@ final class Schedule {
         this.scheduled = scheduled;
         this.text = textOf(scheduled.getTask(), annotation.zone());
         this.scheduler = annotation.scheduler();
-        this.needsZone =
-                scheduled.getTask() instanceof CronTask && annotation.zone().isEmpty();
         IgnoredCancel.watch(scheduled);
     }
 
@@ -105,18 +97,9 @@ final class Schedule {
         return scheduler;
     }
 
-    /** Takes the zone of the scheduler's clock, as Spring does. Earlier defaults only warn, because the change moves a run. */
-    void useZone(ZoneId ofScheduler, Defaults defaults) {
-        if (defaults.includes(Defaults.V0_6)) {
-            defaultZone = ofScheduler;
-        } else if (needsZone && !ofScheduler.getRules().equals(defaultZone.getRules())) {
-            LOG.warn(
-                    "The job {} runs in the zone {}, although its scheduler has the zone {}. Set the zone in its"
-                            + " @Scheduled. With defaults v0.6, the scheduler's zone applies.",
-                    scheduled,
-                    defaultZone,
-                    ofScheduler);
-        }
+    /** Takes the zone of the scheduler's clock, as Spring does. */
+    void useZone(ZoneId ofScheduler) {
+        defaultZone = ofScheduler;
     }
 
     Duration initialDelay() {

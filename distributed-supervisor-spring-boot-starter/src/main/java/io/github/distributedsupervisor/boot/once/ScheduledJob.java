@@ -2,7 +2,6 @@ package io.github.distributedsupervisor.boot.once;
 
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.ChildContext;
-import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.Due;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.SupervisedChild;
@@ -178,9 +177,6 @@ class ScheduledJob implements Child, Stateful<String> {
         } catch (RuntimeException e) {
             throw outcomeOf(e);
         } catch (Error e) {
-            if (e instanceof VirtualMachineError && !(e instanceof StackOverflowError) && contained() == null) {
-                throw e;
-            }
             throw new IllegalStateException(e); // as an answer, which does not crash the child
         } finally {
             planOnce(putOff);
@@ -188,16 +184,15 @@ class ScheduledJob implements Child, Stateful<String> {
     }
 
     /** Returns the exception that tells the supervisor whether to retry a failed run. Clears the interrupt flag. */
-    private Exception outcomeOf(RuntimeException e) {
-        // The flag alone proves no stop, because a catch clause for several exceptions often sets it.
-        boolean flagCounts = Thread.interrupted() && contained() == null;
-        if (flagCounts || NestedExceptionUtils.getMostSpecificCause(e) instanceof InterruptedException) {
+    private static Exception outcomeOf(RuntimeException e) {
+        Thread.interrupted(); // the flag alone proves no stop, because a catch clause for several exceptions often
+        // sets it
+        if (NestedExceptionUtils.getMostSpecificCause(e) instanceof InterruptedException) {
             return e.getCause() instanceof WorkInterruptedException byStop
                     ? byStop
                     : new InterruptedException(e.getMessage());
         }
         if (e instanceof RetryLaterException
-                && contained() != null
                 && Stream.of(e.getSuppressed()).anyMatch(ChildInvocationException.class::isInstance)) {
             return new IllegalStateException(
                     "a child that the job has called is not available: " + e.getMessage() + ". To repeat the whole"
@@ -210,8 +205,7 @@ class ScheduledJob implements Child, Stateful<String> {
 
     /** Saves each failover before the run is repeated, and delays a run that seems to kill its nodes. */
     private void checkLosses(Instant run) {
-        JobContext node = contained();
-        if (node == null) {
+        if (!(context instanceof JobContext node)) {
             return;
         }
         LostRun saved = lostRun;
@@ -234,11 +228,6 @@ class ScheduledJob implements Child, Stateful<String> {
                     lostRun.losses());
             throw RetryLaterException.after(delay.plusMillis(1), "it may have killed " + lostRun.losses() + " nodes");
         }
-    }
-
-    /** Null with defaults before v0.6, which repeat a run that harms its node at once. */
-    private @Nullable JobContext contained() {
-        return context instanceof JobContext node && node.defaults().includes(Defaults.V0_6) ? node : null;
     }
 
     /** Sets the reminder of the current run again, unless that is done. */

@@ -188,7 +188,6 @@ class AheadOfTimeTest {
 
     private static void configureDatabase(GenericApplicationContext context) {
         TestPropertyValues.of(Stream.of(
-                                "defaults=v0.6",
                                 "cluster.type=database",
                                 "cluster.records=database",
                                 "store.type=jdbc",

@@ -11,7 +11,6 @@ import io.github.distributedsupervisor.Durable;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.boot.ChildStateUnreadableEvent;
 import io.github.distributedsupervisor.boot.DistributedSupervisorCustomizer;
-import io.github.distributedsupervisor.boot.ValueChangedEvent;
 import io.github.distributedsupervisor.exception.InvalidMessageException;
 import io.github.distributedsupervisor.exception.MessageTooLargeException;
 import io.github.distributedsupervisor.operations.NodeRole;
@@ -34,7 +33,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
-import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationListener;
@@ -97,7 +95,7 @@ class ChangedValuesInClusterTest {
         return new ArrayList<>(Collections.nCopies(100_000, "x".repeat(20_000)));
     }
 
-    private ApplicationContextRunner node(String name, String fields, String defaults) throws IOException {
+    private ApplicationContextRunner node(String name, String fields) throws IOException {
         Path classes = Files.createDirectories(folder.resolve(name));
         Path source = Files.writeString(
                 classes.resolve("Account.java"), "package shop; public class Account { " + fields + " }");
@@ -117,7 +115,6 @@ class ChangedValuesInClusterTest {
         return SupervisorRunner.create(DataSourceAutoConfiguration.class, SupervisorStoreAutoConfiguration.class)
                 .withPropertyValues(mode)
                 .withPropertyValues(
-                        "distributed-supervisor.defaults=" + defaults,
                         "distributed-supervisor.node-name=" + name,
                         "distributed-supervisor.rebalance.min-residency=500ms",
                         "distributed-supervisor.sweep-interval=500ms")
@@ -126,13 +123,12 @@ class ChangedValuesInClusterTest {
     }
 
     /** The child gets its bonus on the new node, and then moves to the old one, which it prefers. */
-    private void visitOldNode(String defaults, BiConsumer<DistributedSupervisor, DistributedSupervisor> check)
-            throws IOException {
-        node("new", "public long bonus;", defaults).run(first -> {
+    private void visitOldNode(BiConsumer<DistributedSupervisor, DistributedSupervisor> check) throws IOException {
+        node("new", "public long bonus;").run(first -> {
             DistributedSupervisor updated = active(first);
             updated.startChild(ChildSpec.of("account").name("ada").preferredNode("old"));
             updated.call("ada", 500L, TIMEOUT);
-            node("old", "", defaults).run(second -> check.accept(updated, active(second)));
+            node("old", "").run(second -> check.accept(updated, active(second)));
         });
     }
 
@@ -148,22 +144,8 @@ class ChangedValuesInClusterTest {
     }
 
     @Test
-    void droppedFieldIsReported(CapturedOutput output) throws IOException {
-        visitOldNode("v0.2", (updated, old) -> {
-            await().until(() -> !eventsOf(ValueChangedEvent.class).isEmpty());
-
-            assertThat(eventsOf(ValueChangedEvent.class))
-                    .singleElement()
-                    .asString()
-                    .contains("valueClass=shop.Account", "'bonus'", "'ada'");
-            assertThat(output).contains("does not arrive as it was written", "defaults=v0.3");
-            assertThat(old.<Object>call("ada", "ping", TIMEOUT)).isEqualTo("done");
-        });
-    }
-
-    @Test
-    void strictNodeLeavesTheChildToOneThatHasTheField() throws IOException {
-        visitOldNode("v0.3", (updated, old) -> {
+    void nodeLeavesTheChildToOneThatHasTheField() throws IOException {
+        visitOldNode((updated, old) -> {
             await().until(() -> !eventsOf(ChildStateUnreadableEvent.class).isEmpty());
 
             assertThat(old.<Object>call("ada", "bonus", TIMEOUT)).isEqualTo(500L);
@@ -176,7 +158,7 @@ class ChangedValuesInClusterTest {
 
     @Test
     void refusedValuesLeaveTheLastStateIntact() throws IOException {
-        node("new", "public long bonus;", "v0.3").run(context -> {
+        node("new", "public long bonus;").run(context -> {
             DistributedSupervisor supervisor = active(context);
             supervisor.startChild(ChildSpec.of("account").name("ada"));
             supervisor.call("ada", 500L, TIMEOUT);

@@ -132,7 +132,6 @@ class PostgresEntitiesIT {
                         Shop.class,
                         "spring.datasource.url=" + database.url(),
                         "spring.datasource.username=shop",
-                        "distributed-supervisor.defaults=v0.3",
                         "distributed-supervisor.call-timeout=1m",
                         "distributed-supervisor.store.type=jdbc",
                         "distributed-supervisor.store.initialize-schema=always",

@@ -32,7 +32,6 @@ final class ShopProcess {
                         "--logging.file.name=target/shop-node-" + number + ".log",
                         "--spring.datasource.url=" + database.url(),
                         "--spring.datasource.username=shop",
-                        "--distributed-supervisor.defaults=v0.6",
                         "--distributed-supervisor.call-timeout=10s",
                         "--distributed-supervisor.store.type=jdbc",
                         "--distributed-supervisor.store.initialize-schema=always",

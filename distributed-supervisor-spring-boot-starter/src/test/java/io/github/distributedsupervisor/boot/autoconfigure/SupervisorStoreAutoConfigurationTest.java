@@ -48,8 +48,7 @@ class SupervisorStoreAutoConfigurationTest {
 
     @Test
     void advisesATestWithoutADataSource() {
-        runner.withPropertyValues(
-                        "distributed-supervisor.defaults=v0.6", "distributed-supervisor.cluster.type=database")
+        runner.withPropertyValues("distributed-supervisor.cluster.type=database")
                 .withClassLoader(new FilteredClassLoader("org.springframework.jdbc", "org.springframework.boot.jdbc"))
                 .run(context -> assertThat(context)
                         .getFailure()

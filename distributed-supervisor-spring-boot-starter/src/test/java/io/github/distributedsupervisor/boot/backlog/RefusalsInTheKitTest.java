@@ -33,7 +33,6 @@ import org.springframework.test.annotation.DirtiesContext;
         classes = {Shop.class, RefusalsInTheKitTest.Alerts.class},
         webEnvironment = SpringBootTest.WebEnvironment.NONE,
         properties = {
-            "distributed-supervisor.defaults=v0.6",
             "distributed-supervisor.cluster.type=database",
             "distributed-supervisor.messages.initial-delay=1h",
             "distributed-supervisor.messages.max-delay=1h"

@@ -188,7 +188,6 @@ class Shop {
 
     static List<String> properties(List<String> database, String... own) {
         Stream<String> usual = Stream.of(
-                "defaults=v0.6",
                 "cluster.type=database",
                 "store.type=jdbc",
                 "store.initialize-schema=always",

@@ -38,14 +38,9 @@ abstract class RunningPlant {
         return Clusters.h2();
     }
 
-    String defaults() {
-        return "v0.6";
-    }
-
     @BeforeAll
     void start() {
         Stream<String> own = Stream.of(
-                        "defaults=" + defaults(),
                         "cluster.type=database",
                         "cluster.name=plant-" + UUID.randomUUID(),
                         "store.type=jdbc",

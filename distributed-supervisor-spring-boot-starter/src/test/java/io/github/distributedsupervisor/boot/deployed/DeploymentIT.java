@@ -27,7 +27,6 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 @EnabledIfSystemProperty(named = "deployments", matches = "[0-9]+")
 class DeploymentIT {
 
-    private static final String NEW_DEFAULTS = "distributed-supervisor.defaults=v0.3";
     private static final String DIFFERENCES = "/actuator/supervisor/declarations/differences";
     private static final String HASTY = "distributed-supervisor.children[1].";
 
@@ -115,13 +114,12 @@ class DeploymentIT {
     void slowMethodUsesTheDrainTimeout() throws Exception {
         ChatProcess first = start(
                 Map.of("talk", "one"),
-                NEW_DEFAULTS,
                 "distributed-supervisor.drain-timeout=90s",
                 HASTY + "name=hasty",
                 HASTY + "type=room",
                 HASTY + "args=one",
                 HASTY + "shutdown-timeout=5s");
-        ChatProcess second = start(Map.of("talk", "one"), NEW_DEFAULTS);
+        ChatProcess second = start(Map.of("talk", "one"));
         first.fetch("talk");
         first.fetch("hasty");
         first.get("/call/talk/add");
@@ -139,11 +137,11 @@ class DeploymentIT {
 
     @Test
     void secondVersionAppliesInARollingUpdateAndAThirdAfterAFullStop() throws Exception {
-        ChatProcess first = start(Map.of("news", "one", "mails", "one"), NEW_DEFAULTS, PATIENT);
+        ChatProcess first = start(Map.of("news", "one", "mails", "one"), PATIENT);
         for (String room : List.of("news", "mails", "room:1")) {
             awaitAnswer(first, "/call/" + room + "/add", " 1");
         }
-        ChatProcess second = start(Map.of("news", "two"), NEW_DEFAULTS, "idle=1s", "job=jobs.renamed");
+        ChatProcess second = start(Map.of("news", "two"), "idle=1s", "job=jobs.renamed");
         int runs = runs("jobs.tick").size();
         await().until(() -> runs("jobs.tick").size() > runs + 4);
         assertThat(second.get("/call/news/get")).isEqualTo("one 1");
@@ -160,7 +158,7 @@ class DeploymentIT {
         first.kill();
         second.stop();
 
-        ChatProcess third = start(Map.of("mails", "three"), NEW_DEFAULTS);
+        ChatProcess third = start(Map.of("mails", "three"));
         awaitAnswer(third, "/call/mails/get", "three 1");
         awaitAnswer(third, DIFFERENCES, "news");
         await().until(() -> !third.facts("jobs.tick").isEmpty());
@@ -168,23 +166,20 @@ class DeploymentIT {
     }
 
     @Test
-    void earlierDefaultsReportWhatDiffersAndTheEndpointUpdatesIt() throws Exception {
+    void nodesThatDisagreeReportWhatDiffersAndTheEndpointUpdatesIt() throws Exception {
         ChatProcess first = start(Map.of("news", "one", "mails", "one"));
         awaitAnswer(first, "/call/news/add", "one 1");
-        ChatProcess second = start(Map.of("news", "two"), "job=jobs.renamed");
-        await().until(() -> second.output().contains("@OncePerCluster(\"jobs.tick\")"));
-        first.stop();
+        ChatProcess second = start(Map.of("news", "two"));
 
         awaitAnswer(second, DIFFERENCES, "other args");
-        awaitAnswer(second, "/supervisor/data/differences", "mails");
-        assertThat(second.output()).contains("'news' differs", "'mails' is no longer declared");
+        awaitAnswer(second, "/supervisor/data/differences", "news");
         assertThat(second.get("/call/news/get")).isEqualTo("one 1");
 
         assertThat(second.post("/actuator/supervisor/news", "{\"action\":\"update\"}"))
                 .isEqualTo(200);
         assertThat(second.post("/actuator/supervisor/mails", "{\"action\":\"update\"}"))
                 .isEqualTo(409);
-        assertThat(second.get("/call/news/get")).isEqualTo("two 1");
+        awaitAnswer(second, "/call/news/get", "two 1");
     }
 
     /** Each old process has a slow method and the job, and is killed while its stream is still open. */
@@ -192,12 +187,12 @@ class DeploymentIT {
     void rollingUpdatesLoseNoStateAndHardlyPauseAJob() throws Exception {
         Deque<ChatProcess> replicas = new ArrayDeque<>();
         for (int i = 0; i < 2; i++) {
-            replicas.add(start(Map.of("news", "v0"), NEW_DEFAULTS));
+            replicas.add(start(Map.of("news", "v0")));
         }
         int replaced = 0;
         for (int version = 1; version <= Integer.getInteger("deployments"); version++) {
             for (int i = 0; i < 2; i++) {
-                replicas.add(start(Map.of("news", "v" + version), NEW_DEFAULTS));
+                replicas.add(start(Map.of("news", "v" + version)));
                 replace(replicas.remove(), replicas.getLast(), ++replaced);
             }
             awaitAnswer(replicas.getLast(), "/call/news/get", "v" + version + " " + replaced);

@@ -37,7 +37,6 @@ import org.springframework.test.annotation.DirtiesContext;
         classes = EarlyWorkTest.Application.class,
         webEnvironment = SpringBootTest.WebEnvironment.NONE,
         properties = {
-            "distributed-supervisor.defaults=v0.6",
             "distributed-supervisor.cluster.type=database",
             "distributed-supervisor.sweep-interval=200ms",
             "trial.length=14d",
@@ -145,7 +144,7 @@ class EarlyWorkTest {
     void aMissingPropertyOfAnEntityFailsTheStart() {
         SpringApplicationBuilder application = new SpringApplicationBuilder(Application.class)
                 .web(WebApplicationType.NONE)
-                .properties("distributed-supervisor.defaults=v0.6", "distributed-supervisor.cluster.type=database");
+                .properties("distributed-supervisor.cluster.type=database");
 
         assertThatThrownBy(() -> application.run().close()).hasMessageContainingAll("TrialChild", "trial.length");
     }
@@ -160,7 +159,6 @@ class EarlyWorkTest {
         new SpringApplicationBuilder(Application.class)
                 .web(WebApplicationType.NONE)
                 .properties(
-                        "distributed-supervisor.defaults=v0.6",
                         "distributed-supervisor.cluster.type=database",
                         "distributed-supervisor.node-name=" + node,
                         "distributed-supervisor.nodes=worker")
@@ -180,7 +178,6 @@ class EarlyWorkTest {
         SpringApplicationBuilder application = new SpringApplicationBuilder(Application.class, EagerCaller.class)
                 .web(WebApplicationType.NONE)
                 .properties(
-                        "distributed-supervisor.defaults=v0.6",
                         "distributed-supervisor.cluster.type=database",
                         "distributed-supervisor.call-timeout=1s",
                         "trial.length=1d");

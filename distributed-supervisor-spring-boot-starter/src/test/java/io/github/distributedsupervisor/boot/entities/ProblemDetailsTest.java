@@ -33,7 +33,6 @@ import java.util.concurrent.ThreadLocalRandom;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
@@ -220,9 +219,9 @@ class ProblemDetailsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"servlet, defaults=v0.3", "reactive, web.problem-details=true"})
-    void eachFailureHasItsStatus(String web, String setting) {
-        try (ConfigurableApplicationContext context = start(web, "distributed-supervisor." + setting)) {
+    @ValueSource(strings = {"servlet", "reactive"})
+    void eachFailureHasItsStatus(String web) {
+        try (ConfigurableApplicationContext context = start(web)) {
             expect("missing", 404, "");
             expect("name", 400, "");
             expect("unavailable", 503, "1");
@@ -232,7 +231,7 @@ class ProblemDetailsTest {
             expect("limited", 503, "90");
             expect("late", 504, "");
             expect("unknown", 504, "");
-            expect("repeated", 409, "");
+            expect("repeated", 410, "");
             expect("gone", 410, "");
             expect("unpaid", 402, "");
             expect("unsendable", 402, "");
@@ -255,20 +254,10 @@ class ProblemDetailsTest {
     @ParameterizedTest
     @ValueSource(strings = {"servlet", "reactive"})
     void answerThatWasNotKeptInvitesNoRepetition(String web) {
-        try (ConfigurableApplicationContext context = start(web, "distributed-supervisor.defaults=v0.4")) {
+        try (ConfigurableApplicationContext context = start(web)) {
             assertThat(context.containsBean("supervisorProblems")).isTrue();
             expect("repeated", 410, "");
             assertThat(get("/now/repeated").body()).contains("Already carried out", "Do not send it again");
-        }
-    }
-
-    @Test
-    @Tag("slow")
-    void earlierDefaultsKeepStatus500() {
-        try (ConfigurableApplicationContext context = start("servlet")) {
-            assertThat(context.containsBean("supervisorProblems")).isFalse();
-            assertThat(List.of(get("/now/missing"), get("/now/gone")))
-                    .allMatch(response -> response.statusCode() == 500);
         }
     }
 
@@ -296,7 +285,6 @@ class ProblemDetailsTest {
     void tableThatIgnoresCaseIsRefused() {
         assertThatThrownBy(() -> start(
                                 "none",
-                                "distributed-supervisor.defaults=v0.3",
                                 "distributed-supervisor.store.type=jdbc",
                                 "spring.datasource.url=jdbc:h2:mem:cases;IGNORECASE=TRUE")
                         .close())

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("slow")
-@SupervisorClusterTest(nodes = 1, defaults = "v0.3", childTypes = TransfersTest.AccountChild.class)
+@SupervisorClusterTest(nodes = 1, childTypes = TransfersTest.AccountChild.class)
 class TransfersTest {
 
     @SupervisedChild(value = "account", onDemand = true, answers = IllegalArgumentException.class)

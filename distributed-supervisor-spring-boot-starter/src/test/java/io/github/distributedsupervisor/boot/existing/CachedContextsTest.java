@@ -42,7 +42,6 @@ class CachedContextsTest {
                 "distributed-supervisor.cluster.type=database",
                 "distributed-supervisor.cluster.port=" + PORT
             })
-    @TestPropertySource(properties = "distributed-supervisor.defaults=v0.6")
     static class Plain {
         @Autowired
         ApplicationContext context;
@@ -50,12 +49,6 @@ class CachedContextsTest {
 
     @MockitoBean(types = Shop.Sender.class)
     static class Mocked extends Plain {}
-
-    @TestPropertySource(properties = "distributed-supervisor.defaults=v0.4")
-    static class Earlier extends Plain {}
-
-    @MockitoBean(types = Shop.Sender.class)
-    static class EarlierMocked extends Earlier {}
 
     @TestPropertySource(properties = "distributed-supervisor.cluster.name=together")
     static class Named extends Plain {}
@@ -84,10 +77,7 @@ class CachedContextsTest {
     }
 
     static Stream<Arguments> pairs() {
-        return Stream.of(
-                Arguments.of(new Plain(), new Mocked(), 1),
-                Arguments.of(new Earlier(), new EarlierMocked(), 2),
-                Arguments.of(new Named(), new NamedMocked(), 2));
+        return Stream.of(Arguments.of(new Plain(), new Mocked(), 1), Arguments.of(new Named(), new NamedMocked(), 2));
     }
 
     @ParameterizedTest

@@ -43,7 +43,6 @@ class Office {
         return new SpringApplicationBuilder(Office.class)
                 .web(WebApplicationType.NONE)
                 .properties(
-                        "distributed-supervisor.defaults=v0.6",
                         "distributed-supervisor.cluster.type=database",
                         "distributed-supervisor.cluster.port=24700",
                         "distributed-supervisor.store.initialize-schema=always")

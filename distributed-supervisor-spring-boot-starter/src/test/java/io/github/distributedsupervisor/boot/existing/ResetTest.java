@@ -39,7 +39,6 @@ import org.springframework.transaction.annotation.Transactional;
         classes = Shop.class,
         webEnvironment = SpringBootTest.WebEnvironment.NONE,
         properties = {
-            "distributed-supervisor.defaults=v0.6",
             "distributed-supervisor.cluster.type=database",
             "distributed-supervisor.cluster.port=24500",
             "distributed-supervisor.store.initialize-schema=always",

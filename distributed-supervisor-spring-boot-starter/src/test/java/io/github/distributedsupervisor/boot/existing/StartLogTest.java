@@ -17,14 +17,12 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 class StartLogTest {
 
     @ParameterizedTest
-    @CsvSource({"v0.5, other, false", "v0.5, com.hazelcast, true", "v0.4, other, true"})
-    void hazelcastIsQuietUnlessTheApplicationAsks(
-            String defaults, String logger, boolean talks, CapturedOutput output) {
+    @CsvSource({"other, false", "com.hazelcast, true"})
+    void hazelcastIsQuietUnlessTheApplicationAsks(String logger, boolean talks, CapturedOutput output) {
         LoggingSystem.get(getClass().getClassLoader()).cleanUp(); // or the levels of an earlier application would stay
         new SpringApplicationBuilder(Shop.class)
                 .web(WebApplicationType.NONE)
                 .properties(
-                        "distributed-supervisor.defaults=" + defaults,
                         "distributed-supervisor.cluster.type=database",
                         "distributed-supervisor.cluster.port=24600",
                         "logging.level." + logger + "=info")

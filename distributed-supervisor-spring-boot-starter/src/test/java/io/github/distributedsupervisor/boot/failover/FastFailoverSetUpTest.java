@@ -55,10 +55,8 @@ class FastFailoverSetUpTest {
                 .web(WebApplicationType.NONE)
                 .bannerMode(Banner.Mode.OFF)
                 .registerShutdownHook(false)
-                .properties(
-                        "distributed-supervisor.defaults=v0.6",
-                        "distributed-supervisor.cluster.port="
-                                + (23_000 + 10 * ThreadLocalRandom.current().nextInt(900)))
+                .properties("distributed-supervisor.cluster.port="
+                        + (23_000 + 10 * ThreadLocalRandom.current().nextInt(900)))
                 .properties(settings)
                 .run();
     }

@@ -14,7 +14,7 @@ import org.springframework.boot.test.context.SpringBootTest;
 @SpringBootTest(
         classes = SeatChildTest.Application.class,
         webEnvironment = SpringBootTest.WebEnvironment.NONE,
-        properties = {"distributed-supervisor.defaults=v0.6", "distributed-supervisor.cluster.type=database"})
+        properties = {"distributed-supervisor.cluster.type=database"})
 @AutoConfigureTestSupervisor
 class SeatChildTest {
 

@@ -53,11 +53,7 @@ import org.springframework.transaction.event.TransactionalEventListener;
 @SpringBootTest(
         classes = HabitsTest.Application.class,
         webEnvironment = SpringBootTest.WebEnvironment.NONE,
-        properties = {
-            "distributed-supervisor.defaults=v0.6",
-            "distributed-supervisor.cluster.type=database",
-            "distributed-supervisor.child-threads=1"
-        })
+        properties = {"distributed-supervisor.cluster.type=database", "distributed-supervisor.child-threads=1"})
 @ExtendWith(OutputCaptureExtension.class)
 @DirtiesContext
 class HabitsTest {

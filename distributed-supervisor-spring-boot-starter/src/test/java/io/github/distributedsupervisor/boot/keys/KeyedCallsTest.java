@@ -170,10 +170,8 @@ class KeyedCallsTest {
     }
 
     private ConfigurableApplicationContext start(String... properties) {
-        Stream<String> usual = Stream.of(
-                "distributed-supervisor.cluster.records=database",
-                "distributed-supervisor.call-timeout=60s",
-                "distributed-supervisor.defaults=v0.4");
+        Stream<String> usual =
+                Stream.of("distributed-supervisor.cluster.records=database", "distributed-supervisor.call-timeout=60s");
         return applications.start(
                 Bank.class,
                 Stream.of(Stream.of(mode), usual, Stream.of(properties))
@@ -209,7 +207,7 @@ class KeyedCallsTest {
 
     @Test
     void receiptGoesOnlyToTheUserAndTenantThatMadeIt() {
-        ConfigurableApplicationContext earlier = start(PROPAGATE, "distributed-supervisor.defaults=v0.3");
+        ConfigurableApplicationContext earlier = start(); // it propagates no user
         enter("ann", "acme");
         account(earlier, "7").deposit("before", 1);
         enter("bob", "acme");

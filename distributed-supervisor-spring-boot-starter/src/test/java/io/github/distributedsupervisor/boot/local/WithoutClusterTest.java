@@ -46,7 +46,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 @SpringBootTest(
         classes = Depot.class,
         webEnvironment = SpringBootTest.WebEnvironment.NONE,
-        properties = {"distributed-supervisor.defaults=v0.6", "distributed-supervisor.cluster.type=database"})
+        properties = {"distributed-supervisor.cluster.type=database"})
 class WithoutClusterTest {
 
     @Autowired

@@ -33,10 +33,8 @@ class EntityChecksTest {
     @Import({ConcurrentMapCacheManager.class, Entities.Settings.class})
     static class Application {}
 
-    static ApplicationContextRunner with(String defaults, Class<?>... children) {
-        ApplicationContextRunner runner = new ApplicationContextRunner()
-                .withUserConfiguration(Application.class)
-                .withPropertyValues("distributed-supervisor.defaults=" + defaults);
+    static ApplicationContextRunner with(Class<?>... children) {
+        ApplicationContextRunner runner = new ApplicationContextRunner().withUserConfiguration(Application.class);
         for (Class<?> child : children) {
             runner = runner.withInitializer(context -> ((GenericApplicationContext) context)
                     .registerBean(child, definition -> definition.setScope("prototype")));
@@ -52,15 +50,13 @@ class EntityChecksTest {
 
     @Test
     void aWorkerThatWouldMissTheEventsOfOtherNodesIsNamed(CapturedOutput log) {
-        with("v0.5", Entities.ListeningWorker.class)
-                .run(context -> assertThat(log).doesNotContain("of the worker"));
-        with("v0.6", Entities.ListeningWorker.class)
+        with(Entities.ListeningWorker.class)
                 .run(context -> assertThat(log).contains("The listeners [counted, withoutParameter] of the worker"));
     }
 
     @Test
     void unsavedFieldsAndTriggersAreNamedOnce(CapturedOutput log) {
-        with("v0.6", Entities.Forgetful.class, Entities.OwnState.class, Entities.Triggered.class)
+        with(Entities.Forgetful.class, Entities.OwnState.class, Entities.Triggered.class)
                 .run(context -> {
                     assertThat(log)
                             .contains("[calls] of the entity " + Entities.OwnState.class.getName())
@@ -74,7 +70,7 @@ class EntityChecksTest {
 
     @Test
     void copiesThatDifferFromTheirOriginalsAreNamed(CapturedOutput log) {
-        with("v0.6", Entities.Library.class, Entities.WithoutState.class)
+        with(Entities.Library.class, Entities.WithoutState.class)
                 .run(context -> assertThat(log)
                         .containsOnlyOnce("The final transient field 'counts'")
                         .containsOnlyOnce("[notes] of the entity " + Entities.WithoutState.class.getName()));
@@ -82,7 +78,7 @@ class EntityChecksTest {
 
     @Test
     void anEntityThatAsksForTheLocaleLearnsThatItIsNotItsCallers(CapturedOutput log) {
-        var application = with("v0.6", Entities.AsksForLocale.class, Entities.Careful.class);
+        var application = with(Entities.AsksForLocale.class, Entities.Careful.class);
         application.run(withoutTranslations -> call(withoutTranslations, "translating", "a"));
 
         application.withBean("messageSource", StaticMessageSource.class).run(context -> {
@@ -96,19 +92,16 @@ class EntityChecksTest {
     }
 
     @Test
-    void aRequestKeyInsideAnArgumentIsRefused(CapturedOutput log) {
-        with("v0.5", Entities.Commanded.class)
-                .run(context -> assertThat(context).hasNotFailed());
-        assertThat(log).contains("in which @RequestKey has no effect");
+    void aRequestKeyInsideAnArgumentIsRefused() {
 
-        with("v0.6", Entities.Commanded.class)
+        with(Entities.Commanded.class)
                 .run(context ->
                         assertThat(context).getFailure().hasMessageContaining(Entities.Command.class.getName()));
     }
 
     @Test
     void aChangeInOnStopIsReported(CapturedOutput log) {
-        with("v0.6", Entities.Flushing.class).run(context -> {
+        with(Entities.Flushing.class).run(context -> {
             Stream.of("keeps", "keeps", "clears", "clears").forEach(id -> call(context, "flushing", id));
 
             assertThat(log).containsOnlyOnce("its state in onStop").contains("'flushing:clears' has changed");
@@ -119,22 +112,19 @@ class EntityChecksTest {
     void anEntityThatAsksForTheUserLearnsWhyThereIsNone(CapturedOutput log) {
         withUser(
                 "ann",
-                () -> with("v0.6", Entities.AsksForUser.class, Entities.Careful.class)
-                        .run(context -> {
-                            call(context, "careful", "a");
-                            assertThat(log).doesNotContain("propagate=security");
+                () -> with(Entities.AsksForUser.class, Entities.Careful.class).run(context -> {
+                    call(context, "careful", "a");
+                    assertThat(log).doesNotContain("propagate=security");
 
-                            assertThat(List.of(call(context, "asking", "a"), call(context, "asking", "b")))
-                                    .containsOnly(0);
-                            assertThat(log)
-                                    .containsOnlyOnce("propagate=security")
-                                    .contains("AsksForUser.getAsInt");
-                        }));
+                    assertThat(List.of(call(context, "asking", "a"), call(context, "asking", "b")))
+                            .containsOnly(0);
+                    assertThat(log).containsOnlyOnce("propagate=security").contains("AsksForUser.getAsInt");
+                }));
     }
 
     @Test
     void aPrincipalThatStaysBehindIsNamed(CapturedOutput log) {
-        with("v0.6", Entities.AsksForUser.class)
+        with(Entities.AsksForUser.class)
                 .withPropertyValues("distributed-supervisor.propagate=security")
                 .run(context -> {
                     withUser(
@@ -176,7 +166,6 @@ class EntityChecksTest {
     @Test
     void correctEntitiesCauseNoWarning(CapturedOutput log) {
         with(
-                        "v0.6",
                         Entities.Careful.class,
                         Entities.Snapshot.class,
                         Entities.Keyed.class,
@@ -197,14 +186,14 @@ class EntityChecksTest {
 
     @Test
     void theCallerLearnsThatTheStateWasUsedTooEarly() {
-        with("v0.6", Entities.Early.class)
+        with(Entities.Early.class)
                 .run(context -> assertThatThrownBy(() -> call(context, "early", "a"))
                         .hasMessageContainingAll("state()", "onStart"));
     }
 
     @Test
     void aCacheWithoutAKeyIsRefused() {
-        with("v0.6", Entities.Cached.class)
+        with(Entities.Cached.class)
                 .run(context -> assertThat(context)
                         .getFailure()
                         .hasMessageContaining(
@@ -213,7 +202,7 @@ class EntityChecksTest {
 
     @Test
     void aCacheKeyWithoutTheIdIsReported(CapturedOutput log) {
-        with("v0.6", Entities.SharedKeys.class).run(context -> {
+        with(Entities.SharedKeys.class).run(context -> {
             assertThat(context).hasNotFailed();
             assertThat(log).containsOnlyOnce("The cache keys of the methods [byMethod, byName] of the entity");
         });
@@ -228,21 +217,8 @@ class EntityChecksTest {
         "expireAfter, 6, no unit"
     })
     void anUnclearTimeIsRefused(String attribute, String time, String reason) {
-        with("v0.6", Entities.Timed.class)
+        with(Entities.Timed.class)
                 .withPropertyValues(attribute + "=" + time)
                 .run(context -> assertThat(context).getFailure().hasMessageContainingAll(attribute, reason));
-    }
-
-    @Test
-    void earlierDefaultsWarnOnce(CapturedOutput log) {
-        with("v0.5", Entities.Early.class, Entities.Cached.class, Entities.Months.class)
-                .run(context -> {
-                    assertThat(call(context, "early", "a")).isOne();
-                    assertThat(call(context, "early", "b")).isOne();
-                    assertThat(log)
-                            .containsOnlyOnce("calls state()")
-                            .containsOnlyOnce("cached without a key")
-                            .containsOnlyOnce("'6M' looks like months");
-                });
     }
 }

@@ -69,7 +69,7 @@ class OwnTemplatesTest {
 
     @Test
     void templatesOnBeansAreRefusedAndOthersNeedATransaction() {
-        EntityChecksTest.with("v0.6", WriterChild.class)
+        EntityChecksTest.with(WriterChild.class)
                 .withUserConfiguration(Templates.class)
                 .withConfiguration(AutoConfigurations.of(
                         DataSourceAutoConfiguration.class,

@@ -2,7 +2,6 @@ package io.github.distributedsupervisor.boot.once;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.exception.RetryLaterException;
 import io.github.distributedsupervisor.test.ChildProbe;
 import io.github.distributedsupervisor.test.ChildTest;
@@ -31,8 +30,7 @@ class ChangedScheduleTest {
     private Map<String, Object> attributes = Map.of();
     private String property = "";
     private boolean providerIsDown;
-    private final ChildProbe<ScheduledJob> job =
-            ChildProbe.of(ScheduledJob.class, arguments -> create()).defaults(Defaults.V0_6);
+    private final ChildProbe<ScheduledJob> job = ChildProbe.of(ScheduledJob.class, arguments -> create());
 
     private ScheduledJob create() {
         Schedule schedule = Schedule.of(

@@ -137,25 +137,14 @@ class JobFeaturesTest {
                 Zoned.class,
                 "zone=" + far,
                 "configurer=" + configurer,
-                "distributed-supervisor.defaults=v0.6",
                 "hours=" + hour + "," + (hour + 1) % 24);
 
         awaitFirst("zoned");
     }
 
     @Test
-    void earlierDefaultsWarnOfTheSchedulersZone(CapturedOutput log) {
-        applications.start(Zoned.class, "zone=+17:17", "configurer=false", "hours=3");
-
-        assertThat(log).contains("although its scheduler has the zone +17:17");
-    }
-
-    @Test
     void aMockedSchedulerLetsTheApplicationStart() {
-        assertThat(applications
-                        .start(Mocked.class, "distributed-supervisor.defaults=v0.6")
-                        .isRunning())
-                .isTrue();
+        assertThat(applications.start(Mocked.class).isRunning()).isTrue();
     }
 
     static class Mocked {

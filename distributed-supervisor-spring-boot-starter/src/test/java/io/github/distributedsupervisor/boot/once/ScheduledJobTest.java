@@ -3,7 +3,6 @@ package io.github.distributedsupervisor.boot.once;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.distributedsupervisor.ChildStatus;
-import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.test.ChildProbe;
 import io.github.distributedsupervisor.test.ChildTest;
 import java.io.IOError;
@@ -89,7 +88,6 @@ class ScheduledJobTest {
     void runThatHasLostThreeNodesIsDelayedAndKeepsItsTime() {
         ChildProbe<ScheduledJob> lost = ChildProbe.of(
                         ScheduledJob.class, arguments -> new ScheduledJob(List.of(hourly())))
-                .defaults(Defaults.V0_6)
                 .start();
         lost.child().restoreState(new LostRun(ONE, 3, ONE.toEpochMilli()).toLine());
         lost.move();

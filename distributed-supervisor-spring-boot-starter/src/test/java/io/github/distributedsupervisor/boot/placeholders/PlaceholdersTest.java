@@ -43,7 +43,6 @@ import org.springframework.scheduling.annotation.Scheduled;
 class PlaceholdersTest {
 
     private static final String PREFIX = "distributed-supervisor.";
-    private static final String STRICT = PREFIX + "defaults=v0.4";
     private static final String SECRET = "s3cret";
     private static final String TYPO = "${site.description}";
     private static final String MEANT = "'site.descripton'";
@@ -95,21 +94,8 @@ class PlaceholdersTest {
     }
 
     @Test
-    void argumentIsNamedAndKeepsItsText(CapturedOutput output) {
-        ApplicationContext context =
-                startSign(Sign.class, PREFIX + "defaults=v0.3", PREFIX + "children[0].args[0]=" + SECRET + TYPO);
-
-        assertThat(textOfSign(context)).isEqualTo(SECRET + TYPO);
-        assertThat(output.getOut().lines().filter(line -> line.contains(TYPO)))
-                .singleElement()
-                .asString()
-                .contains("WARN", "'distributed-supervisor.children[0].args[0]'", MEANT);
-        assertThat(output).doesNotContain(SECRET);
-    }
-
-    @Test
     void argumentIsRefusedBeforeTheNodeJoins(CapturedOutput output) {
-        assertThat(catchThrowable(() -> startSign(Sign.class, STRICT, PREFIX + "children[0].args[0]=" + SECRET + TYPO)))
+        assertThat(catchThrowable(() -> startSign(Sign.class, PREFIX + "children[0].args[0]=" + SECRET + TYPO)))
                 .rootCause()
                 .isInstanceOf(InvalidSupervisorSetupException.class)
                 .hasMessageContainingAll("'distributed-supervisor.children[0].args[0]'", TYPO, MEANT);
@@ -139,7 +125,7 @@ class PlaceholdersTest {
                 "supervisors.rooms.children[0].args[0]"
             })
     void eachTextIsRefused(String property) {
-        assertThat(refusalOf(() -> start(Sign.class, STRICT, PREFIX + property + "=a-" + TYPO)))
+        assertThat(refusalOf(() -> start(Sign.class, PREFIX + property + "=a-" + TYPO)))
                 .contains("'" + PREFIX + property + "'", TYPO, MEANT);
     }
 
@@ -148,7 +134,6 @@ class PlaceholdersTest {
     @ValueSource(
             strings = {
                 "enabled",
-                "defaults",
                 "call-timeout",
                 "min-nodes",
                 "child-threads",
@@ -159,7 +144,7 @@ class PlaceholdersTest {
                 "children[0].passivate-after",
                 "supervisors.rooms.lease"
             })
-    void valueThatIsNoTextIsExplainedWithAnyDefaults(String property) {
+    void valueThatIsNoTextIsExplained(String property) {
         assertThat(refusalOf(() -> start(Sign.class, PREFIX + property + "=" + TYPO)))
                 .contains("'" + PREFIX + property + "'", TYPO, MEANT);
     }
@@ -174,7 +159,6 @@ class PlaceholdersTest {
 
         String refusal = refusalOf(() -> startSign(
                 Sign.class,
-                STRICT,
                 "title=" + TYPO,
                 PREFIX + "children[0].args[0]=${missing:${title}}",
                 PREFIX + "children[0].args[1]=${PASSWORD}"));
@@ -189,13 +173,9 @@ class PlaceholdersTest {
 
     @Tag("slow")
     @Test
-    void furtherSupervisorFollowsItsOwnDefaults(CapturedOutput output) {
-        String name = PREFIX + "supervisors.rooms.node-name=" + TYPO;
-
-        assertThat(refusalOf(() -> start(Sign.class, PREFIX + "supervisors.rooms.defaults=v0.4", name)))
+    void propertyOfAFurtherSupervisorIsRefused() {
+        assertThat(refusalOf(() -> start(Sign.class, PREFIX + "supervisors.rooms.node-name=" + TYPO)))
                 .contains(TYPO);
-        start(Sign.class, STRICT, PREFIX + "supervisors.rooms.defaults=v0.3", name);
-        assertThat(output).containsPattern("WARN.*rooms.node-name");
     }
 
     @Tag("slow")
@@ -218,7 +198,7 @@ class PlaceholdersTest {
         String[] nameAndText = file.replace("TYPE", Sign.class.getName()).split("\\|", -1);
         Path path = Files.writeString(folder.resolve(nameAndText[0]), nameAndText[1]);
 
-        ApplicationContext context = start(Sign.class, STRICT, "spring.config.location=" + path.toUri());
+        ApplicationContext context = start(Sign.class, "spring.config.location=" + path.toUri());
 
         assertThat(textOfSign(context)).isEqualTo("${name} ${site.descripton}");
         assertThat(output).doesNotContain("whose key is not set");
@@ -246,7 +226,6 @@ class PlaceholdersTest {
 
         ApplicationContext context = startSign(
                 WithMoreProperties.class,
-                STRICT,
                 "of.the.application=" + TYPO,
                 PREFIX + "nodes[0]=b",
                 PREFIX + "nodes[1]=" + TYPO,
@@ -278,7 +257,7 @@ class PlaceholdersTest {
     void propertyOfTheApplicationIsFoundDeepInTheArgumentsOfABean(CapturedOutput output) {
         String property = "shop.texts.door[0]=" + SECRET + TYPO;
 
-        assertThat(refusalOf(() -> start(Boards.class, STRICT, property)))
+        assertThat(refusalOf(() -> start(Boards.class, property)))
                 .contains("'boards'", "'shop.texts.door[0]'", TYPO, MEANT);
         start(Boards.class, property);
         assertThat(output).containsPattern("WARN.*'boards'.*shop.texts.door").doesNotContain(SECRET);
@@ -287,7 +266,7 @@ class PlaceholdersTest {
     @Tag("slow")
     @Test
     void templatesInTheArgumentsOfABeanAreAccepted(CapturedOutput output) {
-        start(Boards.class, STRICT, "shop.texts.door[0]=\\" + TYPO, "another.template=Hello ${name}");
+        start(Boards.class, "shop.texts.door[0]=\\" + TYPO, "another.template=Hello ${name}");
 
         assertThat(output).doesNotContain("'boards'");
     }
@@ -303,7 +282,7 @@ class PlaceholdersTest {
     @Tag("slow")
     @Test
     void placeholderInCodeIsNamedButNotRefused(CapturedOutput output) {
-        assertThat(textOfSign(start(InCode.class, STRICT))).isEqualTo(TYPO);
+        assertThat(textOfSign(start(InCode.class))).isEqualTo(TYPO);
         assertThat(output.getOut()).contains("bean 'sign' has the text " + TYPO, MEANT, "@Value");
     }
 
@@ -349,6 +328,6 @@ class PlaceholdersTest {
     @Tag("slow")
     @Test
     void typeIsRefused() {
-        assertThat(refusalOf(() -> start(Untyped.class, STRICT))).contains(Untyped.class.getName(), TYPO);
+        assertThat(refusalOf(() -> start(Untyped.class))).contains(Untyped.class.getName(), TYPO);
     }
 }

@@ -56,7 +56,7 @@ enum Check {
     }
 
     private static Optional<Mismatch> againstModel(Program program, List<Map<Aspect, Object>> run, Runner runner) {
-        Model model = new Model(program.kind(), runner.defaults());
+        Model model = new Model(program.kind());
         for (int i = 0; i < run.size(); i++) {
             Step step = program.steps().get(i);
             Map<Aspect, Object> seen = run.get(i);

@@ -2,7 +2,6 @@ package io.github.distributedsupervisor.boot.programs;
 
 import static org.awaitility.Awaitility.await;
 
-import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.SupervisorNode;
 import io.github.distributedsupervisor.boot.Clusters;
@@ -43,8 +42,8 @@ final class ClusterRunner extends StarterRunner implements AutoCloseable {
                 .getRequiredProperty("distributed-supervisor.cluster.name");
     }
 
-    static void assertProgramsHold(List<String> database, String defaults, int usualCount) {
-        try (ClusterRunner runner = new ClusterRunner(1, database, "history-size=0", "defaults=" + defaults)) {
+    static void assertProgramsHold(List<String> database, int usualCount) {
+        try (ClusterRunner runner = new ClusterRunner(1, database, "history-size=0")) {
             runner.assertProgramsHold(usualCount);
         }
     }
@@ -70,7 +69,7 @@ final class ClusterRunner extends StarterRunner implements AutoCloseable {
 
     @Override
     public boolean hasBystanders() {
-        return defaults().includes(Defaults.V0_6);
+        return true;
     }
 
     @Override

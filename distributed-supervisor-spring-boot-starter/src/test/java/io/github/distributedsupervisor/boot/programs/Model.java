@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.boot.programs;
 
-import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.boot.programs.Program.Kind;
 import io.github.distributedsupervisor.boot.programs.Step.Effect;
 import io.github.distributedsupervisor.boot.programs.Step.Ending;
@@ -18,7 +17,6 @@ import java.util.TreeSet;
 final class Model {
 
     private final Kind kind;
-    private final Defaults defaults;
     private final List<String> state = new ArrayList<>();
     private final Set<String> reminders = new TreeSet<>();
     private final List<String> rows = new ArrayList<>();
@@ -29,8 +27,7 @@ final class Model {
     private List<String> saved = List.of();
     private int crashes;
 
-    Model(Kind kind, Defaults defaults) {
-        this.defaults = defaults;
+    Model(Kind kind) {
         this.kind = kind;
     }
 
@@ -89,8 +86,8 @@ final class Model {
     }
 
     private void run(Step step, boolean maySend, Map<Aspect, Object> expected) {
-        Rules first = new Rules(defaults, kind, step, firstEnding(step));
-        Rules last = first.isRepeated() ? new Rules(defaults, kind, step, Ending.RESULT) : first;
+        Rules first = new Rules(kind, step, firstEnding(step));
+        Rules last = first.isRepeated() ? new Rules(kind, step, Ending.RESULT) : first;
         attempt(first, step.id() + ".1", maySend);
         if (first.isRepeated()) {
             attempt(last, step.id() + ".2", maySend);

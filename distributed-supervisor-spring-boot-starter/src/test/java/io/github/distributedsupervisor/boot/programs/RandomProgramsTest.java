@@ -7,11 +7,6 @@ class RandomProgramsTest {
 
     @Test
     void programsDoWhatTheManualSays() {
-        ClusterRunner.assertProgramsHold(Clusters.h2(), "v0.6", 500);
-    }
-
-    @Test
-    void programsWithTheEarlierDefaultsDoWhatTheyDid() {
-        ClusterRunner.assertProgramsHold(Clusters.h2(), "v0.5", 150);
+        ClusterRunner.assertProgramsHold(Clusters.h2(), 500);
     }
 }

@@ -23,9 +23,8 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationListener;
@@ -42,11 +41,9 @@ class RollbackIsNoCrashTest {
 
     private final List<Object> events = new CopyOnWriteArrayList<>();
 
-    @ParameterizedTest
-    @CsvSource({"v0.5, 1, 0", "v0.4, 4, 1"})
-    void rollbacksCountOnlyWithTheOlderDefaults(
-            String defaults, int crashes, int warningsOfRollbacks, CapturedOutput log) {
-        try (SupervisorCluster cluster = Stage.start(1, Clusters.h2(), "defaults=" + defaults)) {
+    @Test
+    void rollbacksDoNotCount(CapturedOutput log) {
+        try (SupervisorCluster cluster = Stage.start(1, Clusters.h2())) {
             DistributedSupervisor supervisor = cluster.supervisor();
             ConfigurableApplicationContext application =
                     (ConfigurableApplicationContext) cluster.node(0).applicationContext();
@@ -70,29 +67,29 @@ class RollbackIsNoCrashTest {
             await().until(() -> count(meters, "starts", "child.type", "wallet") == 1);
 
             SoftAssertions all = new SoftAssertions();
-            all.assertThat(info.restarts()).as("ChildInfo.restarts").isEqualTo(crashes);
-            all.assertThat(count(meters, "failures")).as("meter of failures").isEqualTo(crashes);
+            all.assertThat(info.restarts()).as("ChildInfo.restarts").isOne();
+            all.assertThat(count(meters, "failures")).as("meter of failures").isOne();
             all.assertThat(count(meters, "starts", "reason", "restart"))
                     .as("meter of restarts")
-                    .isEqualTo(crashes);
+                    .isOne();
             all.assertThat(eventsOf(ChildCrashedEvent.class).count())
                     .as("ChildCrashedEvent")
-                    .isEqualTo(crashes);
+                    .isOne();
             all.assertThat(eventsOf(ChildRestartedEvent.class).count())
                     .as("ChildRestartedEvent")
-                    .isEqualTo(crashes);
+                    .isOne();
             all.assertThat(eventsOf(ChildStoppedEvent.class)
                             .filter(each -> each.reason() == StopReason.CRASHED)
                             .count())
                     .as("ChildStoppedEvent of a crash")
-                    .isEqualTo(crashes);
+                    .isOne();
             all.assertThat(inHistory(supervisor, HistoryEvent.Kind.CRASHED))
                     .as("crashes in the history")
-                    .isEqualTo(crashes);
+                    .isOne();
             all.assertThat(inHistory(supervisor, HistoryEvent.Kind.RESTARTED))
                     .as("restarts in the history")
-                    .isEqualTo(crashes);
-            all.assertThat(warnings).as("warnings").hasSize(warningsOfRollbacks);
+                    .isOne();
+            all.assertThat(warnings).as("warnings").isEmpty();
             all.assertAll();
         }
     }

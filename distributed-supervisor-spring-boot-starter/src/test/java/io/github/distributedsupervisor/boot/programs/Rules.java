@@ -1,24 +1,20 @@
 package io.github.distributedsupervisor.boot.programs;
 
-import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.boot.programs.Program.Kind;
 import io.github.distributedsupervisor.boot.programs.Step.Effect;
 import io.github.distributedsupervisor.boot.programs.Step.Ending;
 import io.github.distributedsupervisor.boot.programs.Step.Work;
 
 /** What the manual says about one attempt of a step. It knows nothing of the library. */
-record Rules(Defaults defaults, Kind kind, Step step, Ending ending) {
+record Rules(Kind kind, Step step, Ending ending) {
 
     /** Whether an unexpected exception fails only its own turn. */
     boolean failsLikeABean() {
-        return kind.isEntity() && defaults.includes(Defaults.V0_6);
+        return kind.isEntity();
     }
 
     /** Whether an exception that would be the answer to a call is a failure of this work. */
     private boolean failsWithoutCaller() {
-        if (!defaults.includes(Defaults.V0_6)) {
-            return kind.isListener() && ending == Ending.CLIENT_ERROR;
-        }
         if (kind.isListener()) {
             return isBusinessException();
         }

@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.boot.programs;
 
-import io.github.distributedsupervisor.Defaults;
 import java.util.List;
 import java.util.Map;
 
@@ -12,8 +11,6 @@ interface Runner {
      * step has nothing to do with it, but the last step shows all that is saved.
      */
     List<Map<Aspect, Object>> run(Program program);
-
-    Defaults defaults();
 
     /** Whether it can run healthy work beside a lasting ending. */
     default boolean hasBystanders() {

@@ -9,6 +9,6 @@ class ServerProgramsIT {
 
     @Test
     void programsDoWhatTheManualSays() {
-        ClusterRunner.assertProgramsHold(Clusters.server(), "v0.6", 20_000);
+        ClusterRunner.assertProgramsHold(Clusters.server(), 20_000);
     }
 }

@@ -89,7 +89,6 @@ class Stage {
         properties.add("spring.datasource.hikari.minimum-idle=4");
         Stream.concat(
                         Stream.of(
-                                "defaults=v0.6",
                                 "cluster.type=database",
                                 "store.type=jdbc",
                                 "store.initialize-schema=always",

@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.boot.programs;
 
-import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.boot.programs.Step.Effect;
 import io.github.distributedsupervisor.operations.SupervisorOperations;
 import java.util.ArrayList;
@@ -9,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.logging.LogLevel;
 import org.springframework.boot.logging.LoggingSystem;
 import org.springframework.context.ApplicationContext;
@@ -65,13 +63,6 @@ abstract class StarterRunner implements Runner {
 
     void take(Program.Kind kind, Subject subject, Script.Cue cue, Map<Aspect, Object> seen) {
         subject.take(cue.step, seen);
-    }
-
-    @Override
-    public Defaults defaults() {
-        return Binder.get(context().getEnvironment())
-                .bind("distributed-supervisor.defaults", Defaults.class)
-                .get();
     }
 
     /** Runs random programs without the log, in which each of their crashes would have a stack trace. */

@@ -78,7 +78,6 @@ class ListenerReadsTest {
                 .web(WebApplicationType.NONE)
                 .properties(
                         Clusters.h2().get(0),
-                        "distributed-supervisor.defaults=v0.6",
                         "distributed-supervisor.cluster.type=database",
                         "distributed-supervisor.cluster.name=reads-" + UUID.randomUUID())
                 .run();

@@ -3,7 +3,6 @@ package io.github.distributedsupervisor.boot.released;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.boot.released.EventsFixtureWriter.Parcel;
 import io.github.distributedsupervisor.boot.released.EventsFixtureWriter.Trouble;
@@ -19,8 +18,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.api.Test;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
 
@@ -31,12 +29,11 @@ class ReleasedEventsTest {
     private MessageOperations messages;
     private JdbcTemplate sql;
 
-    @ParameterizedTest
-    @EnumSource(from = "V0_5")
-    void entitiesEventsPausesAndCountsOpenWhole(Defaults defaults) throws Exception {
+    @Test
+    void entitiesEventsPausesAndCountsOpenWhole() throws Exception {
         String url = FixtureWriter.newDatabase();
         ReleasedRowsTest.load("ee0d7997", url);
-        String[] mode = EventsFixtureWriter.mode(defaults.toString());
+        String[] mode = EventsFixtureWriter.mode("v0.6");
         try (ConfigurableApplicationContext node = FixtureWriter.start(url, FixtureWriter.somePort(), "node-a", mode)) {
             supervisor = node.getBean(DistributedSupervisor.class);
             sql = node.getBean(JdbcTemplate.class);
@@ -53,7 +50,7 @@ class ReleasedEventsTest {
             checkAttemptsUnderWay();
             node.getBean(EventsFixtureWriter.Depot.class).release();
             checkFailures();
-            checkCountsContinue(defaults);
+            checkCountsContinue();
             checkRepeats();
             checkPauses();
             checkMessageToItself();
@@ -93,13 +90,12 @@ class ReleasedEventsTest {
         awaitFailures(Trouble.FATAL_ERROR, Status.RETRYING, 1, "its node has failed 1 of 3 times: ");
     }
 
-    private void checkCountsContinue(Defaults defaults) {
+    private void checkCountsContinue() {
         EventsFixtureWriter.endDelay(sql, "retry_at > 1 AND attempts < 10");
-        Status afterTen = defaults.includes(Defaults.V0_6) ? Status.RETRYING : Status.DEAD_LETTER;
         awaitFailures(Trouble.FATAL_ERROR, Status.RETRYING, 2, "its node has failed 2 of 3 times: ");
         awaitFailures(Trouble.RETRY_LATER, Status.RETRYING, 0, "failure 3 in a row since 2100-");
         awaitFailures(Trouble.CONFLICT, Status.RETRYING, 2, "failure 5 in a row since 2100-");
-        awaitFailures(Trouble.NINE_CRASHES, afterTen, 10, "java.lang.IllegalStateException");
+        awaitFailures(Trouble.NINE_CRASHES, Status.RETRYING, 10, "java.lang.IllegalStateException");
     }
 
     /** Each keeps the id that the release has given to its method. */

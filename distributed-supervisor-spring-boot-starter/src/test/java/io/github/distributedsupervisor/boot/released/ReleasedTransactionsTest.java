@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.tuple;
 import static org.assertj.core.api.Assertions.within;
 import static org.awaitility.Awaitility.await;
 
-import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.boot.released.TransactionsFixtureWriter.Ledger;
 import io.github.distributedsupervisor.exception.RequestKeyException;
@@ -22,7 +21,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
 
@@ -37,11 +36,11 @@ class ReleasedTransactionsTest {
     private JdbcTemplate sql;
 
     @ParameterizedTest
-    @CsvSource({"129bf865, V0_4", "129bf865, V0_5", "129bf865, V0_6", "ee0d7997, V0_6"})
-    void childrenJobAndMessagesOpenWhole(String release, Defaults defaults) throws Exception {
+    @ValueSource(strings = {"129bf865", "ee0d7997"})
+    void childrenJobAndMessagesOpenWhole(String release) throws Exception {
         String url = FixtureWriter.newDatabase();
         ReleasedRowsTest.load(release, url);
-        String[] mode = TransactionsFixtureWriter.mode(defaults.toString());
+        String[] mode = TransactionsFixtureWriter.mode("v0.6");
         try (ConfigurableApplicationContext node = FixtureWriter.start(url, FixtureWriter.somePort(), "node-a", mode)) {
             supervisor = node.getBean(DistributedSupervisor.class);
             sql = node.getBean(JdbcTemplate.class);

@@ -24,8 +24,7 @@ import org.springframework.transaction.annotation.Transactional;
 @EnableAutoConfiguration
 class Shop {
 
-    static final List<String> TWO_LINES =
-            List.of("distributed-supervisor.defaults=v0.6", "distributed-supervisor.cluster.type=database");
+    static final List<String> TWO_LINES = List.of("distributed-supervisor.cluster.type=database");
 
     interface Counter {
         @Once

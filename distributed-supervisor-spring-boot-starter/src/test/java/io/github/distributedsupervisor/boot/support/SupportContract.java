@@ -83,7 +83,6 @@ abstract class SupportContract {
                     .classes(Shop.class)
                     .properties(Stream.concat(
                                     Stream.of(
-                                            "distributed-supervisor.defaults=v0.6",
                                             "distributed-supervisor.store.type=jdbc",
                                             "distributed-supervisor.store.initialize-schema=always",
                                             "distributed-supervisor.cluster.name=shop-" + UUID.randomUUID(),

@@ -38,7 +38,7 @@ class DatabaseMessagesTest {
 
     @Test
     void aMessageOfTheDatabaseCannotForgeALineOfTheLog(CapturedOutput log) {
-        try (SupervisorCluster cluster = Office.start(1, "v0.6", Office.class)) {
+        try (SupervisorCluster cluster = Office.start(1, Office.class)) {
             cluster.supervisor().startChild(ChildSpec.of("durable").name("desk"));
 
             Office.databaseFailure = "no\nERROR forged";

@@ -74,7 +74,7 @@ class LostRowsTest {
 
     @Test
     void afterAllTablesAreEmptied() {
-        try (SupervisorCluster cluster = Office.start(1, "v0.6", Declared.class)) {
+        try (SupervisorCluster cluster = Office.start(1, Declared.class)) {
             awaitDeclared(cluster);
 
             for (String table : List.of("supervised_child", "supervisor_group", "supervisor_member")) {
@@ -90,7 +90,7 @@ class LostRowsTest {
 
     @Test
     void afterARestoreToBeforeTheirRowsButNotIfTheyWereTerminated() {
-        try (SupervisorCluster cluster = Office.start(2, "v0.6", Declared.class)) {
+        try (SupervisorCluster cluster = Office.start(2, Declared.class)) {
             awaitDeclared(cluster);
             cluster.supervisor().terminateChild("ended");
 
@@ -107,7 +107,7 @@ class LostRowsTest {
     @Test
     @Tag("slow")
     void afterTwoLossesThatTheNodeReportsAsOne() {
-        try (SupervisorCluster cluster = Office.start(1, "v0.6", Declared.class)) {
+        try (SupervisorCluster cluster = Office.start(1, Declared.class)) {
             awaitDeclared(cluster);
 
             for (int i = 0; i < 2; i++) {

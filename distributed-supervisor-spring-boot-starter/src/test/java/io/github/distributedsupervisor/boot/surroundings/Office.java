@@ -156,7 +156,7 @@ class Office {
         ((NodeWatch) Objects.requireNonNull(member.getUserContext().get(ChildWatch.KEY))).clockIsWrongBy(ahead);
     }
 
-    static SupervisorCluster start(int nodes, String defaults, Class<?> beans) {
+    static SupervisorCluster start(int nodes, Class<?> beans) {
         DONE.clear();
         databaseAhead = Duration.ZERO;
         newNodesAhead = Duration.ZERO;
@@ -166,7 +166,6 @@ class Office {
                 .classes(Office.class, beans)
                 .properties(
                         "spring.datasource.url=jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1",
-                        "distributed-supervisor.defaults=" + defaults,
                         "distributed-supervisor.cluster.type=database",
                         "distributed-supervisor.cluster.name=office",
                         "distributed-supervisor.store.type=jdbc",

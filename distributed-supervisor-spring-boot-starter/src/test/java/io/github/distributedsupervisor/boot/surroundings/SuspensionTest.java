@@ -66,7 +66,7 @@ class SuspensionTest {
 
     @Test
     void theTimeFollowsBothClocksButNotOneAlone(CapturedOutput log) {
-        try (SupervisorCluster cluster = Office.start(1, "v0.6", Jobs.class)) {
+        try (SupervisorCluster cluster = Office.start(1, Jobs.class)) {
             HazelcastInstance node = cluster.node(0).hazelcast();
             Desk desk = plan(cluster);
             int answer = desk.count("key");
@@ -92,7 +92,7 @@ class SuspensionTest {
 
     @Test
     void allNodesCatchUpAfterASuspension() {
-        try (SupervisorCluster cluster = Office.start(2, "v0.6", Jobs.class)) {
+        try (SupervisorCluster cluster = Office.start(2, Jobs.class)) {
             plan(cluster);
 
             Office.databaseAhead = NIGHT;
@@ -104,7 +104,7 @@ class SuspensionTest {
 
     @Test
     void aNewNodeCorrectsALateClusterInsteadOfInheritingItsTime() {
-        try (SupervisorCluster cluster = Office.start(1, "v0.6", Jobs.class)) {
+        try (SupervisorCluster cluster = Office.start(1, Jobs.class)) {
             plan(cluster);
             Desk onOldNode = cluster.supervisor()
                     .startChild(ChildSpec.of("durable")
@@ -120,20 +120,6 @@ class SuspensionTest {
             await().untilAsserted(() -> assertAhead(onOldNode, NIGHT));
             cluster.stop(0);
             assertAhead(cluster.supervisor(1).entity("desk", "1", Desk.class), NIGHT);
-        }
-    }
-
-    @Test
-    void earlierDefaultsOnlyWarn(CapturedOutput log) {
-        try (SupervisorCluster cluster = Office.start(1, "v0.4", Jobs.class)) {
-            Desk desk = plan(cluster);
-
-            Office.databaseAhead = NIGHT;
-            Office.setClock(cluster.node(0).hazelcast(), NIGHT);
-
-            await().until(() -> log.getAll().contains("defaults=v0.6, with which the cluster catches up"));
-            await().ignoreExceptions().untilAsserted(() -> assertAhead(desk, Duration.ZERO));
-            assertThat(Office.DONE).isEmpty();
         }
     }
 }

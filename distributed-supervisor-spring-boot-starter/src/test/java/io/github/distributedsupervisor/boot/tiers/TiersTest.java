@@ -95,7 +95,6 @@ class TiersTest {
                 .web(WebApplicationType.NONE)
                 .properties(database.toArray(String[]::new))
                 .properties(
-                        "distributed-supervisor.defaults=v0.6",
                         "distributed-supervisor.role=" + role,
                         "distributed-supervisor.cluster.type=database",
                         "distributed-supervisor.cluster.name=" + cluster,

@@ -30,7 +30,6 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -402,13 +401,8 @@ class FailedCommitTest {
 
     @TestInstance(TestInstance.Lifecycle.PER_CLASS)
     abstract static class WithShop {
-        private final String defaults;
         SupervisorCluster shop;
         String name = "";
-
-        WithShop(String defaults) {
-            this.defaults = defaults;
-        }
 
         @BeforeAll
         void start() {
@@ -418,7 +412,6 @@ class FailedCommitTest {
                         .nodes(1)
                         .classes(Shop.class)
                         .properties(
-                                "distributed-supervisor.defaults=" + defaults,
                                 "distributed-supervisor.cluster.type=database",
                                 "distributed-supervisor.cluster.records=database",
                                 "distributed-supervisor.call-timeout=60s")
@@ -495,11 +488,7 @@ class FailedCommitTest {
     }
 
     @Nested
-    class WithNewDefaults extends WithShop {
-
-        WithNewDefaults() {
-            super("v0.4");
-        }
+    class OnANode extends WithShop {
 
         @ParameterizedTest
         @CsvSource({
@@ -658,35 +647,6 @@ class FailedCommitTest {
 
             assertLines(cart, "a");
             assertThat(output).contains("addRetried is retried after its commit has failed");
-        }
-    }
-
-    @Nested
-    @Tag("slow")
-    class WithOlderDefaults extends WithShop {
-
-        WithOlderDefaults() {
-            super("v0.3");
-        }
-
-        @Test
-        void answerKeepsTheStateWithAWarning(CapturedOutput output) {
-            Cart cart = cart("durable");
-
-            assertThatThrownBy(() -> cart.add("b", Fault.DUPLICATE)).hasMessageContaining("answered with");
-
-            assertThat(cart.lines()).containsExactly("a", "b");
-            assertThat(output).contains("a commit of child '" + name, "distributed-supervisor.defaults=v0.6");
-        }
-
-        @Test
-        void failureAfterTheCommitStillGetsTheAdvice(CapturedOutput output) {
-            Cart cart = cart("unlisted");
-
-            assertThatThrownBy(() -> cart.add("b", Fault.AFTER_COMMIT)).hasMessageContaining("crashed with");
-
-            assertThat(cart.lines()).containsExactly("a");
-            assertThat(output.getAll().lines()).anyMatch(line -> line.contains(name) && line.contains(ADVICE));
         }
     }
 }

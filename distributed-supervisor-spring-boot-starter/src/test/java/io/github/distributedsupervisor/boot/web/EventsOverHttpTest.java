@@ -52,7 +52,6 @@ class EventsOverHttpTest {
                         "server.address=127.0.0.1",
                         "server.port=0",
                         "spring.datasource.url=jdbc:h2:mem:" + UUID.randomUUID(),
-                        "distributed-supervisor.defaults=v0.6",
                         "distributed-supervisor.store.type=jdbc",
                         "distributed-supervisor.cluster.type=database",
                         "distributed-supervisor.cluster.records=database",

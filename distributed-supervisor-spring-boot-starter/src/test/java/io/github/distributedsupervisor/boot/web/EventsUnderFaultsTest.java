@@ -24,7 +24,7 @@ class EventsUnderFaultsTest {
     private final SupervisorCluster cluster = SupervisorCluster.builder()
             .nodes(2)
             .classes(Rooms.class)
-            .properties("distributed-supervisor.defaults=v0.6", "server.address=127.0.0.1")
+            .properties("server.address=127.0.0.1")
             .database(Duration.ofMinutes(2))
             .recordsInDatabase()
             .start();

@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.distributedsupervisor.ChildRef;
 import io.github.distributedsupervisor.ChildSpec;
-import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.DistributedSupervisorBuilder;
 import io.github.distributedsupervisor.Shutdown;
@@ -49,7 +48,6 @@ class EntitiesTest {
     static SupervisorClusterBuilder withRecordsInMemory() {
         return SupervisorCluster.builder()
                 .nodes(2)
-                .defaults(Defaults.V0_3)
                 .database(Duration.ofMinutes(1))
                 .childTypes(List.of(CartChild.class, VolatileCart.class))
                 .configurer(new ClusterConfigurer() {

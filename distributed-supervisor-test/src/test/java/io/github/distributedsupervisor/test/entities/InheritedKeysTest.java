@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.distributedsupervisor.Cast;
 import io.github.distributedsupervisor.Child;
-import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.Durable;
 import io.github.distributedsupervisor.Once;
 import io.github.distributedsupervisor.RequestKey;
@@ -13,7 +12,6 @@ import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.SupervisedChild;
 import io.github.distributedsupervisor.exception.OnceUnsupportedException;
 import io.github.distributedsupervisor.exception.RequestKeyException;
-import io.github.distributedsupervisor.test.ChildProbe;
 import io.github.distributedsupervisor.test.SupervisorCluster;
 import java.time.Duration;
 import java.util.List;
@@ -154,7 +152,6 @@ class InheritedKeysTest {
     static void start() {
         cluster = SupervisorCluster.builder()
                 .nodes(1)
-                .defaults(Defaults.V0_4)
                 .database(Duration.ofMinutes(1))
                 .recordsInDatabase()
                 .childTypes(List.of(AccountChild.class))
@@ -220,14 +217,6 @@ class InheritedKeysTest {
                 .containsOnly(2);
         assertThat(deposits.withoutKey(3)).isEqualTo(5);
         assertThat(deposits.tip(1)).isEqualTo(6);
-    }
-
-    @Test
-    void earlierDefaultsRefuseOnlyAKeyThatIsAParameter() {
-        Deposits deposits = ChildProbe.of(AccountChild.class).start().as(Deposits.class);
-
-        assertThatThrownBy(() -> deposits.one("k")).isInstanceOf(OnceUnsupportedException.class);
-        assertThat(deposits.of(new Request("k", new Amount(1)))).isEqualTo(1);
     }
 
     interface Work<R> {

@@ -7,7 +7,6 @@ import static org.awaitility.Awaitility.await;
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.ChildContext;
 import io.github.distributedsupervisor.ChildSpec;
-import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.DistributedSupervisorBuilder;
 import io.github.distributedsupervisor.Due;
@@ -146,10 +145,9 @@ class TurnsTest {
 
     private static SupervisorCluster cluster;
 
-    private static SupervisorCluster start(Defaults defaults) {
+    private static SupervisorCluster newCluster() {
         return SupervisorCluster.builder()
                 .nodes(2)
-                .defaults(defaults)
                 .database(Duration.ofMinutes(2))
                 .recordsInDatabase()
                 .childTypes(List.of(PlainOrder.class, DurableOrder.class, ReentrantOrder.class))
@@ -164,7 +162,7 @@ class TurnsTest {
 
     @BeforeAll
     static void start() {
-        cluster = start(Defaults.V0_6);
+        cluster = newCluster();
     }
 
     @AfterAll
@@ -359,11 +357,10 @@ class TurnsTest {
         assertThat(runs).as("the next instance repeats the run").hasValue(2);
     }
 
-    @ParameterizedTest
+    @Test
     @Tag("slow")
-    @ValueSource(strings = {"v0.3", "v0.4"})
-    void callThatOnlySetsAReminderIsAnsweredWhenThatIsStored(String defaults) {
-        try (SupervisorCluster own = start(Defaults.parse(defaults))) {
+    void callThatOnlySetsAReminderIsAnsweredWhenThatIsStored() {
+        try (SupervisorCluster own = newCluster()) {
             Order order = own.supervisor().entity("durable", "7", Order.class);
             order.lines();
             own.database().makeUnavailable();
@@ -388,7 +385,7 @@ class TurnsTest {
             reads.incrementAndGet();
             return new byte[100_000];
         });
-        try (SupervisorCluster own = start(Defaults.V0_3)) {
+        try (SupervisorCluster own = newCluster()) {
             DistributedSupervisor supervisor = own.supervisor();
             Order order = supervisor.entity("durable", "7", Order.class);
             Order hasty =

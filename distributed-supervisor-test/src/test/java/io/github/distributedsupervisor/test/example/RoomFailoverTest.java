@@ -9,7 +9,7 @@ import io.github.distributedsupervisor.test.SupervisorClusterTest;
 import org.junit.jupiter.api.Test;
 
 // testing:plain
-@SupervisorClusterTest(nodes = 3, defaults = "v0.6", database = true, childTypes = RoomChild.class)
+@SupervisorClusterTest(nodes = 3, database = true, childTypes = RoomChild.class)
 class RoomFailoverTest {
 
     @Test

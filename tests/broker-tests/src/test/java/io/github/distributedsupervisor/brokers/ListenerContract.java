@@ -8,7 +8,6 @@ import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.ChildFailure;
 import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.ChildStatus;
-import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.exception.ChildInvocationException;
@@ -134,7 +133,6 @@ abstract class ListenerContract {
                 "spring.kafka.consumer.auto-offset-reset=earliest"));
         cluster = SupervisorCluster.builder()
                 .nodes(2)
-                .defaults(Defaults.V0_6)
                 .database(Duration.ofSeconds(30))
                 .recordsInDatabase()
                 .classes(Stream.concat(Stream.of(Boot.class), Stream.of(beans)).toArray(Class<?>[]::new))

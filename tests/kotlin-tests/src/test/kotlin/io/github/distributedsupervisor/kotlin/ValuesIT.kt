@@ -1,7 +1,6 @@
 package io.github.distributedsupervisor.kotlin
 
 import io.github.distributedsupervisor.internal.codec.DefaultCodec
-import io.github.distributedsupervisor.internal.codec.ValueRules
 import java.util.UUID
 import org.assertj.core.api.Assertions.assertThat
 import org.assertj.core.api.Assertions.assertThatThrownBy
@@ -54,9 +53,7 @@ class ValuesIT {
     data class Customer6(val name: String, val country: String, val note: String?, val tags: List<String>)
 
     private val codec =
-        DefaultCodec(javaClass.classLoader, setOf(javaClass.packageName, "kotlin")).apply {
-            follow(ValueRules.standalone(true))
-        }
+        DefaultCodec(javaClass.classLoader, setOf(javaClass.packageName, "kotlin"))
 
     /** Reads a value as if another version had written it. Both texts have the same length. */
     private fun readWith(value: Any, old: String, new: String): Any? =

@@ -55,7 +55,6 @@ class EntityIT {
     @Test
     fun anEntityRollsBackWithItsEvents() {
         runApplication<BasketApplication>(
-            "--distributed-supervisor.defaults=v0.6",
             "--distributed-supervisor.cluster.type=database",
             "--distributed-supervisor.cluster.name=${UUID.randomUUID()}",
             "--distributed-supervisor.cluster.port=22800",

@@ -148,7 +148,7 @@ public final class DurableListeners
         supervisor = first;
     }
 
-    /** Refuses a listener whose events have a field that cannot be saved. Earlier defaults than v0.6 only warn. */
+    /** Refuses a listener whose events have a field that cannot be saved.  */
     public void checkEvents() {
         if (supervisor == null) {
             return;

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.ChildStatus;
-import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.EntityChild;
 import io.github.distributedsupervisor.SavedObject;
 import io.github.distributedsupervisor.Stateful;
@@ -83,7 +82,6 @@ class ConvertedStateTest {
     void aRollbackDoesNotConvertANewerStateAgain() {
         AtomicInteger deployed = new AtomicInteger(1);
         ChildProbe<Wallet> wallet = ChildProbe.of(Wallet.class, arguments -> new Wallet(deployed.get()))
-                .defaults(Defaults.V0_6)
                 .start();
         assertThat(wallet.<Long>call("balance")).isEqualTo(5);
         deployed.set(3);
@@ -141,7 +139,6 @@ class ConvertedStateTest {
     void aRollbackDoesNotReturnAWorkerToItsStateBeforeTheDeployment() {
         AtomicInteger deployed = new AtomicInteger(1);
         ChildProbe<Cursor> cursor = ChildProbe.of(Cursor.class, arguments -> new Cursor(deployed.get()))
-                .defaults(Defaults.V0_6)
                 .start();
         cursor.call("next");
         deployed.set(2);

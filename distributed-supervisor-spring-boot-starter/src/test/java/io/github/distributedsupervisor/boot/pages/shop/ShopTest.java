@@ -44,7 +44,7 @@ import org.springframework.web.server.ResponseStatusException;
 @SpringBootTest(
         classes = ShopTest.Application.class,
         webEnvironment = SpringBootTest.WebEnvironment.NONE,
-        properties = {"distributed-supervisor.defaults=v0.6", "distributed-supervisor.cluster.type=database"})
+        properties = {"distributed-supervisor.cluster.type=database"})
 @AutoConfigureTestSupervisor
 @DirtiesContext
 class ShopTest {

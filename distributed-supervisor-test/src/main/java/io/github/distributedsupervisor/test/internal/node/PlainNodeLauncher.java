@@ -4,7 +4,6 @@ import com.hazelcast.config.Config;
 import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
 import io.github.distributedsupervisor.Child;
-import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.DistributedSupervisorBuilder;
 import java.time.Duration;
@@ -19,11 +18,9 @@ public final class PlainNodeLauncher implements NodeLauncher {
     private static final int CONCURRENT_MOVES = 32;
 
     private final List<Class<? extends Child>> childTypes;
-    private final Defaults defaults;
 
     /** Creates a launcher for nodes that can run these classes of children. */
-    public PlainNodeLauncher(List<Class<? extends Child>> childTypes, Defaults defaults) {
-        this.defaults = defaults;
+    public PlainNodeLauncher(List<Class<? extends Child>> childTypes) {
         this.childTypes = List.copyOf(childTypes);
     }
 
@@ -52,13 +49,12 @@ public final class PlainNodeLauncher implements NodeLauncher {
                     .minResidency(Duration.ZERO);
             childTypes.forEach(builder::childType);
             Duration tolerance = setup.outageTolerance();
-            boolean recommended = tolerance != null && defaults.includes(Defaults.V0_4);
-            if (recommended) {
+            if (tolerance != null) {
                 builder.callTimeout(NodeSetup.callTimeout(DistributedSupervisorBuilder.DEFAULT_LEASE));
             }
             setup.configurer().supervisor(builder, setup.index());
             if (tolerance != null) {
-                builder.store(setup.database().storeOf(builder.name(), tolerance.toMillis(), recommended));
+                builder.store(setup.database().storeOf(builder.name(), tolerance.toMillis(), true));
             }
             return new PlainNode(hazelcast, builder.build());
         } catch (RuntimeException e) {

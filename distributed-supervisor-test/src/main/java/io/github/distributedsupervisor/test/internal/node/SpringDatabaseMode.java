@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.test.internal.node;
 
-import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.DistributedSupervisorBuilder;
 import io.github.distributedsupervisor.internal.group.Group;
 import io.github.distributedsupervisor.internal.transactions.MessagePolicies;
@@ -79,7 +78,6 @@ final class SpringDatabaseMode {
     private static void implyCallTimeout(ConfigurableEnvironment environment, NodeSetup setup, String ownName) {
         Binder application = propertiesWithout(environment, ownName);
         if (toleranceMillis(setup, application) == null
-                || !hasImpliedSettings(application)
                 || !textOf(application, CALL_TIMEOUT).isEmpty()) {
             return;
         }
@@ -93,14 +91,7 @@ final class SpringDatabaseMode {
 
     /** The database of a test is always new. */
     private static boolean rowsOwn(Binder application) {
-        return textOf(application, RECORDS).isEmpty()
-                ? hasImpliedSettings(application)
-                : isDatabase(application, RECORDS);
-    }
-
-    private static boolean hasImpliedSettings(Binder application) {
-        String defaults = textOf(application, "distributed-supervisor.defaults");
-        return !defaults.isEmpty() && Defaults.parse(defaults).includes(Defaults.V0_4);
+        return textOf(application, RECORDS).isEmpty() || isDatabase(application, RECORDS);
     }
 
     private record Rows(NodeSetup setup, ConfigurableEnvironment environment, String ownName) implements RowsOfTest {

@@ -32,7 +32,7 @@ import org.springframework.test.annotation.DirtiesContext;
 @SpringBootTest(
         classes = DomainEventsIT.Application.class,
         webEnvironment = SpringBootTest.WebEnvironment.NONE,
-        properties = {"distributed-supervisor.defaults=v0.6", "distributed-supervisor.cluster.type=database"})
+        properties = {"distributed-supervisor.cluster.type=database"})
 class DomainEventsIT {
 
     @EnableAutoConfiguration

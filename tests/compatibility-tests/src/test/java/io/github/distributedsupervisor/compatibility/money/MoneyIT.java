@@ -79,7 +79,6 @@ class MoneyIT {
                 .classes(Application.class)
                 .properties(
                         "spring.main.web-application-type=none",
-                        "distributed-supervisor.defaults=v0.6",
                         "distributed-supervisor.cluster.type=database",
                         "distributed-supervisor.cluster.records=database",
                         "distributed-supervisor.call-timeout=60s",

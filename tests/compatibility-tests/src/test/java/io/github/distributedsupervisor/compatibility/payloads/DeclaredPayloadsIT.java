@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.compatibility.payloads.Payloads.Order;
 import io.github.distributedsupervisor.exception.InvalidMessageException;
 import io.github.distributedsupervisor.internal.codec.DefaultCodec;
@@ -105,7 +104,7 @@ class DeclaredPayloadsIT {
             byte[] bytes) {}
 
     private void check(RecordComponent field) {
-        codec.checkEvent(field.getGenericType(), "a listener", Defaults.V0_6);
+        codec.checkEvent(field.getGenericType());
     }
 
     @Test

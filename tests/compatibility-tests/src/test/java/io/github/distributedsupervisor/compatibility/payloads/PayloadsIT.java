@@ -3,7 +3,6 @@ package io.github.distributedsupervisor.compatibility.payloads;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.EntityChild;
 import io.github.distributedsupervisor.SupervisedEntity;
@@ -106,12 +105,11 @@ class PayloadsIT {
         void on(Uploaded event) {}
     }
 
-    private static ConfigurableApplicationContext start(String defaults, String packages, Class<?>... beans) {
+    private static ConfigurableApplicationContext start(String packages, Class<?>... beans) {
         return new SpringApplicationBuilder(Application.class)
                 .sources(beans)
                 .web(WebApplicationType.NONE)
                 .properties(
-                        "distributed-supervisor.defaults=" + defaults,
                         "distributed-supervisor.message-packages=" + packages,
                         "distributed-supervisor.cluster.type=database")
                 .run();
@@ -119,7 +117,7 @@ class PayloadsIT {
 
     @BeforeAll
     static void startShared() {
-        context = start("v0.6", "");
+        context = start("");
     }
 
     @AfterAll
@@ -241,16 +239,15 @@ class PayloadsIT {
 
     @Test
     void aProbeRefusesTheSame() {
-        ChildProbe<BoxChild> probe = ChildProbe.of(BoxChild.class, arguments -> new BoxChild())
-                .defaults(Defaults.V0_6)
-                .start();
+        ChildProbe<BoxChild> probe =
+                ChildProbe.of(BoxChild.class, arguments -> new BoxChild()).start();
 
         assertThatThrownBy(() -> probe.messages(Box.class).put(new Order())).hasMessageContaining("send its id");
     }
 
     @Test
     void aDeclaredEntityFailsTheStart() {
-        assertThatThrownBy(() -> start("v0.6", "", OnPlaced.class).close())
+        assertThatThrownBy(() -> start("", OnPlaced.class).close())
                 .rootCause()
                 .hasMessageContainingAll("OnPlaced.on", "field 'order'", "send its id");
     }
@@ -258,31 +255,13 @@ class PayloadsIT {
     @Test
     void aDeclaredClassOfALibraryFailsTheStartUntilItsPackageIsListed() {
         String library = DataSize.class.getPackageName();
-        assertThatThrownBy(() -> start("v0.6", "", OnUploaded.class).close())
+        assertThatThrownBy(() -> start("", OnUploaded.class).close())
                 .rootCause()
                 .hasMessageContainingAll("OnUploaded.on", "field 'sizes'", "message-packages=" + library);
 
-        try (ConfigurableApplicationContext listed = start("v0.6", library, OnUploaded.class)) {
+        try (ConfigurableApplicationContext listed = start(library, OnUploaded.class)) {
             listed.publishEvent(new Uploaded(List.of(DataSize.ofBytes(1))));
             listed.getBean(TestSupervisor.class).deliver();
-        }
-    }
-
-    @Test
-    void earlierDefaultsWarnOnceOfEachCause(CapturedOutput log) {
-        try (ConfigurableApplicationContext earlier = start("v0.5", "", OnPlaced.class, OnUploaded.class)) {
-            for (int i = 0; i < 2; i++) {
-                Stream.of(new Placed(new Order()), new Order(), new Hidden("a"), new Sourced("a"))
-                        .forEach(earlier::publishEvent);
-            }
-            earlier.getBean(TestSupervisor.class).deliver();
-
-            assertThat(earlier.getBean(Application.class).received).hasSize(6);
-            assertThat(log)
-                    .containsOnlyOnce("is a JPA entity")
-                    .containsOnlyOnce("is transient")
-                    .containsOnlyOnce("source is not saved")
-                    .containsOnlyOnce("field 'sizes'");
         }
     }
 }

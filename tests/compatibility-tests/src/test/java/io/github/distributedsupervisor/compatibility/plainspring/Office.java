@@ -45,7 +45,6 @@ final class Office implements AutoCloseable {
                         "spring.jpa.hibernate.ddl-auto=create-only",
                         "spring.jpa.properties.hibernate.tenant_identifier_resolver="
                                 + OfficeApplication.TenantResolver.class.getName(),
-                        "distributed-supervisor.defaults=v0.6",
                         "distributed-supervisor.propagate=tenant",
                         "distributed-supervisor.sweep-interval=200ms",
                         "distributed-supervisor.messages.max-attempts=4",

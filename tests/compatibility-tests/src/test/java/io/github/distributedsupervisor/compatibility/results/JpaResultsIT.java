@@ -39,7 +39,7 @@ import org.springframework.transaction.annotation.Transactional;
 @SpringBootTest(
         classes = JpaResultsIT.Application.class,
         webEnvironment = SpringBootTest.WebEnvironment.NONE,
-        properties = {"distributed-supervisor.defaults=v0.6", "distributed-supervisor.cluster.type=database"})
+        properties = {"distributed-supervisor.cluster.type=database"})
 class JpaResultsIT {
 
     @EnableAutoConfiguration

@@ -71,7 +71,6 @@ final class Shop implements AutoCloseable {
                         "spring.datasource.username=postgres",
                         "spring.datasource.hikari.pool-name=shop",
                         "spring.jpa.open-in-view=false",
-                        "distributed-supervisor.defaults=v0.6",
                         "distributed-supervisor.call-timeout=40s",
                         "distributed-supervisor.rebalance.stable-after=1h",
                         "distributed-supervisor.store.type=jdbc",

@@ -5,17 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.ChildContext;
-import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.Durable;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.exception.ChildInvocationException;
 import java.time.Duration;
-import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
-class ProbedDefaultsTest {
+class ProbedReminderTest {
 
     interface Order {
         void payAndCrash();
@@ -56,28 +52,9 @@ class ProbedDefaultsTest {
         }
     }
 
-    @ParameterizedTest
-    @CsvSource({"V0_3, true", "V0_4, false"})
-    void defaultsDecideWhetherACrashTakesBackAReminder(Defaults defaults, boolean ships) {
-        ChildProbe<OrderChild> probe = ChildProbe.of(OrderChild.class).defaults(defaults);
-
-        assertThat(shipsAfterCrash(probe)).isEqualTo(ships);
-    }
-
-    @Nested
-    @ChildTest(defaults = "v0.6")
-    class WithAnnotation {
-
-        @Test
-        void theClassChoosesTheDefaults(ChildProbe<OrderChild> probe) {
-            assertThat(shipsAfterCrash(probe)).isFalse();
-        }
-
-        @Test
-        @ChildTest(defaults = "v0.3")
-        void aMethodOverridesThem(ChildProbe<OrderChild> probe) {
-            assertThat(shipsAfterCrash(probe)).isTrue();
-        }
+    @Test
+    void aCrashTakesBackAReminder() {
+        assertThat(shipsAfterCrash(ChildProbe.of(OrderChild.class))).isFalse();
     }
 
     private static boolean shipsAfterCrash(ChildProbe<OrderChild> probe) {
