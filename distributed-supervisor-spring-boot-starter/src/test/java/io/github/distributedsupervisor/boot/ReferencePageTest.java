@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jayway.jsonpath.JsonPath;
 import io.github.distributedsupervisor.boot.actuate.ReferenceTables;
-import io.github.distributedsupervisor.boot.autoconfigure.RecommendedValues;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -28,6 +27,11 @@ class ReferencePageTest {
     private static final Pattern JAVADOC = Pattern.compile("/\\*\\*(.*?)\\*/\\s*(.*?)[;{]", Pattern.DOTALL);
     private static final Pattern PARAMETER = Pattern.compile("@param (\\w+) (.*?)(?=@param|@return|$)", Pattern.DOTALL);
 
+    /** The defaults that depend on the application, so that the metadata does not have them. */
+    private static final Map<String, String> CHOSEN_AT_START = Map.of(
+            "distributed-supervisor.call-timeout", "`25s`",
+            "distributed-supervisor.cluster.outage-tolerance", "`9s`, or `2m` with workers");
+
     @Test
     void pageMatchesItsSources() throws IOException {
         String page = page();
@@ -47,22 +51,17 @@ class ReferencePageTest {
 
                 ## Properties
 
-                The second column has the value with `defaults: v0.6` and `cluster.type: database`. Where a property
-                has another default without these two settings, it follows in brackets.
-
-                | Property | Recommended set-up | |
+                | Property | Default | |
                 |---|---|---|
                 """);
-        Map<String, String> recommended = RecommendedValues.all();
         for (Map<String, Object> property : properties()) {
             String name = String.valueOf(property.get("name"));
-            String plain = defaultOf(property);
-            String value = recommended.getOrDefault(name, plain);
-            recommended.remove(name);
-            String both = plain.isEmpty() || plain.equals(value) ? value : value + " (" + plain + ")";
-            row(page, code(name), both, String.valueOf(property.get("description")));
+            row(
+                    page,
+                    code(name),
+                    CHOSEN_AT_START.getOrDefault(name, defaultOf(property)),
+                    String.valueOf(property.get("description")));
         }
-        assertThat(recommended).as("values of unknown properties").isEmpty();
         appendKeys(page, "messages.types.<name>", "MessageType");
         appendKeys(page, "children[n]", "DeclaredChild");
         page.append("\n## Events\n\nPublished to the application context of the node they are about."
@@ -167,6 +166,7 @@ class ReferencePageTest {
     private static List<Map<String, Object>> properties() throws IOException {
         List<Map<String, Object>> properties = JsonPath.read(Files.readString(METADATA), "$.properties");
         return properties.stream()
+                .filter(property -> !property.containsKey("deprecation"))
                 .sorted(Comparator.comparing(property -> (String) property.get("name")))
                 .toList();
     }

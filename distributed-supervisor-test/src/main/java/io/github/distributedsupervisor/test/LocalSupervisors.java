@@ -110,11 +110,6 @@ final class LocalSupervisors
     }
 
     @Override
-    public boolean ownChildren() {
-        return true;
-    }
-
-    @Override
     public void commitWith(Supplier<Transactions> given) {
         application = given;
     }

@@ -5,9 +5,6 @@ import java.util.function.Supplier;
 /** A bean of the test kit, whose database in memory has taken the place of the store. The starter looks for it. */
 public interface RowsOfTest {
 
-    /** Whether these rows own the children. */
-    boolean ownChildren();
-
     /**
      * Called before a child starts. Each row is then written when the application's transaction has committed.
      *

@@ -22,7 +22,7 @@ record BuilderSettings(ConfigurableListableBeanFactory beanFactory, Environment 
 
     void apply(DistributedSupervisorBuilder builder, SupervisorProperties properties) {
         builder.nodeName(StringUtils.hasText(properties.nodeName()) ? properties.nodeName() : null)
-                .callTimeout(properties.callTimeout())
+                .callTimeout(properties.callTimeoutOrDefault())
                 .startTimeout(properties.startTimeout())
                 .handoffTimeout(properties.handoffTimeout())
                 .drainTimeout(properties.drainTimeout())

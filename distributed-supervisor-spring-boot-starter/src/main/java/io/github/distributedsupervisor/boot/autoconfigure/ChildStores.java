@@ -6,5 +6,5 @@ import io.github.distributedsupervisor.spi.ChildStore;
 @FunctionalInterface
 interface ChildStores {
 
-    ChildStore storeOf(String cluster, String supervisor);
+    ChildStore storeOf(String supervisor);
 }

@@ -2,11 +2,12 @@ package io.github.distributedsupervisor.boot.autoconfigure;
 
 import io.github.distributedsupervisor.boot.DistributedSupervisorCustomizer;
 import io.github.distributedsupervisor.boot.internal.children.ChildTypes;
-import io.github.distributedsupervisor.boot.internal.settings.RecordPlace;
+import io.github.distributedsupervisor.boot.internal.settings.GivenProperties;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
 import io.github.distributedsupervisor.boot.once.OncePerClusterBeans;
 import io.github.distributedsupervisor.internal.group.FailoverTime;
 import io.github.distributedsupervisor.internal.transactions.ChildClass;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -22,22 +23,16 @@ import org.springframework.core.env.Environment;
  */
 record ChosenTolerance(String value, String reason) {
 
-    private static final String PROPERTY = "distributed-supervisor.cluster.outage-tolerance";
     private static final String STARTER = "io.github.distributedsupervisor.boot.";
 
     static ChosenTolerance of(
-            SupervisorProperties properties,
-            RecordPlace records,
-            Environment environment,
-            ConfigurableListableBeanFactory beans) {
+            SupervisorProperties properties, Environment environment, ConfigurableListableBeanFactory beans) {
+
         String bound = properties.cluster().outageTolerance();
-        if (!ImpliedSettings.textOf(environment, PROPERTY).isEmpty()) {
+        if (new GivenProperties(environment).has("cluster.outage-tolerance")) {
             return new ChosenTolerance(bound, "the application sets it");
         }
-        if (records != RecordPlace.DATABASE) {
-            return new ChosenTolerance(bound, "the records are in memory");
-        }
-        long millis = FailoverTime.shortestTolerance(ImpliedSettings.longestLease(environment))
+        long millis = FailoverTime.shortestTolerance(longestLease(properties, environment))
                 .toMillis();
         return worker(beans)
                 .map(name -> "'" + name + "' may be able to work without the database")
@@ -47,6 +42,12 @@ record ChosenTolerance(String value, String reason) {
                 .orElseGet(() -> new ChosenTolerance(
                         millis % 1_000 == 0 ? millis / 1_000 + "s" : millis + "ms",
                         "the application has only entities, listeners and jobs"));
+    }
+
+    private static Duration longestLease(SupervisorProperties first, Environment environment) {
+        return first.supervisors().keySet().stream()
+                .map(name -> FurtherSupervisors.propertiesOf(name, environment).lease())
+                .reduce(first.lease(), (one, other) -> one.compareTo(other) >= 0 ? one : other);
     }
 
     private static Optional<String> worker(ConfigurableListableBeanFactory beans) {

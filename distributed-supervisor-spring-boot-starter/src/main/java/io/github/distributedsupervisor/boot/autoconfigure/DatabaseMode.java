@@ -6,25 +6,23 @@ import io.github.distributedsupervisor.boot.internal.discovery.CompatibleMembers
 import io.github.distributedsupervisor.boot.internal.discovery.DatabaseDiscovery;
 import io.github.distributedsupervisor.boot.internal.discovery.MissingListeners;
 import io.github.distributedsupervisor.boot.internal.events.DurableListeners;
-import io.github.distributedsupervisor.boot.internal.member.HazelcastConfigs;
 import io.github.distributedsupervisor.boot.internal.member.JoinRefusal;
+import io.github.distributedsupervisor.boot.internal.settings.GivenProperties;
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
 import io.github.distributedsupervisor.boot.internal.settings.OutageTolerance;
 import io.github.distributedsupervisor.boot.internal.settings.ProcessRole;
-import io.github.distributedsupervisor.boot.internal.settings.RecordPlace;
+import io.github.distributedsupervisor.boot.internal.settings.SetUp;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties.InitializeSchema;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties.Store;
 import io.github.distributedsupervisor.boot.internal.store.ChildStoreSchema;
 import io.github.distributedsupervisor.boot.internal.store.ClusterSchema;
 import io.github.distributedsupervisor.boot.internal.store.DatabaseKind;
-import io.github.distributedsupervisor.boot.internal.store.ExistingRecords;
 import io.github.distributedsupervisor.boot.internal.store.JdbcClusterDatabase;
 import io.github.distributedsupervisor.boot.internal.store.JdbcMessageTable;
 import io.github.distributedsupervisor.boot.internal.store.ListenerRows;
 import io.github.distributedsupervisor.boot.internal.store.LockDirectory;
 import io.github.distributedsupervisor.boot.internal.store.MemberTable;
-import io.github.distributedsupervisor.boot.internal.store.ModeSwitch;
 import io.github.distributedsupervisor.boot.internal.store.Owner;
 import io.github.distributedsupervisor.boot.internal.store.StoreDatabase;
 import io.github.distributedsupervisor.boot.internal.store.TablePlace;
@@ -35,7 +33,6 @@ import io.github.distributedsupervisor.internal.store.StoreBusyException;
 import io.github.distributedsupervisor.internal.transactions.MessageTable;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -44,7 +41,7 @@ import org.springframework.core.NestedExceptionUtils;
 import org.springframework.core.env.Environment;
 import org.springframework.dao.DataAccessException;
 
-/** Puts the parts of {@code cluster.type: database} together. Does nothing until one of them is asked for. */
+/** Puts the parts of the database set-up together. Does nothing until one of them is asked for. */
 final class DatabaseMode implements CompatibleMembers, AutoCloseable {
 
     private final DataSource dataSource;
@@ -57,7 +54,7 @@ final class DatabaseMode implements CompatibleMembers, AutoCloseable {
     private final Supplier<List<List<String>>> listenerNames;
     private final MissingListeners missingListeners;
     private @Nullable DatabaseKind kind;
-    private @Nullable RecordPlace records;
+    private boolean prepared;
 
     DatabaseMode(
             DataSource dataSource,
@@ -87,84 +84,48 @@ final class DatabaseMode implements CompatibleMembers, AutoCloseable {
         return new ListenerRows(database.statements(), tables, new Owner(clusterName(), properties.name()), hosted);
     }
 
-    /** Returns the settings of the store. H2 is for development, so there the implied settings create the tables. */
+    /** Returns the settings of the store. H2 is for development, so its tables are created by default. */
     Store store() {
         Store given = properties.store();
-        if (!kind().isForDevelopment() || !ImpliedSettings.isImplied(environment, ImpliedSettings.SCHEMA)) {
+        if (!kind().isForDevelopment() || new GivenProperties(environment).has("store.initialize-schema")) {
             return given;
         }
         return new Store(
-                given.type(),
-                given.table(),
-                InitializeSchema.ALWAYS,
-                given.schema(),
-                given.platform(),
-                given.maxConnections());
-    }
-
-    /** Refuses a database that cannot decide, and the name for development on a database for production. */
-    void requireFittingDatabase() {
-        if (!kind().isForDevelopment() && !isNamed()) {
-            throw ModeSettings.refusalOfName("not set, which only H2 allows", properties);
-        }
+                given.table(), InitializeSchema.ALWAYS, given.schema(), given.platform(), given.maxConnections());
     }
 
     /** Runs the script of the children's table ahead of its bean, if the properties ask for the script. */
     void createChildTable() {
-        requireFittingDatabase();
+
         new ChildStoreSchema(dataSource, store()).initializeDatabase();
     }
 
     StartSummary.Database found() {
-        return new StartSummary.Database(kind(), records(), isNamed(), tolerance());
+        return new StartSummary.Database(kind(), tolerance());
     }
 
     ChosenTolerance tolerance() {
-        return ChosenTolerance.of(properties, records(), environment, beans);
+        return ChosenTolerance.of(properties, environment, beans);
     }
 
-    private boolean isNamed() {
-        return !ImpliedSettings.isImplied(environment, ImpliedSettings.NAME);
-    }
-
-    private synchronized DatabaseKind kind() {
+    /** Refuses a database that is not supported. */
+    synchronized DatabaseKind kind() {
         if (kind == null) {
             kind = DatabaseKind.of(dataSource);
         }
         return kind;
     }
 
-    /** Returns where the records are. The first call prepares the tables, and comes before the member joins. */
-    synchronized RecordPlace records() {
-        if (records == null) {
-            records = prepareTables();
+    /** Makes the tables ready for this cluster. The first call comes after the migrations, and before the member joins. */
+    synchronized void prepare() {
+        if (!prepared) {
+            ClusterSchema.prepare(dataSource, tables, store().initializeSchema());
+            prepared = true;
         }
-        return records;
     }
 
-    /** Only an explicit setting switches an existing cluster, because that ends its rollback. */
-    private RecordPlace prepareTables() {
-        InitializeSchema schema = store().initializeSchema();
-        if (!ImpliedSettings.isImplied(environment, ImpliedSettings.RECORDS)) {
-            ClusterSchema.prepare(
-                    dataSource, tables, schema, properties.cluster().records());
-            return properties.cluster().records();
-        }
-        ClusterSchema.prepare(dataSource, tables, schema, RecordPlace.MEMORY);
-        RecordPlace place =
-                ExistingRecords.of(clusterName(), database.statements(), tables).orElse(RecordPlace.DATABASE);
-        try {
-            ClusterSchema.prepare(dataSource, tables, schema, place);
-        } catch (InvalidSupervisorSetupException e) {
-            throw new InvalidSupervisorSetupException(
-                    "The rows own the children of a new cluster. So " + e.getMessage(), e.action(), e.getCause());
-        }
-        return place;
-    }
-
-    /** Without the rows, {@link TransactionalChildren} refuses the listeners. */
     void requireTableOf(DurableListeners listeners) {
-        if (!listeners.all().isEmpty() && records() == RecordPlace.DATABASE) {
+        if (!listeners.all().isEmpty()) {
             ClusterSchema.requireMessages(
                     dataSource,
                     tables,
@@ -173,40 +134,26 @@ final class DatabaseMode implements CompatibleMembers, AutoCloseable {
         }
     }
 
-    /** Returns the stores of the supervisors. Their key is {@code cluster.name}, whatever Hazelcast's name is. */
+    /** Returns the stores of the supervisors. Their key is the name of the cluster, whatever Hazelcast's name is. */
     ChildStores stores(TransactionalMethods methods) {
-        RecordPlace place = records();
-        if (properties.role() == ProcessRole.CLIENT && place == RecordPlace.MEMORY) {
-            throw new InvalidSupervisorSetupException(
-                    ProcessRole.IS_CLIENT + ", but this cluster keeps its records in memory.",
-                    "Set distributed-supervisor.cluster.records=database on the nodes first, and then on this client.");
-        }
+        prepare();
         if (properties.role() == ProcessRole.CLIENT) {
             missingListeners.watch();
         }
         Path locks = LockDirectory.prepare(properties.cluster().lockDirectory());
         TablePlace ofTables = new TablePlace(database.statements(), tables);
-        return (hazelcastName, supervisor) -> {
+        return supervisor -> {
             Owner owner = new Owner(clusterName(), supervisor);
-            ModeSwitch modeSwitch = new ModeSwitch(dataSource, database.statements(), tables, owner);
-            if (place == RecordPlace.MEMORY) {
-                modeSwitch.refuseMarkedList();
-            }
-            modeSwitch.warnOfChildrenLeftUnder(hazelcastName);
-            modeSwitch.warnOfChildrenLeftUnder(
-                    HazelcastConfigs.defaultName(environment.getProperty("spring.application.name")));
             SupervisorProperties own = properties.supervisors().containsKey(supervisor)
                     ? FurtherSupervisors.propertiesOf(supervisor, environment)
                     : properties;
-            MessageTable messages = place == RecordPlace.DATABASE
-                    ? new JdbcMessageTable(
-                            database.statements(),
-                            tables,
-                            ofTables,
-                            owner,
-                            own.messages().policies(),
-                            methods.sender())
-                    : null;
+            MessageTable messages = new JdbcMessageTable(
+                    database.statements(),
+                    tables,
+                    ofTables,
+                    owner,
+                    own.messages().policies(),
+                    methods.sender());
             return new JdbcClusterDatabase(
                     database.childrenOf(owner),
                     database.statements(),
@@ -216,7 +163,6 @@ final class DatabaseMode implements CompatibleMembers, AutoCloseable {
                     own.lease(),
                     OutageTolerance.millis(tolerance().value()),
                     locks,
-                    place,
                     rows -> new SpringTransactions(methods, rows, messages),
                     messages,
                     ServerThreads.of(environment),
@@ -226,7 +172,7 @@ final class DatabaseMode implements CompatibleMembers, AutoCloseable {
 
     /** Creates the member so that it finds the others through the database. */
     HazelcastInstance join(Config config, Supplier<HazelcastInstance> member) {
-        records(); // the tables come before the member
+        prepare();
         try {
             return discovery.join(config, member, () -> JoinRefusal.last() != null);
         } catch (DataAccessException | StoreBusyException e) {
@@ -246,8 +192,8 @@ final class DatabaseMode implements CompatibleMembers, AutoCloseable {
         return discovery.running();
     }
 
-    private String clusterName() {
-        return Objects.requireNonNull(properties.cluster().name(), "distributed-supervisor.cluster.name");
+    String clusterName() {
+        return SetUp.nameInDatabase(properties.cluster(), environment.getProperty("spring.application.name"));
     }
 
     @Override

@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
-import io.github.distributedsupervisor.boot.internal.settings.ClusterType;
 import io.github.distributedsupervisor.boot.internal.settings.PropertyNames;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
 import io.github.distributedsupervisor.internal.support.LogText;
@@ -22,10 +21,10 @@ final class IgnoredProperties implements BindHandler {
     private static final ConfigurationPropertyName CLUSTER = PropertyNames.ROOT.append("cluster");
     private static final ConfigurationPropertyName FURTHER = PropertyNames.ROOT.append("supervisors");
     private static final Set<String> ONLY_OF_FIRST =
-            Set.of("cluster", "console", "enabled", "endpoint", "name", "role", "store", "supervisors", "web");
+            Set.of("cluster", "console", "enabled", "endpoint", "name", "role", "store", "supervisors");
 
     /** The database mode reads them also with the application's own Hazelcast configuration. */
-    private static final Set<String> OF_DATABASE_MODE = Set.of("name", "records", "outagetolerance", "lockdirectory");
+    private static final Set<String> OF_DATABASE_MODE = Set.of("name", "outagetolerance");
 
     private final boolean ownMember;
     private final boolean database;
@@ -38,10 +37,10 @@ final class IgnoredProperties implements BindHandler {
     }
 
     /** @param ownMember whether the starter has configured the Hazelcast member */
-    static void warn(Environment environment, boolean ownMember) {
+    static void warn(Environment environment, boolean database, boolean ownMember) {
         SupervisorProperties.Cluster cluster =
                 SupervisorProperties.bind(environment, BindHandler.DEFAULT).cluster();
-        boolean database = cluster.type() == ClusterType.DATABASE;
+
         boolean kubernetes = cluster.kubernetes().serviceDns() != null;
         SupervisorProperties.bind(environment, new IgnoredProperties(ownMember, database, kubernetes));
     }
@@ -58,7 +57,8 @@ final class IgnoredProperties implements BindHandler {
 
     private @Nullable String whyIgnored(ConfigurationPropertyName name) {
         String last = name.getLastElement(Form.UNIFORM);
-        boolean ofMember = !last.equals("type") && !(database && OF_DATABASE_MODE.contains(last));
+        boolean ofMember =
+                !last.equals("type") && !last.equals("lockdirectory") && !(database && OF_DATABASE_MODE.contains(last));
         if (CLUSTER.isAncestorOf(name) && ofMember && !ownMember) {
             return "the application has its own Hazelcast configuration; set it there";
         }

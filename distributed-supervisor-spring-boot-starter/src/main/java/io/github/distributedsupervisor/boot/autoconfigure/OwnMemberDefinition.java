@@ -4,10 +4,9 @@ import com.hazelcast.config.Config;
 import com.hazelcast.core.HazelcastInstance;
 import io.github.distributedsupervisor.boot.internal.discovery.JoiningClient;
 import io.github.distributedsupervisor.boot.internal.member.OwnMember;
-import io.github.distributedsupervisor.boot.internal.settings.ClusterType;
 import io.github.distributedsupervisor.boot.internal.settings.ProcessRole;
+import io.github.distributedsupervisor.boot.internal.settings.SetUp;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
-import io.github.distributedsupervisor.boot.internal.settings.TrainingRun;
 import org.springframework.beans.factory.support.AbstractBeanDefinition;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.beans.factory.support.BeanDefinitionRegistryPostProcessor;
@@ -46,9 +45,9 @@ final class OwnMemberDefinition implements BeanDefinitionRegistryPostProcessor {
     }
 
     static HazelcastInstance start(
-            OwnMember member, Config config, SupervisorProperties properties, ApplicationContext context) {
+            SetUp setUp, OwnMember member, Config config, SupervisorProperties properties, ApplicationContext context) {
         DatabaseMode mode = context.getBeanProvider(DatabaseMode.class).getIfAvailable();
-        if (mode == null || properties.cluster().type() != ClusterType.DATABASE || TrainingRun.isActive()) {
+        if (mode == null || !setUp.opensDatabase()) {
             return member.create(config);
         }
         if (properties.role() == ProcessRole.CLIENT) {

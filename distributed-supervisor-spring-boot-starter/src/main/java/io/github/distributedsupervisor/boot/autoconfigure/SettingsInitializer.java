@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
-import io.github.distributedsupervisor.boot.internal.settings.ClusterType;
 import io.github.distributedsupervisor.boot.internal.settings.UnresolvedProperties;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -30,14 +29,9 @@ final class SettingsInitializer implements ApplicationContextInitializer<Configu
 
     /** Spring Boot ignores a health status that is not in its order, so a standby would show as UP. */
     private static void rankStandby(ConfigurableEnvironment environment) {
-        String type = Binder.get(environment)
-                .bind("distributed-supervisor.cluster.type", String.class)
-                .orElseGet(() -> "");
-        if (type.strip().equalsIgnoreCase(ClusterType.DATABASE.name())) {
-            Map<String, Object> order =
-                    Map.of("management.endpoint.health.status.order", "DOWN,OUT_OF_SERVICE,STANDBY,UP,UNKNOWN");
-            environment.getPropertySources().addLast(new MapPropertySource("healthOfDistributedSupervisor", order));
-        }
+        Map<String, Object> order =
+                Map.of("management.endpoint.health.status.order", "DOWN,OUT_OF_SERVICE,STANDBY,UP,UNKNOWN");
+        environment.getPropertySources().addLast(new MapPropertySource("healthOfDistributedSupervisor", order));
     }
 
     /** A condition takes each text other than "true" for false, also "yes", "on", an empty text and a typo. */

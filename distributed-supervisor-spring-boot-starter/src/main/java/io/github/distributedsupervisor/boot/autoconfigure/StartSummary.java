@@ -1,9 +1,7 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
 import io.github.distributedsupervisor.boot.internal.member.HazelcastConfigs;
-import io.github.distributedsupervisor.boot.internal.settings.RecordPlace;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
-import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties.StoreType;
 import io.github.distributedsupervisor.boot.internal.store.DatabaseKind;
 import io.github.distributedsupervisor.internal.support.LogText;
 import java.util.ArrayList;
@@ -26,13 +24,8 @@ record StartSummary(List<String> guarantees, List<String> risks) {
 
     private static final String ITEM = System.lineSeparator() + "  * ";
 
-    /**
-     * What a node in the database mode has found.
-     *
-     * @param records where they really are, which the properties do not tell
-     * @param named whether the application has chosen the name of the cluster
-     */
-    record Database(DatabaseKind kind, RecordPlace records, boolean named, ChosenTolerance tolerance) {}
+    /** What a node in the database set-up has found. */
+    record Database(DatabaseKind kind, ChosenTolerance tolerance) {}
 
     /**
      * Describes a set-up.
@@ -43,13 +36,13 @@ record StartSummary(List<String> guarantees, List<String> risks) {
     static StartSummary of(SupervisorProperties properties, @Nullable Database database, boolean ownMember) {
         StartSummary summary = new StartSummary(new ArrayList<>(), new ArrayList<>());
         if (database == null) {
-            summary.addWithoutDatabase(properties);
+            summary.addWithoutDatabase();
         } else {
             summary.addGuarantees(properties, database);
             summary.addRisks(database);
         }
         if (ownMember) {
-            summary.addNetwork(properties.cluster());
+            summary.addNetwork(properties.cluster(), database != null);
         }
         return summary;
     }
@@ -80,10 +73,8 @@ record StartSummary(List<String> guarantees, List<String> risks) {
                         "Each child runs on at most one node, unless it has fastFailover, and a @Durable one loses no answered call.";
                 });
         guarantees.add(
-                database.records() == RecordPlace.DATABASE
-                        ? "Calls with @Once and durable messages take effect once, and transactional children commit with their SQL."
-                        : "Calls with @Once take effect once. Transactional children and durable messages need records in the database.");
-        long millis = properties.callTimeout().toMillis();
+                "Calls with @Once and durable messages take effect once, and transactional children commit with their SQL.");
+        long millis = properties.callTimeoutOrDefault().toMillis();
         guarantees.add("A call waits up to " + (millis % 1_000 == 0 ? millis / 1_000 + " s" : millis + " ms")
                 + " (call-timeout). Running children outlast an outage of the database for: "
                 + database.tolerance().value() + " (cluster.outage-tolerance), because "
@@ -93,46 +84,22 @@ record StartSummary(List<String> guarantees, List<String> risks) {
     private void addRisks(Database database) {
         if (database.kind() == DatabaseKind.H2_IN_MEMORY) {
             risks.add(
-                    "H2 in memory loses all children when this process ends, and a second process would run them again."
+                    "H2 in memory loses all children when this process ends, and serves no second process."
                             + " Set spring.datasource.url to PostgreSQL, or for development to jdbc:h2:file:./children;AUTO_SERVER=TRUE.");
         } else if (database.kind() == DatabaseKind.H2) {
             risks.add("H2 is for development on one machine. Set spring.datasource.url to PostgreSQL.");
         }
-        if (!database.named()) {
-            risks.add(
-                    "The name of the cluster changes with the user of the process. Set distributed-supervisor.cluster.name.");
-        }
-        if (database.records() == RecordPlace.MEMORY) {
-            risks.add("This cluster keeps its records in memory, so sleeping children take heap. To switch, set"
-                    + " distributed-supervisor.cluster.records=database on all nodes, which ends a rolling rollback"
-                    + " (docs/operations/older-set-ups.md).");
-        }
     }
 
-    private void addWithoutDatabase(SupervisorProperties properties) {
-        boolean quorum = !properties.minNodes().strip().equals("1");
-        boolean stored = properties.store().type() == StoreType.JDBC;
-        guarantees.add(
-                quorum
-                        ? "Each child runs on at most one node, as long as only one side of a split has min-nodes."
-                        : "Each child runs once while all nodes reach each other.");
-        guarantees.add(
-                stored
-                        ? "Saved states outlast a stop of all nodes."
-                        : "Saved states last until the last node stops, unless a customizer has set a store.");
-        risks.add((quorum
-                        ? "Transactional children and durable messages are refused."
-                        : "Nodes that do not reach each other all run the children, so @Once, transactional children and"
-                                + " durable messages are refused.")
-                + " Let a database decide: distributed-supervisor.cluster.type=database."
-                + " docs/operations/older-set-ups.md has the"
-                + " steps for a running cluster, which also needs cluster.records=database.");
+    private void addWithoutDatabase() {
+        guarantees.add("Each child runs on at most one node, and only while a majority of the nodes reach each other.");
+        guarantees.add("Saved states last until the last node stops.");
     }
 
-    private void addNetwork(SupervisorProperties.Cluster cluster) {
+    private void addNetwork(SupervisorProperties.Cluster cluster, boolean database) {
         if (isLoopbackOnly(cluster)) {
-            risks.add(
-                    "Nodes on other machines cannot reach this one. Set distributed-supervisor.cluster.interface=auto.");
+            risks.add("Nodes on other machines cannot reach this one. Set distributed-supervisor.cluster.interface=auto"
+                    + (database ? "." : ", and list the nodes in distributed-supervisor.cluster.members."));
         }
         if (cluster.ssl().bundle() == null) {
             risks.add("Whoever reaches the Hazelcast port can join. Set distributed-supervisor.cluster.ssl.bundle"

@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.boot.autoconfigure;
 
 import com.hazelcast.core.HazelcastInstance;
 import io.github.distributedsupervisor.DistributedSupervisor;
+import io.github.distributedsupervisor.boot.internal.settings.SetUp;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
 import io.github.distributedsupervisor.internal.transactions.SupervisorOfTest;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -12,12 +13,12 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
-import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.hazelcast.autoconfigure.HazelcastAutoConfiguration;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
+import org.springframework.context.annotation.Import;
 import org.springframework.core.env.Environment;
 import org.springframework.core.io.ResourceLoader;
 
@@ -26,7 +27,7 @@ import org.springframework.core.io.ResourceLoader;
 @ConditionalOnClass({DistributedSupervisor.class, HazelcastInstance.class})
 @Conditional(SupervisorAutoConfiguration.CanRun.class)
 @ConditionalOnBooleanProperty(name = "distributed-supervisor.enabled", matchIfMissing = true)
-@EnableConfigurationProperties(SupervisorProperties.class)
+@Import(SetUpConfiguration.class)
 class SupervisorAutoConfiguration {
 
     @Bean
@@ -41,11 +42,12 @@ class SupervisorAutoConfiguration {
 
     @Bean(SupervisorFactory.BEAN_NAME)
     SupervisorFactory distributedSupervisorFactory(
+            SetUp setUp,
             SupervisorProperties properties,
             ConfigurableListableBeanFactory beanFactory,
             Environment environment,
             ApplicationEventPublisher publisher) {
-        return new SupervisorFactory(properties, beanFactory, environment, publisher);
+        return new SupervisorFactory(setUp, properties, beanFactory, environment, publisher);
     }
 
     @Bean

@@ -11,25 +11,22 @@ import io.github.distributedsupervisor.boot.StoreWentBackEvent;
 import io.github.distributedsupervisor.boot.internal.children.ChildTypes;
 import io.github.distributedsupervisor.boot.internal.events.DurableListeners;
 import io.github.distributedsupervisor.boot.internal.member.ClusterTls;
-import io.github.distributedsupervisor.boot.internal.settings.ClusterType;
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
+import io.github.distributedsupervisor.boot.internal.settings.OutageTolerance;
 import io.github.distributedsupervisor.boot.internal.settings.ProcessRole;
-import io.github.distributedsupervisor.boot.internal.settings.RecordPlace;
+import io.github.distributedsupervisor.boot.internal.settings.SetUp;
+import io.github.distributedsupervisor.boot.internal.settings.SetUpRules;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
-import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties.StoreType;
-import io.github.distributedsupervisor.boot.internal.settings.TrainingRun;
-import io.github.distributedsupervisor.boot.internal.store.JdbcClusterDatabase;
 import io.github.distributedsupervisor.boot.once.OncePerClusterBeans;
 import io.github.distributedsupervisor.internal.group.ClientMember;
 import io.github.distributedsupervisor.internal.support.LogText;
-import io.github.distributedsupervisor.internal.transactions.RowsOfTest;
+import io.github.distributedsupervisor.internal.transactions.DatabaseOfTest;
 import io.github.distributedsupervisor.internal.transactions.SupervisorOfTest;
 import io.github.distributedsupervisor.operations.NodeRole;
 import io.github.distributedsupervisor.spi.ChildStore;
 import io.github.distributedsupervisor.spi.MessageCodec;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -55,9 +52,7 @@ class SupervisorFactory {
 
     static final String BEAN_NAME = "distributedSupervisorFactory";
 
-    private static final String NO_DATA_SOURCE = ", but the application has no DataSource, or several of which none is"
-            + " primary, or not the module spring-boot-jdbc.";
-
+    private final SetUp setUp;
     private final SupervisorProperties first;
     private final ConfigurableListableBeanFactory beanFactory;
     private final Environment environment;
@@ -65,18 +60,22 @@ class SupervisorFactory {
     private final SupervisorBeans beans;
     private final CallSettings calls;
     private final @Nullable SupervisorOfTest ofTest;
+    private final @Nullable DatabaseOfTest databaseOfTest;
     private final List<LateListener> listeners = new ArrayList<>();
 
     /** By the name of their supervisor. */
     private final Map<String, DeclaredChildren> declared = new ConcurrentHashMap<>();
 
     SupervisorFactory(
+            SetUp setUp,
             SupervisorProperties first,
             ConfigurableListableBeanFactory beanFactory,
             Environment environment,
             ApplicationEventPublisher publisher) {
+        this.setUp = setUp;
         this.first = first;
         this.ofTest = beanFactory.getBeanProvider(SupervisorOfTest.class).getIfAvailable();
+        this.databaseOfTest = beanFactory.getBeanProvider(DatabaseOfTest.class).getIfAvailable();
         this.beanFactory = beanFactory;
         this.environment = environment;
         this.publisher = publisher;
@@ -88,6 +87,7 @@ class SupervisorFactory {
         UnknownProperties.warn(environment);
         IgnoredProperties.warn(
                 environment,
+                setUp.isDatabase(),
                 ofTest != null || beanFactory.containsBean(SupervisorHazelcastAutoConfiguration.OWN_CONFIG));
         ImplausibleValues.warn(environment);
         DistributedSupervisor supervisor = create(first.name(), first);
@@ -132,9 +132,7 @@ class SupervisorFactory {
                 DistributedSupervisor.builder(hazelcast),
                 name,
                 properties,
-                () -> stores == null
-                        ? null
-                        : stores.storeOf(hazelcast.getConfig().getClusterName(), name));
+                () -> stores == null ? null : stores.storeOf(name));
     }
 
     private DistributedSupervisor build(
@@ -186,15 +184,18 @@ class SupervisorFactory {
                 .map(bean -> beanFactory.getBean(bean, DistributedSupervisorCustomizer.class))
                 .sorted(AnnotationAwareOrderComparator.INSTANCE)
                 .forEach(customizer -> customizer.customize(builder));
+        if (databaseOfTest != null && setUp.isDatabase()) {
+            databaseOfTest.installIn(
+                    builder,
+                    OutageTolerance.millis(first.cluster().outageTolerance()),
+                    properties.messages().policies());
+        }
         return builder.build();
     }
 
-    /** With the records in memory, the nodes write all of them back, so no child is lost. */
     private void startLostChildren(String supervisor, ChildStore store) {
         DeclaredChildren children = declared.get(supervisor);
-        if (children != null
-                && store instanceof JdbcClusterDatabase database
-                && database.records() == RecordPlace.DATABASE) {
+        if (children != null) {
             children.startLost(store);
         }
     }
@@ -207,24 +208,17 @@ class SupervisorFactory {
     }
 
     private @Nullable ChildStores stores() {
-        if (first.store().type() == StoreType.NONE || TrainingRun.isActive()) {
+        if (!setUp.opensDatabase() || databaseOfTest != null) {
             return null;
         }
         ChildStores stores = beanFactory.getBeanProvider(ChildStores.class).getIfAvailable();
-        if (stores == null && first.cluster().type() == ClusterType.DATABASE) {
-            throw new InvalidSupervisorSetupException(
-                    ClusterType.IS_DATABASE + NO_DATA_SOURCE,
-                    "Add spring-boot-starter-jdbc and the driver of your database, for development com.h2database:h2."
-                            + " With several DataSource beans, mark one with @Primary, or name one"
-                            + " supervisorStoreDataSource. In a test, add @AutoConfigureTestSupervisor, or set"
-                            + " distributed-supervisor.enabled=false.");
-        }
         if (stores == null) {
             throw new InvalidSupervisorSetupException(
-                    "distributed-supervisor.store.type is 'jdbc'" + NO_DATA_SOURCE,
-                    "Add spring-boot-starter-jdbc and the driver of your database, and set spring.datasource.url; or"
-                            + " mark one DataSource bean with @Primary; or name one supervisorStoreDataSource; or set"
-                            + " distributed-supervisor.store.type=none.");
+                    "The set-up is " + setUp + ", but its beans are missing. Either the application was compiled ahead"
+                            + " of time for the memory set-up, or its DataSource is defined after the supervisor's"
+                            + " auto-configuration.",
+                    "Build with the properties that choose the set-up in production, or declare the DataSource in a"
+                            + " configuration of the application." + SetUpRules.OR_MEMORY);
         }
         return stores;
     }
@@ -232,7 +226,7 @@ class SupervisorFactory {
     /** Returns all supervisors of the application, each with the children that are declared for it. */
     List<RunningSupervisor> running() {
         calls.check();
-        TransactionalChildren.check(beanFactory, first);
+        TransactionalChildren.check(beanFactory, first, setUp);
         beanFactory.getBeanProvider(DurableListeners.class).ifAvailable(DurableListeners::checkEvents);
         List<RunningSupervisor> running = new ArrayList<>();
         beanFactory
@@ -245,7 +239,7 @@ class SupervisorFactory {
             running.forEach(each -> each.declaredChildren().declare());
             return List.of(); // each test starts its own children
         }
-        if (first.cluster().type() == ClusterType.DATABASE && !isClient()) {
+        if (setUp.isDatabase() && !isClient()) {
             running.forEach(each -> ModeSettings.requireDatabaseMode(each.supervisor()));
             // a mock in the tests of an application has no name
             running.forEach(
@@ -271,7 +265,7 @@ class SupervisorFactory {
         if (isClient()) {
             LOGGER.info(
                     "This process is a client of the cluster '{}': it runs no child, job or listener, and joins at its first call",
-                    first.cluster().name());
+                    SetUp.nameInDatabase(first.cluster(), environment.getProperty("spring.application.name")));
             return;
         }
         HazelcastInstance hazelcast =
@@ -289,7 +283,6 @@ class SupervisorFactory {
                         hazelcast.getConfig().getClusterName(),
                         role.address(),
                         beanFactory.getBeanProvider(DatabaseMode.class).stream()
-                                .filter(mode -> !isOfTestKit())
                                 .map(mode -> mode.tolerance().value())
                                 .findFirst()
                                 .orElse(first.cluster().outageTolerance()),
@@ -298,7 +291,7 @@ class SupervisorFactory {
             }
             List<SupervisorNode> nodes = supervisor.nodes();
             LOGGER.info(
-                    "Supervisor '{}' has joined the cluster '{}' as node '{}'; nodes: {}, min-nodes: {}, store: {}",
+                    "Supervisor '{}' has joined the cluster '{}' as node '{}'; nodes: {}, min-nodes: {}",
                     supervisor.name(),
                     hazelcast.getConfig().getClusterName(),
                     nodes.stream()
@@ -307,22 +300,21 @@ class SupervisorFactory {
                             .findFirst()
                             .orElse(""),
                     nodes.size(),
-                    propertiesOf(bean).minNodes(),
-                    first.store().type().name().toLowerCase(Locale.ROOT));
+                    propertiesOf(bean).minNodes());
         });
         logSummary();
     }
 
     /** The test kit replaces the database and the network, so the properties say nothing about its nodes. */
     private boolean isOfTestKit() {
-        return beanFactory.getBeanNamesForType(RowsOfTest.class).length > 0;
+        return ofTest != null || databaseOfTest != null;
     }
 
     private void logSummary() {
         if (isOfTestKit()) {
             return;
         }
-        StartSummary.Database database = first.cluster().type() == ClusterType.DATABASE
+        StartSummary.Database database = setUp.isDatabase()
                 ? beanFactory.getBeanProvider(DatabaseMode.class).stream()
                         .map(DatabaseMode::found)
                         .findFirst()

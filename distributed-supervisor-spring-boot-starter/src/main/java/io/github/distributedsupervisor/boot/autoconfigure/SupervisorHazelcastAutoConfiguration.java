@@ -11,6 +11,7 @@ import io.github.distributedsupervisor.boot.internal.member.HazelcastConfigs;
 import io.github.distributedsupervisor.boot.internal.member.OwnMember;
 import io.github.distributedsupervisor.boot.internal.settings.EmptyValues;
 import io.github.distributedsupervisor.boot.internal.settings.PropertyNames;
+import io.github.distributedsupervisor.boot.internal.settings.SetUp;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
 import io.github.distributedsupervisor.boot.internal.settings.UnresolvedProperties;
 import io.github.distributedsupervisor.internal.transactions.SupervisorOfTest;
@@ -24,7 +25,6 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.NoneNestedConditions;
 import org.springframework.boot.context.properties.ConfigurationPropertiesBindHandlerAdvisor;
-import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.hazelcast.autoconfigure.HazelcastAutoConfiguration;
 import org.springframework.boot.hazelcast.autoconfigure.HazelcastConfigCustomizer;
 import org.springframework.boot.hazelcast.autoconfigure.HazelcastConfigResourceCondition;
@@ -34,6 +34,7 @@ import org.springframework.boot.ssl.SslBundles;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
+import org.springframework.context.annotation.Import;
 import org.springframework.core.env.Environment;
 
 /**
@@ -43,7 +44,7 @@ import org.springframework.core.env.Environment;
 @AutoConfiguration(before = HazelcastAutoConfiguration.class)
 @ConditionalOnClass({DistributedSupervisor.class, HazelcastInstance.class})
 @ConditionalOnBooleanProperty(name = "distributed-supervisor.enabled", matchIfMissing = true)
-@EnableConfigurationProperties(SupervisorProperties.class)
+@Import(SetUpConfiguration.class)
 class SupervisorHazelcastAutoConfiguration {
 
     /** The bean that exists when the application has no Hazelcast configuration of its own. */
@@ -60,11 +61,8 @@ class SupervisorHazelcastAutoConfiguration {
         return beanFactory -> {
             if (beanFactory.containsBeanDefinition(OWN_CONFIG)) { // otherwise the application names its cluster
                 TestContexts.separate(environment);
-            }
-            ImpliedSettings.addTo(environment);
-            ModeSettings.check(environment);
-            if (beanFactory.getBeanNamesForType(SupervisorOfTest.class, false, false).length == 0) {
-                ModeSettings.checkRole(environment, beanFactory.containsBeanDefinition(OWN_CONFIG));
+            } else if (beanFactory.getBeanNamesForType(SupervisorOfTest.class, false, false).length == 0) {
+                ModeSettings.refuseClientOnMemberOfApplication(environment);
             }
         };
     }
@@ -73,11 +71,13 @@ class SupervisorHazelcastAutoConfiguration {
     @ConditionalOnMissingBean(SupervisorOfTest.class)
     @Conditional(NothingConfigured.class)
     Config supervisorHazelcastConfig(
+            SetUp setUp,
             SupervisorProperties properties,
             ApplicationContext context,
             ObjectProvider<HazelcastConfigCustomizer> customizers) {
         String application = context.getEnvironment().getProperty("spring.application.name");
-        Config config = HazelcastConfigs.ownConfig(properties.cluster(), application, context.getClassLoader());
+        Config config =
+                HazelcastConfigs.ownConfig(setUp.type(), properties.cluster(), application, context.getClassLoader());
         context.getBeanProvider(LoggingSystem.class).ifUnique(HazelcastLog::shorten);
         TestContexts.allowMorePorts(context.getEnvironment(), config.getNetworkConfig());
         // Spring Boot calls the customizers only for a configuration from a file
@@ -88,8 +88,8 @@ class SupervisorHazelcastAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean(SupervisorOfTest.class)
     OwnMember supervisorOwnMember(
-            SupervisorProperties properties, ObjectProvider<SslBundles> bundles, Environment environment) {
-        return new OwnMember(properties.cluster(), bundles, environment);
+            SetUp setUp, SupervisorProperties properties, ObjectProvider<SslBundles> bundles, Environment environment) {
+        return new OwnMember(setUp.type(), properties.cluster(), bundles, environment);
     }
 
     @Bean

@@ -6,24 +6,23 @@ import io.github.distributedsupervisor.boot.internal.events.DurableListeners;
 import io.github.distributedsupervisor.boot.internal.pool.PoolProblem;
 import io.github.distributedsupervisor.boot.internal.pool.SilentConnections;
 import io.github.distributedsupervisor.boot.internal.settings.ClusterType;
-import io.github.distributedsupervisor.boot.internal.settings.RecordPlace;
+import io.github.distributedsupervisor.boot.internal.settings.GivenProperties;
+import io.github.distributedsupervisor.boot.internal.settings.SetUp;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
-import io.github.distributedsupervisor.boot.internal.settings.TrainingRun;
+import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties.InitializeSchema;
+import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties.Store;
 import io.github.distributedsupervisor.boot.internal.store.ChildStoreSchema;
 import io.github.distributedsupervisor.boot.internal.store.ClusterSchema;
 import io.github.distributedsupervisor.boot.internal.store.Indexes;
-import io.github.distributedsupervisor.boot.internal.store.ModeSwitch;
-import io.github.distributedsupervisor.boot.internal.store.Owner;
 import io.github.distributedsupervisor.boot.internal.store.Sessions;
 import io.github.distributedsupervisor.boot.internal.store.Statements;
 import io.github.distributedsupervisor.boot.internal.store.StoreDatabase;
-import io.github.distributedsupervisor.boot.internal.store.SupportedDatabases;
 import io.github.distributedsupervisor.boot.internal.store.Tables;
 import io.github.distributedsupervisor.boot.internal.store.VolatileDatabase;
 import io.github.distributedsupervisor.boot.internal.transactions.TransactionManagers;
 import io.github.distributedsupervisor.boot.internal.transactions.TransactionalMethods;
+import io.github.distributedsupervisor.internal.transactions.RowsOfTest;
 import io.github.distributedsupervisor.internal.transactions.StoreTables;
-import io.github.distributedsupervisor.internal.transactions.SupervisorOfTest;
 import java.util.List;
 import javax.sql.DataSource;
 import org.springframework.beans.factory.BeanFactory;
@@ -38,30 +37,38 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProp
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
-import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.boot.jdbc.init.DataSourceScriptDatabaseInitializer;
 import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Condition;
+import org.springframework.context.annotation.ConditionContext;
 import org.springframework.context.annotation.Conditional;
+import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.core.env.Environment;
+import org.springframework.core.type.AnnotatedTypeMetadata;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** Configures the store of the children in the DataSource of the application, if it is enabled. */
+/**
+ * Configures the database set-up in the DataSource of the application. Spring AOT may have built these beans for a
+ * process that then chooses memory, so none of them connects unless {@link SetUp#opensDatabase}.
+ */
 @AutoConfiguration(after = DataSourceAutoConfiguration.class, before = SupervisorAutoConfiguration.class)
 @ConditionalOnClass({DistributedSupervisor.class, JdbcTemplate.class, DataSourceScriptDatabaseInitializer.class})
 @ConditionalOnBooleanProperty(name = "distributed-supervisor.enabled", matchIfMissing = true)
-@Conditional({ImpliedSettings.OnJdbcStore.class, SupervisorStoreAutoConfiguration.HasDataSource.class})
-@EnableConfigurationProperties(SupervisorProperties.class)
-@ConditionalOnMissingBean(SupervisorOfTest.class)
+@Conditional({SupervisorStoreAutoConfiguration.NotInMemory.class, SupervisorStoreAutoConfiguration.HasDataSource.class})
+@Import(SetUpConfiguration.class)
+@ConditionalOnMissingBean(RowsOfTest.class)
 @ImportRuntimeHints(StoreRuntimeHints.class)
 class SupervisorStoreAutoConfiguration {
 
+    private final SetUp setUp;
     private final DataSource dataSource;
     private final boolean onlyForStore;
 
-    SupervisorStoreAutoConfiguration(ObjectProvider<DataSource> ofApplication, BeanFactory beanFactory) {
+    SupervisorStoreAutoConfiguration(SetUp setUp, ObjectProvider<DataSource> ofApplication, BeanFactory beanFactory) {
+        this.setUp = setUp;
         this.onlyForStore = beanFactory.containsBean(StoreDatabase.DATA_SOURCE_BEAN);
         this.dataSource = onlyForStore
                 ? beanFactory.getBean(StoreDatabase.DATA_SOURCE_BEAN, DataSource.class)
@@ -70,15 +77,18 @@ class SupervisorStoreAutoConfiguration {
 
     @Bean
     ChildStoreSchema childStoreSchema(SupervisorProperties properties, DatabaseMode databaseMode) {
-        if (TrainingRun.isActive()) {
-            return new ChildStoreSchema(dataSource, properties.store());
-        }
-        if (properties.cluster().type() == ClusterType.DATABASE) {
-            databaseMode.requireFittingDatabase(); // before anyone is told to write a script for the table
+        if (setUp.opensDatabase()) {
             return new ChildStoreSchema(dataSource, databaseMode.store());
         }
-        SupportedDatabases.warnForStore(dataSource);
-        return new ChildStoreSchema(dataSource, properties.store());
+        Store given = properties.store();
+        return new ChildStoreSchema(
+                dataSource,
+                new Store(
+                        given.table(),
+                        InitializeSchema.NEVER,
+                        given.schema(),
+                        given.platform(),
+                        given.maxConnections()));
     }
 
     @Bean
@@ -133,35 +143,24 @@ class SupervisorStoreAutoConfiguration {
             SupervisorProperties properties,
             ConfigurableListableBeanFactory beanFactory,
             Environment environment) {
-        if (TrainingRun.isActive()) {
-            return (cluster, supervisor) -> {
-                throw new IllegalStateException("a training run has no store");
+        if (!setUp.opensDatabase()) {
+            return supervisor -> {
+                throw new IllegalStateException("this process does not open the database");
             };
         }
-        if (!isDevelopment(properties, beanFactory, environment)) {
+        if (!isDevelopment(properties, beanFactory)) {
             VolatileDatabase.refuse(dataSource, isOfSpringBoot(beanFactory), environment);
         }
         schema.requireTable();
         database.requireVisibleCommits();
         Tables tables = new Tables(properties.store().table());
         Statements statements = database.statements();
-        if (properties.cluster().type() == ClusterType.DATABASE) {
-            ChildStores stores = databaseMode.stores(methods);
-            beanFactory.getBeanProvider(DurableListeners.class).ifAvailable(databaseMode::requireTableOf);
-            new Indexes(dataSource, statements, tables)
-                    .check(databaseMode.store().initializeSchema(), databaseMode.records());
-            if (databaseMode.records() == RecordPlace.DATABASE) {
-                DataSource ofRequests =
-                        beanFactory.getBeanProvider(DataSource.class).getIfUnique(() -> dataSource);
-                silent.watch(new Sessions(statements), dataSource, ofRequests);
-            }
-            return stores;
-        }
-        return (cluster, supervisor) -> {
-            Owner owner = new Owner(cluster, supervisor);
-            new ModeSwitch(dataSource, statements, tables, owner).refuseListedNodes();
-            return database.childrenOf(owner);
-        };
+        ChildStores stores = databaseMode.stores(methods);
+        beanFactory.getBeanProvider(DurableListeners.class).ifAvailable(databaseMode::requireTableOf);
+        new Indexes(dataSource, statements, tables).check(databaseMode.store().initializeSchema());
+        DataSource ofRequests = beanFactory.getBeanProvider(DataSource.class).getIfUnique(() -> dataSource);
+        silent.watch(new Sessions(statements), dataSource, ofRequests);
+        return stores;
     }
 
     @Bean
@@ -171,21 +170,18 @@ class SupervisorStoreAutoConfiguration {
             SupervisorProperties properties,
             ObjectProvider<DurableListeners> listeners) {
         return () -> {
-            schema.prepareAgain();
-            if (properties.cluster().type() == ClusterType.DATABASE) {
+            if (setUp.opensDatabase()) {
+                schema.prepareAgain();
                 Tables tables = new Tables(properties.store().table());
-                ClusterSchema.prepare(
-                        dataSource, tables, databaseMode.store().initializeSchema(), databaseMode.records());
+                ClusterSchema.prepare(dataSource, tables, databaseMode.store().initializeSchema());
                 listeners.ifAvailable(databaseMode::requireTableOf);
             }
         };
     }
 
     /** A node that other machines can reach has probably lost its {@code spring.datasource.url} by mistake. */
-    private static boolean isDevelopment(
-            SupervisorProperties properties, BeanFactory beanFactory, Environment environment) {
-        return ImpliedSettings.apply(environment)
-                && beanFactory.containsBean(SupervisorHazelcastAutoConfiguration.OWN_CONFIG)
+    private static boolean isDevelopment(SupervisorProperties properties, BeanFactory beanFactory) {
+        return beanFactory.containsBean(SupervisorHazelcastAutoConfiguration.OWN_CONFIG)
                 && StartSummary.isLoopbackOnly(properties.cluster());
     }
 
@@ -208,6 +204,19 @@ class SupervisorStoreAutoConfiguration {
     @Bean
     static HazelcastDependsOnStore hazelcastDependsOnStore() {
         return new HazelcastDependsOnStore();
+    }
+
+    /** Keeps a cluster in memory independent of the DataSource, which may itself need Hazelcast. */
+    static final class NotInMemory implements Condition {
+
+        @Override
+        public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
+            GivenProperties given = new GivenProperties(context.getEnvironment());
+            String type = given.textOf("cluster.type");
+            return type.isEmpty()
+                    ? SetUpFacts.OF_MEMORY.stream().noneMatch(given::has)
+                    : type.equalsIgnoreCase(ClusterType.DATABASE.name());
+        }
     }
 
     static final class HasDataSource extends AnyNestedCondition {

@@ -29,14 +29,17 @@ final class TestContexts {
     static void separate(Environment environment) {
         MutablePropertySources sources = sourcesOfTest(environment);
         if (sources != null && sources.contains(SYSTEM)) {
-            Map<String, Object> name =
-                    Map.of(PropertyNames.PREFIX + "." + ImpliedSettings.NAME, "test-" + UUID.randomUUID());
+            Map<String, Object> name = Map.of(PropertyNames.PREFIX + ".cluster.name", "test-" + UUID.randomUUID());
             sources.addBefore(SYSTEM, new MapPropertySource("testClusterOfDistributedSupervisor", name));
         }
     }
 
+    static boolean isTest(Environment environment) {
+        return sourcesOfTest(environment) != null;
+    }
+
     static void allowMorePorts(Environment environment, NetworkConfig network) {
-        if (sourcesOfTest(environment) != null) {
+        if (isTest(environment)) {
             network.setPortCount(Math.min(PORTS, SupervisorProperties.Cluster.LAST_PORT - network.getPort() + 1));
         }
     }

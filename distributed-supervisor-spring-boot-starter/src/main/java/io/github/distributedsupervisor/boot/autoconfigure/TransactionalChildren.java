@@ -2,9 +2,8 @@ package io.github.distributedsupervisor.boot.autoconfigure;
 
 import io.github.distributedsupervisor.boot.internal.children.ChildTypes;
 import io.github.distributedsupervisor.boot.internal.events.DurableListeners;
-import io.github.distributedsupervisor.boot.internal.settings.ClusterType;
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
-import io.github.distributedsupervisor.boot.internal.settings.RecordPlace;
+import io.github.distributedsupervisor.boot.internal.settings.SetUp;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
 import io.github.distributedsupervisor.boot.internal.store.StoreDatabase;
 import io.github.distributedsupervisor.boot.internal.store.TurnStatements;
@@ -30,26 +29,19 @@ final class TransactionalChildren {
 
     private TransactionalChildren() {}
 
-    static void check(ConfigurableListableBeanFactory beanFactory, SupervisorProperties properties) {
-        RowsOfTest ofTest = beanFactory.getBeanProvider(RowsOfTest.class).getIfAvailable();
-        boolean inMemory = ofTest != null && ofTest.ownChildren();
-        if ((inMemory || properties.cluster().records() == RecordPlace.DATABASE)
-                && beanFactory.getBeanNamesForType(DataSource.class).length > 0
+    static void check(ConfigurableListableBeanFactory beanFactory, SupervisorProperties properties, SetUp setUp) {
+        if (!setUp.isDatabase()) {
+            refuseInMemory(beanFactory, setUp);
+            return;
+        }
+        if (beanFactory.getBeanNamesForType(DataSource.class).length > 0
                 && ClassUtils.isPresent(
                         "org.springframework.jdbc.datasource.ConnectionHolder", beanFactory.getBeanClassLoader())) {
             ManagerListener.addToAll(beanFactory);
         }
-        if (ofTest == null || !ofTest.ownChildren()) {
-            for (ChildTypes.Entry entry : ChildTypes.find(beanFactory).byType().values()) {
-                if (ChildClass.of(entry.childClass()).fastFailover()) {
-                    requireRows(
-                            entry.childClass().getName() + " has fastFailover" + NEEDS_ROW, properties, beanFactory);
-                }
-            }
-            check(beanFactory, need -> {
-                requireRows(need, properties, beanFactory);
-                return beanFactory.getBean(TransactionalMethods.class);
-            });
+        RowsOfTest ofTest = beanFactory.getBeanProvider(RowsOfTest.class).getIfAvailable();
+        if (ofTest == null) {
+            check(beanFactory, need -> beanFactory.getBean(TransactionalMethods.class));
         } else if (beanFactory.getBeanNamesForType(DataSource.class).length > 0) { // otherwise there is no SQL
             Supplier<TransactionalMethods> methods = SingletonSupplier.of(() -> withoutTable(beanFactory, properties));
             check(beanFactory, need -> methods.get());
@@ -90,19 +82,22 @@ final class TransactionalChildren {
                 new TransactionManagers(beanFactory, ofStore, properties.store().table()));
     }
 
-    private static void requireRows(
-            String need, SupervisorProperties properties, ConfigurableListableBeanFactory beanFactory) {
-        if (properties.cluster().type() != ClusterType.DATABASE) {
-            throw new InvalidSupervisorSetupException(
-                    need,
-                    "Set  distributed-supervisor.cluster.type=database. A cluster"
-                            + " that has run before also needs distributed-supervisor.cluster.records=database.");
+    private static void refuseInMemory(ConfigurableListableBeanFactory beanFactory, SetUp setUp) {
+        for (ChildTypes.Entry entry : ChildTypes.find(beanFactory).byType().values()) {
+            if (ChildClass.of(entry.childClass()).fastFailover()) {
+                throw refusal(entry.childClass().getName() + " has fastFailover" + NEEDS_ROW, setUp);
+            }
         }
-        if (beanFactory.getBean(DatabaseMode.class).records() != RecordPlace.DATABASE) {
-            throw new InvalidSupervisorSetupException(
-                    need + " This cluster keeps its records in memory.",
-                    "Set distributed-supervisor.cluster.records=database. Switch a running cluster one deployment"
-                            + " earlier, as docs/operations/older-set-ups.md describes.");
-        }
+        check(beanFactory, need -> {
+            throw refusal(need, setUp);
+        });
+    }
+
+    private static InvalidSupervisorSetupException refusal(String need, SetUp setUp) {
+        return new InvalidSupervisorSetupException(
+                need + " But the set-up is " + setUp + ".",
+                "Use the database set-up. It needs spring-boot-starter-jdbc and a driver, and none of"
+                        + " distributed-supervisor.cluster.type=network, cluster.members, cluster.kubernetes.service-dns"
+                        + " and min-nodes. Stop all nodes of a running cluster first.");
     }
 }

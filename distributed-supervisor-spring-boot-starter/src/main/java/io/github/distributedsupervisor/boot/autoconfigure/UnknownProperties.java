@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.boot.autoconfigure;
 import io.github.distributedsupervisor.boot.internal.settings.EmptyValues;
 import io.github.distributedsupervisor.boot.internal.settings.NearestName;
 import io.github.distributedsupervisor.boot.internal.settings.PropertyNames;
+import io.github.distributedsupervisor.boot.internal.settings.RemovedProperties;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
 import io.github.distributedsupervisor.internal.support.LogText;
 import java.lang.reflect.ParameterizedType;
@@ -36,7 +37,8 @@ final class UnknownProperties {
 
     static void warn(Environment environment) {
         for (ConfigurationProperty property : find(environment)) {
-            if (!EmptyValues.isEmpty(property, environment)) {
+            if (!EmptyValues.isEmpty(property, environment)
+                    && !RemovedProperties.contains(property.getName().toString())) {
                 LOGGER.warn(
                         "The property '{}' has no effect, because it does not exist{}.{}",
                         property.getName(),
@@ -47,7 +49,9 @@ final class UnknownProperties {
         if (environment instanceof ConfigurableEnvironment configurable) {
             warnOfPrefixes(configurable);
             EnvironmentVariables.of(configurable)
-                    .forEach(variables -> variables.withoutEffect().forEach(UnknownProperties::warnOfVariable));
+                    .forEach(variables -> variables.withoutEffect().stream()
+                            .filter(variable -> !RemovedProperties.contains(variable))
+                            .forEach(UnknownProperties::warnOfVariable));
         }
     }
 

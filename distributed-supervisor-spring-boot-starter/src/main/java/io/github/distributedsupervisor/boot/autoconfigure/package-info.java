@@ -1,18 +1,17 @@
 /**
  * Configures Hazelcast and the supervisor, and starts and stops them with the application context.
  *
- * <h2>Implied settings</h2>
+ * <h2>The set-up</h2>
  *
- * <p>{@code ImpliedSettings} adds its values as a source of properties, after the configuration classes have added
- * theirs, so that each explicit one wins. {@code DatabaseMode} settles those that depend on the database, before the
- * member joins.
+ * <p>{@code SetUpFacts} reads the properties and the bean definitions, and {@code SetUpRules} chooses between database
+ * and memory. The result is the bean {@code SetUp}, which exists before the member does. In the database set-up,
+ * {@code DatabaseMode} prepares the tables before the member joins.
  *
  * <ul>
- *   <li><b>The name is implied only on H2.</b> The default contains the user of the process. In production, another
- *       user would begin a second cluster beside the first.
- *   <li><b>The tables decide where the records are</b> ({@code ExistingRecords}). A marked list means rows, any other
- *       list or a stored child means memory, and an empty database begins with rows. All supervisors of a cluster count
- *       together, so that an added one does not end the rollback of the others.
+ *   <li><b>No failure leads to the other set-up.</b> A node that fell back to memory would run each job beside the
+ *       nodes that use the database.
+ *   <li><b>The name in the database is that of the application.</b> In memory it also contains the user of the process,
+ *       because nothing else keeps the clusters of one machine apart.
  *   <li><b>The call timeout covers a silent machine</b>, not only a killed process, because that is how a cloud loses
  *       nodes.
  * </ul>

@@ -95,7 +95,6 @@ abstract class ChildStoreContract {
 
     private ChildStore storeOf(String clusterName, DataSource dataSource) {
         SupervisorProperties.Store properties = new SupervisorProperties.Store(
-                SupervisorProperties.StoreType.JDBC,
                 "supervised_child",
                 SupervisorProperties.InitializeSchema.ALWAYS,
                 "classpath:io/github/distributedsupervisor/boot/store/schema-@@platform@@.sql",

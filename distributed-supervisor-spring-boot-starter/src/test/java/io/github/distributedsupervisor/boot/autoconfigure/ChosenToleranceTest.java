@@ -1,12 +1,10 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
-import static io.github.distributedsupervisor.boot.autoconfigure.ImpliedSettingsTest.BOTH;
-import static io.github.distributedsupervisor.boot.autoconfigure.ImpliedSettingsTest.properties;
+import static io.github.distributedsupervisor.boot.autoconfigure.SetUpTest.properties;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.boot.DistributedSupervisorCustomizer;
-import io.github.distributedsupervisor.boot.internal.settings.RecordPlace;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
 import java.lang.reflect.Proxy;
 import org.junit.jupiter.api.Test;
@@ -24,24 +22,21 @@ class ChosenToleranceTest {
 
     static class Connection implements Child {}
 
-    private ChosenTolerance chosen(String settings, RecordPlace records) {
+    private ChosenTolerance chosen(String settings) {
         StandardEnvironment environment = new StandardEnvironment();
-        TestPropertyValues.of(properties(BOTH)).and(properties(settings)).applyTo(environment);
-        return ChosenTolerance.of(
-                SupervisorProperties.bind(environment, BindHandler.DEFAULT), records, environment, beans);
+        TestPropertyValues.of(properties(settings)).applyTo(environment);
+        return ChosenTolerance.of(SupervisorProperties.bind(environment, BindHandler.DEFAULT), environment, beans);
     }
 
     @ParameterizedTest
     @CsvSource({
-        "lease=3s, DATABASE, 9s, only entities",
-        "lease=3500ms, DATABASE, 10500ms, only entities",
-        "supervisors.rooms.lease=5s, DATABASE, 15s, only entities",
-        "cluster.outage-tolerance=2m, DATABASE, 2m, sets it",
-        "defaults=v0.5, DATABASE, 2m, older than v0.6",
-        "lease=3s, MEMORY, 2m, in memory"
+        "lease=3s, 9s, only entities",
+        "lease=3500ms, 10500ms, only entities",
+        "supervisors.rooms.lease=5s, 15s, only entities",
+        "cluster.outage-tolerance=2m, 2m, sets it"
     })
-    void followsTheSettings(String settings, RecordPlace records, String value, String reason) {
-        ChosenTolerance chosen = chosen(settings, records);
+    void followsTheSettings(String settings, String value, String reason) {
+        ChosenTolerance chosen = chosen(settings);
 
         assertThat(chosen.value()).isEqualTo(value);
         assertThat(chosen.reason()).contains(reason);
@@ -53,7 +48,7 @@ class ChosenToleranceTest {
         worker.setScope(RootBeanDefinition.SCOPE_PROTOTYPE);
         beans.registerBeanDefinition("connection", worker);
 
-        assertThat(chosen(BOTH, RecordPlace.DATABASE)).asString().contains("value=2m", Connection.class.getName());
+        assertThat(chosen("lease=3s")).asString().contains("value=2m", Connection.class.getName());
     }
 
     @Test
@@ -62,6 +57,6 @@ class ChosenToleranceTest {
         beans.registerSingleton(
                 "rooms", Proxy.newProxyInstance(getClass().getClassLoader(), type, (proxy, method, arguments) -> null));
 
-        assertThat(chosen(BOTH, RecordPlace.DATABASE)).asString().contains("value=2m", "'rooms'");
+        assertThat(chosen("lease=3s")).asString().contains("value=2m", "'rooms'");
     }
 }

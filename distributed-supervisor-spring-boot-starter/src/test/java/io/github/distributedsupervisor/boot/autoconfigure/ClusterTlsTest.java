@@ -12,6 +12,7 @@ import io.github.distributedsupervisor.RecommendedHazelcastSettings;
 import io.github.distributedsupervisor.TestCertificate;
 import io.github.distributedsupervisor.boot.internal.member.HazelcastConfigs;
 import io.github.distributedsupervisor.boot.internal.member.TlsProbe;
+import io.github.distributedsupervisor.boot.internal.settings.ClusterType;
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties.Cluster;
 import io.github.distributedsupervisor.operations.NodeRole.Kind;
@@ -318,7 +319,7 @@ class ClusterTlsTest {
 
     private static Config config(Map<String, String> properties) {
         Cluster bound = new Binder(new MapConfigurationPropertySource(properties)).bindOrCreate("", Cluster.class);
-        return HazelcastConfigs.ownConfig(bound, null, null);
+        return HazelcastConfigs.ownConfig(ClusterType.NETWORK, bound, null, null);
     }
 
     /** A node that looks for these others only. */

@@ -4,8 +4,6 @@ import static io.github.distributedsupervisor.boot.autoconfigure.KubernetesManif
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.Gson;
-import io.github.distributedsupervisor.boot.internal.settings.ClusterType;
-import io.github.distributedsupervisor.boot.internal.settings.RecordPlace;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
 import io.kubernetes.client.openapi.models.V1Deployment;
 import io.kubernetes.client.openapi.models.V1NetworkPolicy;
@@ -16,8 +14,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.boot.context.properties.bind.BindHandler;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
@@ -51,13 +51,15 @@ class DeploymentManifestTest {
         Object container = at(pod, "containers", 0);
         Environment environment = KubernetesManifestTest.environmentOf(container);
 
-        ImpliedSettings.addTo(environment);
-        ModeSettings.check(environment);
+        SupervisorProperties properties = SupervisorProperties.bind(environment, BindHandler.DEFAULT);
+        DefaultListableBeanFactory beans = new DefaultListableBeanFactory();
+        beans.registerSingleton("dataSource", new JdbcDataSource());
+        SupervisorProperties.Cluster cluster = properties.cluster();
 
-        SupervisorProperties.Cluster cluster =
-                SupervisorProperties.bind(environment, BindHandler.DEFAULT).cluster();
-        assertThat(cluster.type()).isEqualTo(ClusterType.DATABASE);
-        assertThat(cluster.records()).isEqualTo(RecordPlace.DATABASE);
+        assertThat(new SetUpConfiguration()
+                        .supervisorSetUp(properties, environment, beans)
+                        .isDatabase())
+                .isTrue();
         assertThat(cluster.lockDirectory()).isEqualTo(at(container, "volumeMounts", 0, "mountPath"));
         assertThat(at(container, "volumeMounts", 0, "name")).isEqualTo(at(pod, "volumes", 0, "name"));
         assertThat(at(pod, "volumes", 0, "emptyDir")).isNotNull();

@@ -10,7 +10,6 @@ import com.hazelcast.config.JoinConfig;
 import io.github.distributedsupervisor.boot.internal.member.HazelcastConfigs;
 import io.github.distributedsupervisor.boot.internal.settings.ClusterType;
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
-import io.github.distributedsupervisor.boot.internal.settings.RecordPlace;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties.Cluster;
 import java.time.Duration;
 import java.util.List;
@@ -26,7 +25,6 @@ class HazelcastConfigsTest {
     private static Cluster cluster(String name, int port, List<String> members, String networkInterface) {
         return new Cluster(
                 ClusterType.NETWORK,
-                RecordPlace.MEMORY,
                 name,
                 port,
                 members,
@@ -43,7 +41,8 @@ class HazelcastConfigsTest {
     }
 
     private static Config own(Cluster cluster) {
-        return HazelcastConfigs.ownConfig(cluster, "orders", HazelcastConfigsTest.class.getClassLoader());
+        return HazelcastConfigs.ownConfig(
+                ClusterType.NETWORK, cluster, "orders", HazelcastConfigsTest.class.getClassLoader());
     }
 
     @Test
@@ -93,7 +92,8 @@ class HazelcastConfigsTest {
     @Test
     void refusesDefaultClusterName() {
         for (String application : List.of("dev", "orders")) {
-            assertThat(HazelcastConfigs.ownConfig(LOOPBACK, application, null).getClusterName())
+            assertThat(HazelcastConfigs.ownConfig(ClusterType.NETWORK, LOOPBACK, application, null)
+                            .getClusterName())
                     .isNotEqualTo("dev");
         }
         assertThatThrownBy(() -> own(cluster("dev", 5701, List.of("127.0.0.1"), "127.0.0.1")))

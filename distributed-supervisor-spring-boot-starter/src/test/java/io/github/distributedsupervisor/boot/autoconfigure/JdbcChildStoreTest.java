@@ -33,13 +33,9 @@ class JdbcChildStoreTest {
         when(connection.prepareStatement(anyString()))
                 .thenThrow(new SQLException(new SocketTimeoutException("read timed out")));
         when(connection.getMetaData()).thenReturn(mock(DatabaseMetaData.class));
-        SupervisorProperties.Store settings = new SupervisorProperties.Store(
-                SupervisorProperties.StoreType.JDBC,
-                "children",
-                SupervisorProperties.InitializeSchema.NEVER,
-                "",
-                null,
-                5);
+        SupervisorProperties.Store settings =
+                new SupervisorProperties.Store("children", SupervisorProperties.InitializeSchema.NEVER, "", null, 5);
+
         JdbcChildStore store = new StoreDatabase(pool, true, settings).childrenOf(new Owner("cluster", "supervisor"));
 
         assertThatThrownBy(() -> store.load(List.of("ann"))).isInstanceOf(DataAccessException.class);

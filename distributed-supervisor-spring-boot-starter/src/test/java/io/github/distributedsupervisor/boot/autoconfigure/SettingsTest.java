@@ -9,6 +9,7 @@ import com.jayway.jsonpath.JsonPath;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.boot.applications.Applications;
 import io.github.distributedsupervisor.boot.internal.member.HazelcastConfigs;
+import io.github.distributedsupervisor.boot.internal.settings.ClusterType;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -111,7 +112,7 @@ class SettingsTest {
     static class OwnConfig {
         @Bean
         Config config(SupervisorProperties properties) {
-            return HazelcastConfigs.ownConfig(properties.cluster(), null, null);
+            return HazelcastConfigs.ownConfig(ClusterType.NETWORK, properties.cluster(), null, null);
         }
     }
 

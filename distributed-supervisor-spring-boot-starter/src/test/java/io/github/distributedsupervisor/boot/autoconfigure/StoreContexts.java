@@ -15,12 +15,11 @@ final class StoreContexts {
     static ApplicationContextRunner runner() {
         return new ApplicationContextRunner()
                 .withConfiguration(AutoConfigurations.of(
-                        DataSourceAutoConfiguration.class, SupervisorStoreAutoConfiguration.class))
-                .withPropertyValues("distributed-supervisor.store.type=jdbc");
+                        DataSourceAutoConfiguration.class, SupervisorStoreAutoConfiguration.class));
     }
 
     static ChildStore storeOf(ApplicationContext context, String cluster) {
-        return context.getBean(ChildStores.class).storeOf(cluster, "rooms");
+        return context.getBean(ChildStores.class).storeOf("rooms");
     }
 
     /** A record whose content is its revision. */

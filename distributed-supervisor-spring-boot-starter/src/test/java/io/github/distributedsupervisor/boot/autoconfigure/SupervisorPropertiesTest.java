@@ -10,6 +10,7 @@ import io.github.distributedsupervisor.Quorum;
 import io.github.distributedsupervisor.RestartBackOff;
 import io.github.distributedsupervisor.RestartIntensity;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
+import io.github.distributedsupervisor.internal.transactions.MessagePolicy;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +33,7 @@ class SupervisorPropertiesTest {
         SupervisorProperties properties = bind(Map.of());
 
         assertThat(properties.name()).isEqualTo(DistributedSupervisorBuilder.DEFAULT_NAME);
-        assertThat(properties.callTimeout()).isEqualTo(DistributedSupervisorBuilder.DEFAULT_CALL_TIMEOUT);
+        assertThat(properties.messages().maxAttempts()).isEqualTo(MessagePolicy.ATTEMPTS_FOR_A_DAY);
         assertThat(properties.startTimeout()).isEqualTo(DistributedSupervisorBuilder.DEFAULT_START_TIMEOUT);
         assertThat(properties.handoffTimeout()).isEqualTo(DistributedSupervisorBuilder.DEFAULT_HANDOFF_TIMEOUT);
         assertThat(properties.drainTimeout()).isEqualTo(DistributedSupervisorBuilder.DEFAULT_DRAIN_TIMEOUT);
@@ -144,6 +145,5 @@ class SupervisorPropertiesTest {
                 .containsExactlyInAnyOrderElementsOf(Stream.of(DatabaseInitializationMode.values())
                         .map(Enum::name)
                         .toList());
-        assertThat(bind(Map.of()).store().type()).isEqualTo(SupervisorProperties.StoreType.NONE);
     }
 }

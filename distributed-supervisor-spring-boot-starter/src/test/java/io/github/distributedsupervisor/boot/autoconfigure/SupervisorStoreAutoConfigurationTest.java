@@ -133,7 +133,7 @@ class SupervisorStoreAutoConfigurationTest {
                         "spring.datasource.url=jdbc:h2:mem:" + UUID.randomUUID(),
                         "distributed-supervisor.store.platform=generic")
                 .run(context -> {
-                    ChildStore store = context.getBean(ChildStores.class).storeOf("cluster", "rooms");
+                    ChildStore store = context.getBean(ChildStores.class).storeOf("rooms");
                     store.save(new StoredChild("ann", "room", "RUNNING", false, 1, 1, new byte[] {7}));
                     assertThat(store.load(List.of("ann")).get("ann")).containsExactly(7);
                 });

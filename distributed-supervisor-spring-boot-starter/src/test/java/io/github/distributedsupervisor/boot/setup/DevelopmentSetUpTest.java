@@ -54,7 +54,7 @@ class DevelopmentSetUpTest {
                     .startsWith("~rows ");
             assertThat(output)
                     .contains("This set-up guarantees", "durable messages take effect once", "waits up to 25 s")
-                    .contains("H2 in memory loses all children", "cluster.name", "cluster.interface=auto", "ssl.bundle")
+                    .contains("H2 in memory loses all children", "cluster.interface=auto", "ssl.bundle")
                     .doesNotContain("records in memory", "has no effect");
         }
     }

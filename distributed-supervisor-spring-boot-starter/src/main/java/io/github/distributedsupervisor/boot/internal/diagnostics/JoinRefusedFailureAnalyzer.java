@@ -33,8 +33,7 @@ final class JoinRefusedFailureAnalyzer extends AbstractFailureAnalyzer<IllegalSt
                         + ": the free edition of Hazelcast does not allow different minor versions in one cluster.",
                 "Either keep the version of the others: <hazelcast.version>" + versions.group(2)
                         + ".0</hazelcast.version> in the properties of your pom.xml. Or stop all nodes before the first new one"
-                        + " starts; with distributed-supervisor.store.type=jdbc all children come back with their states."
-                        + " The steps are in docs/operations/older-set-ups.md, \"Another version of Hazelcast\".",
+                        + " starts. Without a database, only declared children come back then, without their states.",
                 cause);
     }
 }

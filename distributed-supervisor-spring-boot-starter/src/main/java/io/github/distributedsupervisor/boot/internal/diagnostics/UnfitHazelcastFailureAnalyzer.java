@@ -30,7 +30,7 @@ public final class UnfitHazelcastFailureAnalyzer extends AbstractFailureAnalyzer
                         + " time-to-live-seconds, max-idle-seconds and near-cache from that map, and give it a backup and the"
                         + " merge policy of the supervisor.";
             case OTHER_STORE ->
-                "Use the same distributed-supervisor.store.type on all nodes. To change it, stop all nodes first.";
+                "Use the same set-up, database or memory, on all nodes. To change it, stop all nodes first.";
             case NAME_IN_USE ->
                 "Give each supervisor a name of its own: distributed-supervisor.name, and the key below"
                         + " distributed-supervisor.supervisors.";

@@ -53,7 +53,8 @@ public final class ClusterTls {
     }
 
     /** Returns null if TLS is off. */
-    static @Nullable ClusterTls of(Cluster cluster, ObjectProvider<SslBundles> provider, Environment environment) {
+    static @Nullable ClusterTls of(
+            ClusterType type, Cluster cluster, ObjectProvider<SslBundles> provider, Environment environment) {
         String name = cluster.ssl().bundle();
         if (name == null) {
             return null;
@@ -67,7 +68,7 @@ public final class ClusterTls {
                     new Renewals(Credentials.of(name, bundles.getBundle(name), allowed), threshold, Instant::now);
             bundles.addBundleUpdateHandler(
                     name, bundle -> renewals.reload(() -> Credentials.of(name, bundle, allowed)));
-            return new ClusterTls(name, cluster.type() == ClusterType.DATABASE, renewals);
+            return new ClusterTls(name, type == ClusterType.DATABASE, renewals);
         } catch (NoSuchSslBundleException e) {
             throw new InvalidSupervisorSetupException(
                     PROPERTY + " is '" + name + "', but there is no such SSL bundle.",

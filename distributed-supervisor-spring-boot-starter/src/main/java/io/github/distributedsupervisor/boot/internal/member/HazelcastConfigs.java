@@ -10,6 +10,7 @@ import io.github.distributedsupervisor.SupervisorNode;
 import io.github.distributedsupervisor.boot.internal.discovery.DatabaseDiscovery;
 import io.github.distributedsupervisor.boot.internal.settings.ClusterType;
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
+import io.github.distributedsupervisor.boot.internal.settings.SetUp;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties.Cluster;
 import io.github.distributedsupervisor.boot.internal.settings.TrainingRun;
 import io.github.distributedsupervisor.internal.support.LogText;
@@ -40,9 +41,9 @@ public final class HazelcastConfigs {
      * say otherwise.
      */
     public static Config ownConfig(
-            Cluster cluster, @Nullable String applicationName, @Nullable ClassLoader classLoader) {
+            ClusterType type, Cluster cluster, @Nullable String applicationName, @Nullable ClassLoader classLoader) {
         Config config = new Config();
-        config.setClusterName(hazelcastName(cluster, applicationName));
+        config.setClusterName(hazelcastName(type, cluster, applicationName));
         NetworkConfig network = config.getNetworkConfig();
         network.setPort(cluster.port()).setPortAutoIncrement(true).setPortCount(portsFrom(cluster));
         JoinConfig join = network.getJoin();
@@ -52,7 +53,7 @@ public final class HazelcastConfigs {
         String serviceDns = cluster.kubernetes().serviceDns();
         if (TrainingRun.isActive()) {
             network.getInterfaces().setEnabled(true).addInterface(LOOPBACK);
-        } else if (cluster.type() == ClusterType.DATABASE) {
+        } else if (type == ClusterType.DATABASE) {
             DatabaseDiscovery.PROPERTIES.forEach((name, value) -> setIfUnset(config, name, value));
             network.getInterfaces().setEnabled(true).addInterface(networkInterface(cluster));
         } else if (StringUtils.hasText(serviceDns)) {
@@ -150,18 +151,18 @@ public final class HazelcastConfigs {
      * Where the database decides, members that cannot work together get different names. They form two clusters, of
      * which one is active, and neither fails to start.
      */
-    private static String hazelcastName(Cluster cluster, @Nullable String applicationName) {
-        String name = clusterName(cluster, applicationName);
-        if (cluster.type() != ClusterType.DATABASE) {
-            return name;
+    private static String hazelcastName(ClusterType type, Cluster cluster, @Nullable String applicationName) {
+        refuseNameOfStrangers(cluster);
+        if (type != ClusterType.DATABASE) {
+            return StringUtils.hasText(cluster.name()) ? cluster.name() : defaultName(applicationName);
         }
         MemberVersion version =
                 MemberVersion.of(BuildInfoProvider.getBuildInfo().getVersion());
-        return name + "-hz" + version.getMajor() + "." + version.getMinor()
+        return SetUp.nameInDatabase(cluster, applicationName) + "-hz" + version.getMajor() + "." + version.getMinor()
                 + (cluster.ssl().bundle() == null ? "" : "-tls");
     }
 
-    private static String clusterName(Cluster cluster, @Nullable String applicationName) {
+    private static void refuseNameOfStrangers(Cluster cluster) {
         if (Config.DEFAULT_CLUSTER_NAME.equals(cluster.name())) {
             throw new InvalidSupervisorSetupException(
                     "distributed-supervisor.cluster.name is '" + cluster.name()
@@ -169,12 +170,9 @@ public final class HazelcastConfigs {
                             + " cluster that was given none: this node would join those of strangers.",
                     "Choose a name of your own, or remove the property to get one.");
         }
-        if (StringUtils.hasText(cluster.name())) {
-            return cluster.name();
-        }
-        return defaultName(applicationName);
     }
 
+    /** Keeps the applications and the users of one machine apart, where no database does. */
     public static String defaultName(@Nullable String applicationName) {
         String application = StringUtils.hasText(applicationName) ? applicationName : NAME_WITHOUT_APPLICATION;
         return application + "-" + System.getProperty("user.name", "unknown");

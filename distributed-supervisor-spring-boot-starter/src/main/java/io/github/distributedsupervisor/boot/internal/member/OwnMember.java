@@ -18,9 +18,9 @@ public final class OwnMember implements AutoCloseable {
     private final ClusterType type;
     private final @Nullable ClusterTls tls;
 
-    public OwnMember(Cluster cluster, ObjectProvider<SslBundles> bundles, Environment environment) {
-        this.type = cluster.type();
-        this.tls = ClusterTls.of(cluster, bundles, environment);
+    public OwnMember(ClusterType type, Cluster cluster, ObjectProvider<SslBundles> bundles, Environment environment) {
+        this.type = type;
+        this.tls = ClusterTls.of(type, cluster, bundles, environment);
     }
 
     /** Returns when the member has joined. After a failure, it may be called again with the same configuration. */

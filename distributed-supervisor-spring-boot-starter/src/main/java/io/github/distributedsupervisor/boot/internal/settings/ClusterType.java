@@ -2,11 +2,11 @@ package io.github.distributedsupervisor.boot.internal.settings;
 
 /** Who decides which nodes run children. */
 public enum ClusterType {
-    /** The nodes that reach each other, within the limits of min-nodes. */
+    /** The memory set-up: a majority of the nodes. */
     NETWORK,
-    /** A row in the database of the store, through which the nodes also find each other. */
+    /** The database set-up: a row in the database, through which the nodes also find each other. */
     DATABASE;
 
-    /** How messages about this mode begin. */
+    /** How messages about an explicit choice begin. */
     public static final String IS_DATABASE = "distributed-supervisor.cluster.type is 'database'";
 }

@@ -5,6 +5,7 @@ import io.github.distributedsupervisor.Quorum;
 import io.github.distributedsupervisor.Restart;
 import io.github.distributedsupervisor.RestartBackOff;
 import io.github.distributedsupervisor.RestartIntensity;
+import io.github.distributedsupervisor.internal.group.FailoverTime;
 import io.github.distributedsupervisor.internal.transactions.MessagePolicies;
 import io.github.distributedsupervisor.internal.transactions.MessagePolicy;
 import java.time.Duration;
@@ -29,8 +30,9 @@ import org.springframework.util.unit.DataSize;
  * @param name Name of the supervisor. Supervisors with the same name on the members of a cluster work together.
  * @param nodeName Readable name of this node, by default the address of its Hazelcast member.
  * @param role What this process does. A client runs no child, job or listener, and joins the cluster only at its first
- *     call. It needs cluster.type=database, and applies to all supervisors of the process.
- * @param callTimeout Maximum time to wait for the answer to a call that has no timeout of its own. With cluster.type=database, the default outlasts a failover: cluster.heartbeat-timeout, two leases and 4 s, or 25 s.
+ *     call. It needs the database set-up, and applies to all supervisors of the process.
+ * @param callTimeout Maximum time to wait for the answer to a call that has no timeout of its own. The default
+ *     outlasts a failover: it is cluster.heartbeat-timeout, two leases and 4 s, which makes 25 s.
  * @param startTimeout Maximum time that a caller waits until a child is started or terminated.
  * @param handoffTimeout Maximum time that a move waits until the child has handled its current message. After that, the
  *     move is tried again later.
@@ -74,7 +76,7 @@ import org.springframework.util.unit.DataSize;
  * @param children Children that are started with the application, one instance of each in the cluster.
  * @param supervisors Further supervisors by name, each a bean with that name. Properties that they do not set, except
  *     for children, have the values of the first supervisor; cluster, store and enabled apply to all supervisors.
- * @param store Store that keeps the children when all nodes stop.
+ * @param store Tables and connections of the database set-up.
  * @param endpoint Protection of the actuator endpoint against requests of other sites.
  * @param console Web page that shows the supervisors of the application to operators.
  * @param cluster Type of the cluster, and the Hazelcast member that is started when the application configures none.
@@ -85,7 +87,7 @@ public record SupervisorProperties(
         @DefaultValue("default") String name,
         @Nullable String nodeName,
         @DefaultValue("node") ProcessRole role,
-        @DefaultValue("5s") Duration callTimeout,
+        @Nullable Duration callTimeout,
         @DefaultValue("30s") Duration startTimeout,
         @DefaultValue("10s") Duration handoffTimeout,
         @DefaultValue("20s") Duration drainTimeout,
@@ -125,6 +127,10 @@ public record SupervisorProperties(
         receiptsIgnore = List.copyOf(receiptsIgnore);
         children = List.copyOf(children);
         supervisors = Map.copyOf(supervisors);
+    }
+
+    public Duration callTimeoutOrDefault() {
+        return callTimeout != null ? callTimeout : FailoverTime.callTimeout(cluster.heartbeatTimeout(), lease);
     }
 
     /** Binds the properties as for their bean, and lets a handler see each of them. */
@@ -181,7 +187,7 @@ public record SupervisorProperties(
      * @param types Settings that differ for one type of receivers, or one durable listener.
      */
     public record Messages(
-            @DefaultValue("10") int maxAttempts,
+            @DefaultValue("400") int maxAttempts,
             @DefaultValue("1s") Duration initialDelay,
             @DefaultValue("5m") Duration maxDelay,
             @DefaultValue("7d") Duration retryLaterLimit,
@@ -235,11 +241,9 @@ public record SupervisorProperties(
             @Nullable Duration retryLaterLimit) {}
 
     /**
-     * The store that keeps the children when all nodes stop. It is the same for all supervisors of the application and
+     * The tables and connections of the database set-up. They are the same for all supervisors of the application and
      * on all nodes.
      *
-     * @param type Store for the records and states of the children: 'none', or 'jdbc' for the DataSource of the
-     *     application. cluster.type=database implies 'jdbc'.
      * @param table Name of the table, with its schema if needed.
      * @param initializeSchema Databases in which the table is created: 'embedded' for embedded databases only,
      *     'always', or 'never'. cluster.type=database implies 'always' on H2.
@@ -249,7 +253,6 @@ public record SupervisorProperties(
      *     the application's pool. At least 2. An idle node keeps one.
      */
     public record Store(
-            @DefaultValue("none") StoreType type,
             @DefaultValue("supervised_child") String table,
             @DefaultValue("embedded") InitializeSchema initializeSchema,
 
@@ -284,14 +287,6 @@ public record SupervisorProperties(
         EMBEDDED,
         /** Never; the application must create it. */
         NEVER
-    }
-
-    /** Where the children are stored. */
-    public enum StoreType {
-        /** Nowhere. When all nodes stop, only declared children come back. */
-        NONE,
-        /** In the DataSource of the application. */
-        JDBC
     }
 
     /**
@@ -402,16 +397,12 @@ public record SupervisorProperties(
     /**
      * The type of the cluster, and the Hazelcast member that is started when the application configures none.
      *
-     * @param type Who decides which nodes run children: 'network' for the nodes that reach each other, or 'database' for
-     *     a row in the database of the store, through which the nodes also find each other. 'database' is
-     *     recommended.
-     * @param records With the type 'database': 'memory' keeps all children in the heap, asleep or not. With 'database', a
-     *     sleeping child is only a row and durable calls are faster, but no child wakes or moves while the database is
-     *     down. 'database' needs the column due_at. A new cluster gets 'database', and an
-     *     existing one keeps what it has.
-     * @param name Name of the cluster. A node joins only members with the same cluster name. The default consists of
-     *     spring.application.name and the name of the user that runs the process. The type 'database' needs a name, except
-     *     on H2.
+     * @param type The set-up: 'database' keeps the children and the list of nodes in the database, and 'network' keeps
+     *     them in the memory of the nodes. By default it is 'database' with a DataSource, unless cluster.members,
+     *     cluster.kubernetes.service-dns or min-nodes is set.
+     * @param name Name of the cluster. A node joins only members with the same cluster name, and the stored children
+     *     belong to it. The default is spring.application.name, or 'application' without one. Without a database, the
+     *     default also contains the name of the user that runs the process.
      * @param port First port to try. If it is in use, the next nine ports are tried. With a Kubernetes service,
      *     the other pods are asked on this port.
      * @param members Addresses of members, with or without a port. Without a port, 'port' is used; on 127.0.0.1, the
@@ -421,7 +412,7 @@ public record SupervisorProperties(
      *     service is given.
      * @param heartbeatTimeout Time without heartbeats after which a member is considered dead, in whole seconds. It matters only for
      *     members that hang or cannot be reached, because the end of a process is noticed at once.
-     * @param outageTolerance With the type 'database': time that children run on while no node reaches the database. A
+     * @param outageTolerance In the database set-up: time that children run on while no node reaches the database. A
      *     standby waits just as long after the loss of all active nodes. At least three leases, or 'forever'.
      *     An application with only entities, listeners and jobs gets three leases.
      * @param lockDirectory With the type 'database': folder for the file by which the next process on this machine sees
@@ -431,8 +422,7 @@ public record SupervisorProperties(
      * @param ssl Mutual TLS between the members.
      */
     public record Cluster(
-            @DefaultValue("network") ClusterType type,
-            @DefaultValue("memory") RecordPlace records,
+            @Nullable ClusterType type,
             @Nullable String name,
             @DefaultValue("5701") int port,
             @DefaultValue("127.0.0.1") List<String> members,

@@ -1,8 +1,6 @@
 package io.github.distributedsupervisor.boot.internal.store;
 
-import io.github.distributedsupervisor.boot.internal.settings.ClusterType;
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
-import io.github.distributedsupervisor.boot.internal.settings.RecordPlace;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties.InitializeSchema;
 import io.github.distributedsupervisor.internal.support.LogText;
 import java.io.IOException;
@@ -35,7 +33,7 @@ public final class ClusterSchema {
 
     private ClusterSchema() {}
 
-    public static void prepare(DataSource dataSource, Tables tables, InitializeSchema mode, RecordPlace records) {
+    public static void prepare(DataSource dataSource, Tables tables, InitializeSchema mode) {
         Dialect dialect = SupportedDatabases.requireForMode(dataSource);
         boolean create = mayCreate(dataSource, mode);
         DataAccessException why = require(
@@ -47,17 +45,16 @@ public final class ClusterSchema {
                         sql -> sql.replace("IF NOT EXISTS ", "IF NOT EXISTS " + tables.prefix())));
         if (why != null) {
             throw new InvalidSupervisorSetupException(
-                    ClusterType.IS_DATABASE + ", but the tables '" + tables.group() + "' and '" + tables.member() + "' "
+                    "The tables '" + tables.group() + "' and '" + tables.member() + "' "
                             + (create ? "cannot be created: " : "are missing or cannot be read: ")
                             + NestedExceptionUtils.getMostSpecificCause(why).getMessage(),
                     "Create them" + howToRun(dialect.script(), create),
                     why);
         }
-        if (records == RecordPlace.DATABASE) {
-            prepareRows(dataSource, tables, dialect.recordsScript(), create);
-            if (create) {
-                prepareMessages(dataSource, tables, dialect);
-            }
+
+        prepareRows(dataSource, tables, dialect.recordsScript(), create);
+        if (create) {
+            prepareMessages(dataSource, tables, dialect);
         }
     }
 
@@ -78,7 +75,7 @@ public final class ClusterSchema {
                 () -> run(script, dataSource, names));
         if (why != null) {
             throw new InvalidSupervisorSetupException(
-                    RecordPlace.IS_DATABASE + ", but the table '" + tables.child() + "' has no column due_at: "
+                    "The table '" + tables.child() + "' has no column due_at: "
                             + NestedExceptionUtils.getMostSpecificCause(why).getMessage(),
                     "Add it and its indexes" + howToRun(script, create),
                     why);

@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.boot.internal.store;
 
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
+import io.github.distributedsupervisor.boot.internal.settings.SetUpRules;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Objects;
@@ -45,11 +46,17 @@ public final class FirstConnection {
                                             NestedExceptionUtils.getMostSpecificCause(e)
                                                     .getMessage(),
                                             e.toString()),
-                            full
-                                    ? WHEN_FULL
-                                    : "Correct spring.datasource.*, or set distributed-supervisor.store.type=none.",
+                            full ? WHEN_FULL : "Start the database, or correct spring.datasource.*.",
                             e);
                 }
+            } catch (IllegalStateException e) {
+                throw new InvalidSupervisorSetupException(
+                        "The DataSource that is to keep the children gives no connection at the start: "
+                                + e.getMessage(),
+                        "Give a routing DataSource a default target, or declare one for the supervisor with @Bean(name = \""
+                                + StoreDatabase.DATA_SOURCE_BEAN + "\", defaultCandidate = false)."
+                                + SetUpRules.OR_MEMORY,
+                        e);
             }
         }
     }

@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.boot.internal.store;
 
-import io.github.distributedsupervisor.boot.internal.settings.RecordPlace;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties.InitializeSchema;
 import io.github.distributedsupervisor.internal.support.LogText;
 import java.sql.SQLException;
@@ -33,15 +32,14 @@ public final class Indexes {
     }
 
     /** The tables must exist. */
-    public void check(InitializeSchema mode, RecordPlace records) {
+    public void check(InitializeSchema mode) {
         try {
             checkKey(tables.child(), RowSaves.KEY);
             checkKey(tables.group(), "cluster_name, supervisor_name");
             checkKey(tables.member(), "cluster_name, process_id");
-            if (records == RecordPlace.DATABASE) {
-                boolean create = ClusterSchema.mayCreate(dataSource, mode);
-                needed().forEach(index -> checkIndex(index, create));
-            }
+
+            boolean create = ClusterSchema.mayCreate(dataSource, mode);
+            needed().forEach(index -> checkIndex(index, create));
         } catch (DataAccessException e) {
             LOGGER.warn(
                     "The indexes of the supervisor's tables cannot be checked: {}",

@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.boot.internal.store;
 
-import io.github.distributedsupervisor.boot.internal.settings.RecordPlace;
 import io.github.distributedsupervisor.internal.group.GroupStore;
 import io.github.distributedsupervisor.internal.store.ClusterDatabase;
 import io.github.distributedsupervisor.internal.store.FencedStore;
@@ -33,9 +32,8 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  * @param lease a statement about the list may take a third of it, but 1 to 10 seconds
  * @param toleranceMillis the outage tolerance
  * @param lockDirectory the folder for lock files
- * @param records whether the rows are to own the children
  * @param transactions gives the transactions of the application
- * @param messages null when this set-up has no durable messages
+ * @param messages the table of durable messages
  * @param requestThreads those of the application's web server
  * @param stillMembers registers the listener of {@link #watchStillMembers}
  */
@@ -48,9 +46,9 @@ public record JdbcClusterDatabase(
         Duration lease,
         long toleranceMillis,
         @Nullable Path lockDirectory,
-        RecordPlace records,
+
         Function<RowInTransaction, Transactions> transactions,
-        @Nullable MessageTable messages,
+        MessageTable messages,
         RequestThreads requestThreads,
         Consumer<Consumer<Set<String>>> stillMembers)
         implements ClusterDatabase {
@@ -76,9 +74,6 @@ public record JdbcClusterDatabase(
 
     @Override
     public Optional<RowTable> rowsFor(String node) {
-        if (records != RecordPlace.DATABASE) {
-            return Optional.empty();
-        }
         OwnedRowWrites writes = new OwnedRowWrites(statements, tables, owner, node, reads.savesTogether());
         return Optional.of(
                 new JdbcRowTable(writes, transactions.apply(new RowInTransaction(writes, place, lease, true))));

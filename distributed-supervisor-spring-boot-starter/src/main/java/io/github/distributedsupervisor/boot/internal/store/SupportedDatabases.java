@@ -1,17 +1,13 @@
 package io.github.distributedsupervisor.boot.internal.store;
 
-import io.github.distributedsupervisor.boot.internal.settings.ClusterType;
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
-import io.github.distributedsupervisor.internal.support.LogText;
+import io.github.distributedsupervisor.boot.internal.settings.SetUpRules;
 import javax.sql.DataSource;
-import org.slf4j.Logger;
 import org.springframework.jdbc.core.ConnectionCallback;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /** Tells at the start that a database is not supported. */
 public final class SupportedDatabases {
-
-    private static final Logger LOGGER = LogText.logger(SupportedDatabases.class);
 
     /** It calls itself PostgreSQL, but refuses a statement that both updates a table and inserts into it. */
     private static final String COCKROACH = "CockroachDB";
@@ -23,10 +19,11 @@ public final class SupportedDatabases {
         String product = productOf(dataSource);
         return Dialect.ofProduct(product)
                 .orElseThrow(() -> new InvalidSupervisorSetupException(
-                        ClusterType.IS_DATABASE
-                                + ", which works with PostgreSQL, MariaDB, MySQL and H2, but the database is " + product
-                                + ".",
-                        "Use one of these for the store, or remove distributed-supervisor.cluster.type."));
+                        "The supervisor keeps its children in PostgreSQL, MariaDB, MySQL or H2, but the database is "
+                                + product + ".",
+                        "Declare a DataSource for one of these, with @Bean(name = \"" + StoreDatabase.DATA_SOURCE_BEAN
+                                + "\", defaultCandidate = false). If children are stored already, copy their rows there"
+                                + " (docs/operations/upgrading.md)." + SetUpRules.OR_MEMORY));
     }
 
     /**
@@ -42,16 +39,6 @@ public final class SupportedDatabases {
             dialect.requireLimits(need, connection);
             return true;
         });
-    }
-
-    /** Without the database mode, other databases get portable SQL, unless they pass for a known one. */
-    public static void warnForStore(DataSource dataSource) {
-        if (productOf(dataSource).equals(COCKROACH)) {
-            LOGGER.warn(
-                    "The store of the supervisor does not support {}. It sends statements for PostgreSQL, which may"
-                            + " fail there. Use PostgreSQL, MariaDB, MySQL or H2 for the store.",
-                    COCKROACH);
-        }
     }
 
     private static String productOf(DataSource dataSource) {

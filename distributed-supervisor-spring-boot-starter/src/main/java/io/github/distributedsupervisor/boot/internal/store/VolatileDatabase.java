@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.boot.internal.store;
 
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
+import io.github.distributedsupervisor.boot.internal.settings.SetUpRules;
 import io.github.distributedsupervisor.internal.support.LogText;
 import java.util.regex.Pattern;
 import javax.sql.DataSource;
@@ -30,11 +31,10 @@ public final class VolatileDatabase {
         }
         if (ofSpringBoot && !StringUtils.hasText(environment.getProperty("spring.datasource.url"))) {
             throw new InvalidSupervisorSetupException(
-                    "distributed-supervisor.store.type is 'jdbc', but no database is configured: Spring Boot uses one in"
+                    "Other nodes can join this one, but no database is configured: Spring Boot uses one in"
                             + " memory, " + url + ", which ends with the process and which no other node sees.",
                     "Set spring.datasource.url to a database that all nodes reach. To try it out on one machine:"
-                            + " jdbc:h2:file:./children;AUTO_SERVER=TRUE, with"
-                            + " distributed-supervisor.store.initialize-schema=always");
+                            + " jdbc:h2:file:./children;AUTO_SERVER=TRUE." + SetUpRules.OR_MEMORY);
         }
         LOGGER.warn(
                 "The store of the supervisor is a database in memory, {}: it ends with the process, and other nodes do"

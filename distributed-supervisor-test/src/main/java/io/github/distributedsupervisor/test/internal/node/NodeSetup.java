@@ -39,7 +39,7 @@ public record NodeSetup(
         DatabaseAccess database,
         @Nullable Duration outageTolerance) {
 
-    private static final int HEARTBEAT_TIMEOUT_SECONDS = 5;
+    static final int HEARTBEAT_TIMEOUT_SECONDS = 5;
 
     private static final Map<String, String> PROPERTIES = Map.ofEntries(
             Map.entry("hazelcast.partition.count", "11"),

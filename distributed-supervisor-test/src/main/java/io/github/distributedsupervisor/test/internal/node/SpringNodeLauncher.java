@@ -93,11 +93,16 @@ public final class SpringNodeLauncher implements NodeLauncher {
                 .map(String::strip)
                 .anyMatch(property -> property.startsWith(STORE_TYPE) && !property.endsWith("none"));
         if (!asksForStore) {
-            own.put(STORE_TYPE, "none"); // the configured database may contain real data
-            SpringDatabaseMode.install(context, setup, own, SOURCE);
+            // the configured database may contain real data
+            context.getBeanFactory().registerSingleton("supervisorClusterDatabase", new SpringDatabaseMode(setup));
+            // the default of the call timeout follows it
+            own.put("distributed-supervisor.cluster.heartbeat-timeout", NodeSetup.HEARTBEAT_TIMEOUT_SECONDS + "s");
+            if (setup.outageTolerance() != null) {
+                own.put("distributed-supervisor.cluster.type", "database");
+            }
         } else if (setup.outageTolerance() != null) {
-            throw new IllegalStateException("the test asks for the test kit's database and also sets " + STORE_TYPE
-                    + ". Remove one of them; for the application's database, set cluster.type=database instead");
+            throw new IllegalStateException(
+                    "the test asks for the test kit's database and also sets " + STORE_TYPE + ". Remove one of them");
         }
         if (environment.getProperty(INTERFACE, "").strip().equalsIgnoreCase("auto")) {
             own.put(INTERFACE, "127.0.0.1"); // this machine may have no private address, or several
