@@ -80,12 +80,12 @@ class AddedFieldsTest {
     }
 
     @Test
-    void constructorCannotChangeTheSavedValues() {
+    void constructorThatChangesTheSavedValuesIsNotUsed() {
         Versions next = next(
                 "static class A { FIELDS int limit = 50; A(List<String> log) { this.log = log; log.add(\"made\"); } }",
                 "-proc:none");
 
-        assertThat(next.codec().decode(saved)).extracting("log", "limit").containsExactly(List.of("made"), 50);
+        assertThatThrownBy(() -> next.codec().decode(saved)).hasMessageContainingAll("'limit'", "Add a constructor");
     }
 
     @Test

@@ -38,8 +38,7 @@ class ChangedClassesTest {
                 arguments(
                         "rollback after the old name was used again",
                         "record A(@FormerName(\"cents\") long balance, long cents) {}",
-                        "new A(500, 7)",
-                        "record A(long cents) {}",
+                        "new A(500, 0)", "record A(long cents) {}",
                         "new A(500)"),
                 arguments(
                         "constructor for a framework",
@@ -93,8 +92,7 @@ class ChangedClassesTest {
                 arguments(
                         "unlike fields removed and added",
                         "record A(String note) {}",
-                        "new A(\"x\")",
-                        "record A(int n) {}",
+                        "new A(\"x\")", "@RemovedFields(\"note\") record A(int n) {}",
                         "new A(0)"),
                 arguments(
                         "components reordered",
@@ -141,14 +139,13 @@ class ChangedClassesTest {
                 arguments(
                         "fields removed with their classes",
                         "enum E {X} record G(E e) implements Comparable<G> { public int compareTo(G g) { return 0; } } record A(int n, G g, E e, G[] a, Set<G> s, Map<E, G> m, Optional<G> o, List<G> l, Class<?> c) {}",
-                        "new A(1, new G(E.X), E.X, new G[] {new G(null)}, Collections.unmodifiableSortedSet(new TreeSet<>(Set.of(new G(null)))), new EnumMap<>(Map.of(E.X, new G(null))), Optional.of(new G(null)), Arrays.asList(new G(null)), G.class)",
-                        "record A(int n) {}",
+                        "new A(1, new G(E.X), E.X, new G[] {new G(null)}, Collections.unmodifiableSortedSet(new TreeSet<>(Set.of(new G(null)))), new EnumMap<>(Map.of(E.X, new G(null))), Optional.of(new G(null)), Arrays.asList(new G(null)), G.class)", "@RemovedFields({\"g\", \"e\", \"a\", \"s\", \"m\", \"o\", \"l\", \"c\"}) record A(int n) {}",
                         "new A(1)"),
                 arguments(
                         "shared with a removed field",
                         "record K(int n) {} record G(K k) {} record A(G a, K b) { A(K k) { this(new G(k), k); } }",
                         "new A(new K(3))",
-                        "record K(int n) {} record A(K b) {}",
+                        "record K(int n) {} @RemovedFields(\"a\") record A(K b) {}",
                         "new A(new K(3))"),
                 arguments(
                         "class that serializes itself gains a field",
@@ -224,13 +221,11 @@ class ChangedClassesTest {
                 arguments(
                         "record A(int a, String b) {}",
                         "new HashSet<>(Set.of(new A(1, \"x\"), new A(1, \"y\")))",
-                        "record A(int a) {}",
-                        List.of("equal now")),
+                        "@RemovedFields(\"b\") record A(int a) {}", List.of("equal now")),
                 arguments(
                         "record A(int a, String b) {}",
                         "Set.of(new A(1, \"x\"), new A(1, \"y\"))",
-                        "record A(int a) {}",
-                        List.of("Set.of")),
+                        "@RemovedFields(\"b\") record A(int a) {}", List.of("Set.of")),
                 arguments(CENTS, "new A()", "abstract static class A { long cents; }", List.of("abstract")),
                 arguments(
                         "static class A extends ArrayList<String> { int cents; }",
