@@ -364,10 +364,9 @@ public final class DistributedSupervisorBuilder extends SupervisorTuning<Distrib
         return supervisor;
     }
 
-    /** Records follow the rules for a quorum, because only one side of a split runs children. */
     private Settings settingsWith(ClusterDatabase database) {
         Settings own = settings();
-        if (own.quorum().isOn()) {
+        if (own.quorum().needed(0) > 1) {
             throw new IllegalArgumentException("supervisor '" + name + "' has min-nodes=" + own.quorum()
                     + ", but its database decides which nodes run children. Remove min-nodes");
         }
@@ -376,6 +375,6 @@ public final class DistributedSupervisorBuilder extends SupervisorTuning<Distrib
                     + ", so cluster.outage-tolerance must be at least "
                     + own.lease().multipliedBy(3));
         }
-        return settings(Quorum.majority());
+        return own;
     }
 }

@@ -3,25 +3,33 @@ package io.github.distributedsupervisor;
 import java.util.Locale;
 
 /**
- * How many nodes must reach each other before they may run children. A node that reaches fewer stops its children and
- * starts none; the records of the children are kept. Immutable.
+ * How many nodes must reach each other before they may run children, in a cluster without a database. A node that
+ * reaches fewer stops its children and starts none; the records of the children are kept. Immutable.
  *
- * <p>{@link #majority} means more than half of the largest number of nodes that were connected at the same time. A node
- * that shuts down gracefully is no longer counted, but a lost node still is. So in a cluster of two nodes, the loss of
- * one stops the children of the other. A fixed number prevents duplicate children only if it is more than half of
- * all nodes that the cluster can ever have.
+ * <p>A quorum is always a majority: more than half of the largest number of nodes that were connected at the same time.
+ * {@link #atLeast} adds a lower bound.
+ *
+ * <ul>
+ *   <li>A node that shuts down gracefully is no longer counted, but a lost node still is. So of two machines, the loss of
+ *       one stops the children of the other until it is replaced.
+ *   <li>A node whose death is proven by {@linkplain DistributedSupervisorBuilder#lockDirectory its lock file} counts as
+ *       shut down. So two processes on one machine fail over.
+ *   <li>A new cluster forms only with a majority of the members in Hazelcast's TCP/IP member list, which should name all
+ *       of them on each node. Kubernetes and ranges of addresses give no such list, so they need {@link #atLeast}.
+ * </ul>
  *
  * <h2>Limits</h2>
  *
- * <p><b>Two sides can run all children despite a quorum:</b>
+ * <p><b>Two sides can run all children despite a quorum</b>, because the nodes keep no votes on disk:
  *
  * <ul>
- *   <li>when you replace a majority of nodes that are only cut off, for example two of three;
+ *   <li>when a majority of the members starts anew while other nodes run and are cut off. That needs a cluster that has
+ *       shrunk or not yet grown, or the replacement of nodes that are only cut off, for example two of three;
  *   <li>when even a few new nodes start during a network partition, and one of these holds: a crashed node was not
  *       replaced yet, there were several network partitions in a row, both sides get new nodes, or the smaller side had
  *       only just joined;
- *   <li>with {@code majority}, when a process starts without reaching the others, or a network partition comes just as
- *       a single node gets its first peers. A fixed {@code min-nodes} prevents both, but runs no child on fewer nodes;
+ *   <li>without a list of the members, as with multicast, when a process starts without reaching the others. A lower
+ *       bound above half of the nodes prevents this;
  *   <li>when a supervisor is closed and built again on the same Hazelcast member.
  * </ul>
  *
@@ -29,52 +37,40 @@ import java.util.Locale;
  *
  * <ul>
  *   <li>when the whole larger side of a network partition ends, and new nodes join the smaller one. Its older records
- *       then win, even against {@code STORED} checkpoints. Stop the smaller side first;
+ *       then win. Stop the smaller side first;
  *   <li>when the side that has run the children shrinks, so that it joins the other side. The nodes wait for its
  *       records, but not for those of a member that is more than 2 s early or 10 s late, runs no supervisor, or is
- *       drained meanwhile. Nodes of 0.2.0 do not wait.
+ *       drained meanwhile.
  * </ul>
  */
 public final class Quorum {
 
-    private static final Quorum OFF = new Quorum(1, false);
-    private static final Quorum MAJORITY = new Quorum(0, true);
+    private static final Quorum MAJORITY = new Quorum(0);
 
+    /** The lower bound; 0 when none was given. */
     private final int nodes;
-    private final boolean followsElectorate;
 
-    private Quorum(int nodes, boolean followsElectorate) {
+    private Quorum(int nodes) {
         this.nodes = nodes;
-        this.followsElectorate = followsElectorate;
     }
 
     /**
-     * No quorum: a single node may run children. When the network splits, each side runs all children until the sides
-     * are connected again.
+     * Requires a majority, and at least this number of nodes.
      *
-     * @return the default
-     */
-    public static Quorum off() {
-        return OFF;
-    }
-
-    /**
-     * Requires a fixed number of nodes.
-     *
-     * @param nodes how many, including the node itself; 1 is the same as {@link #off}
+     * @param nodes how many, including the node itself
      * @return the quorum
      */
     public static Quorum atLeast(int nodes) {
         if (nodes < 1) {
             throw new IllegalArgumentException("a quorum must be at least 1 node, but is " + nodes);
         }
-        return nodes == 1 ? OFF : new Quorum(nodes, false);
+        return new Quorum(nodes);
     }
 
     /**
      * Requires more than half of the largest number of nodes that were connected at the same time.
      *
-     * @return the quorum
+     * @return the default
      */
     public static Quorum majority() {
         return MAJORITY;
@@ -101,10 +97,10 @@ public final class Quorum {
     /**
      * Whether there is a quorum.
      *
-     * @return false for {@link #off}
+     * @return true
      */
     public boolean isOn() {
-        return this != OFF;
+        return true;
     }
 
     /**
@@ -115,21 +111,21 @@ public final class Quorum {
      * @return at least 1
      */
     public int needed(int electorate) {
-        return followsElectorate ? Math.max(0, electorate) / 2 + 1 : nodes;
+        return Math.max(nodes, Math.max(0, electorate) / 2 + 1);
     }
 
     @Override
     public boolean equals(Object other) {
-        return other instanceof Quorum quorum && quorum.nodes == nodes && quorum.followsElectorate == followsElectorate;
+        return other instanceof Quorum quorum && quorum.nodes == nodes;
     }
 
     @Override
     public int hashCode() {
-        return followsElectorate ? -1 : nodes;
+        return nodes;
     }
 
     @Override
     public String toString() {
-        return followsElectorate ? "majority" : Integer.toString(nodes);
+        return nodes == 0 ? "majority" : Integer.toString(nodes);
     }
 }

@@ -5,10 +5,12 @@ import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.support.SizeLimits;
 import io.github.distributedsupervisor.operations.SupervisorOperations;
 import io.github.distributedsupervisor.spi.PlacementStrategy;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The settings of a supervisor for times, limits and placement. Each has a default. A setter throws an {@link
@@ -85,7 +87,8 @@ abstract class SupervisorTuning<B extends SupervisorTuning<B>> extends Superviso
     private RestartBackOff restartBackOff = RestartBackOff.DEFAULT;
     private Set<String> nodes = Set.of();
     private PlacementStrategy placement = PlacementStrategy.partitionOwner();
-    private Quorum quorum = Quorum.off();
+    private Quorum quorum = Quorum.majority();
+    private @Nullable Path lockDirectory;
     private Duration lease = DEFAULT_LEASE;
     private int historySize = DEFAULT_HISTORY_SIZE;
     private boolean eventsSuppressed;
@@ -93,10 +96,6 @@ abstract class SupervisorTuning<B extends SupervisorTuning<B>> extends Superviso
     SupervisorTuning() {}
 
     Settings settings() {
-        return settings(quorum);
-    }
-
-    Settings settings(Quorum effective) {
         return new Settings(
                 callTimeout,
                 startTimeout,
@@ -117,7 +116,8 @@ abstract class SupervisorTuning<B extends SupervisorTuning<B>> extends Superviso
                 restartBackOff,
                 nodes,
                 placement,
-                effective,
+                quorum,
+                lockDirectory,
                 lease,
                 historySize,
                 FAILOVER_SLICE,
@@ -225,9 +225,9 @@ abstract class SupervisorTuning<B extends SupervisorTuning<B>> extends Superviso
     }
 
     /**
-     * Sets how many nodes must reach each other before they may run children.
+     * Sets how many nodes must reach each other before they may run children, in a cluster without a database.
      *
-     * @param newQuorum the same on all nodes; by default {@link Quorum#off}
+     * @param newQuorum the same on all nodes; by default {@link Quorum#majority}
      * @return this
      */
     public B quorum(Quorum newQuorum) {
@@ -236,7 +236,20 @@ abstract class SupervisorTuning<B extends SupervisorTuning<B>> extends Superviso
     }
 
     /**
-     * Sets how long a node runs its children when it cannot reach the other nodes. With a quorum, the children of a
+     * Sets the folder of the lock files by which the nodes of one machine prove each other's death, in a cluster without
+     * a database. Containers prove it only if they mount the same folder. Without a proof, a dead node counts as lost.
+     *
+     * @param folder on a local disk, and writable only for the application; by default one of this user in {@code
+     *     java.io.tmpdir}
+     * @return this
+     */
+    public B lockDirectory(Path folder) {
+        lockDirectory = Objects.requireNonNull(folder);
+        return self();
+    }
+
+    /**
+     * Sets how long a node runs its children when it cannot reach the other nodes. The children of a
      * lost node are started on other nodes after this time plus a third, counted from the last contact. The lease
      * should be shorter than Hazelcast's heartbeat timeout.
      *

@@ -36,12 +36,12 @@ class CommonSettingsTest {
         AtomicInteger added = new AtomicInteger();
         try (TestCluster cluster = new TestCluster(builder -> added.getAndIncrement() == 0
                 ? builder
-                : builder.quorum(Quorum.majority()).lease(Duration.ofSeconds(5)))) {
+                : builder.quorum(Quorum.atLeast(2)).lease(Duration.ofSeconds(5)))) {
             cluster.add();
             cluster.startCounters(10);
             cluster.add();
-            cluster.nodes.remove(0).leave();
             cluster.add();
+            cluster.nodes.remove(0).leave();
 
             await().until(cluster::allRunning);
             assertThat(cluster.first().operations().local().lease().needed()).isEqualTo(2);

@@ -22,10 +22,10 @@ class QuorumTest {
     }
 
     @Test
-    void fixedNumberIsUsedAsGiven() {
-        assertThat(Quorum.atLeast(3).needed(9)).isEqualTo(3);
-        assertThat(Quorum.atLeast(1)).isSameAs(Quorum.off());
-        assertThat(Quorum.off().isOn()).isFalse();
+    void numberIsOnlyALowerBound() {
+        assertThat(Quorum.atLeast(3).needed(1)).isEqualTo(3);
+        assertThat(Quorum.atLeast(3).needed(9)).isEqualTo(5);
+        assertThat(Quorum.atLeast(1).needed(2)).isEqualTo(2);
     }
 
     @ParameterizedTest

@@ -18,6 +18,8 @@ import io.github.distributedsupervisor.internal.records.MapAccess;
 import io.github.distributedsupervisor.internal.records.PoisonSuspicion;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.transport.MapOperations;
+import io.github.distributedsupervisor.operations.NodeReport;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,11 +38,16 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** A cluster of Hazelcast members in this JVM, each with a supervisor. */
+/**
+ * A cluster of Hazelcast members in this JVM, each with a supervisor. They are on one machine, so a crash is a proven death,
+ * unless the test asks for {@link #onOwnMachine}.
+ */
 public final class TestCluster implements AutoCloseable {
 
     /** Sends each call at once. */
     public static final MapAccess MAPS = new MapOperations(Runnable::run, () -> false);
+
+    private static final Path LOCKS = Path.of("target", "locks");
 
     static final Duration SWEEP = Duration.ofMillis(500);
 
@@ -77,6 +84,17 @@ public final class TestCluster implements AutoCloseable {
             return took;
         }
 
+        /** A node that joins just after another one gets its first lease only after some seconds. */
+        void awaitLease() {
+            await().until(() -> {
+                NodeReport.Lease lease = supervisor.operations().local().lease();
+                List<SupervisorNode> all = supervisor.nodes();
+                return lease.held()
+                        || all.size() < lease.needed()
+                        || all.stream().noneMatch(SupervisorNode::local);
+            });
+        }
+
         void crash() {
             hazelcast.getLifecycleService().terminate();
         }
@@ -100,7 +118,13 @@ public final class TestCluster implements AutoCloseable {
             cluster.add();
         }
         await().until(cluster::partitionsSpread);
+        cluster.nodes.forEach(Node::awaitLease);
         return cluster;
+    }
+
+    /** Lets no other node see the lock file of this one, so that it counts as lost after a crash. */
+    static DistributedSupervisorBuilder onOwnMachine(DistributedSupervisorBuilder builder) {
+        return builder.lockDirectory(LOCKS.resolve(UUID.randomUUID().toString()));
     }
 
     Node add() {
@@ -145,6 +169,7 @@ public final class TestCluster implements AutoCloseable {
                 .childType(SleepingChild.class)
                 .childType(LedgerChild.class)
                 .childType(LibraryChild.class)
+                .lockDirectory(LOCKS)
                 .sweepInterval(SWEEP)
                 .rebalance(Duration.ofMillis(300), 32)
                 .minResidency(Duration.ZERO);

@@ -20,7 +20,9 @@ public final class UnfitHazelcastException extends IllegalStateException {
         /** This node has a store and the others do not, or the reverse. */
         OTHER_STORE,
         /** A supervisor with this name already runs on this member. */
-        NAME_IN_USE
+        NAME_IN_USE,
+        /** It searches its members instead of listing them, and {@code min-nodes} has no number. */
+        UNKNOWN_SIZE
     }
 
     private final Reason reason;

@@ -33,7 +33,7 @@ public record NodeReport(
      *
      * @param held false before the node has joined, and while too few other nodes confirm it; its children then handle
      *     no messages
-     * @param needed how many nodes must confirm it, including this one; 1 without a {@link Quorum}
+     * @param needed how many nodes must confirm it, including this one; see {@link Quorum}
      * @param electorate the number of nodes that a majority is calculated from: the largest number that were connected
      *     at the same time, minus those that shut down gracefully
      */

@@ -237,7 +237,8 @@ public interface SupervisorOperations {
 
     /**
      * Declares that the missing nodes will not come back, so that a {@link Quorum#majority} is calculated from the
-     * nodes that are left. Use this when more than half of the nodes are permanently lost. <strong>If the missing nodes
+     * nodes that are left. Use this when more than half of the nodes are permanently lost, or to let a new cluster
+     * form with fewer than half of its members. <strong>If the missing nodes
      * still run on the other side of a network split, children run twice.</strong> The change applies to all nodes that
      * this node can reach, and is logged.
      *

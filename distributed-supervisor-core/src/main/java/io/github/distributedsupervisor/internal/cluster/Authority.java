@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides whether this node may run children, and whether it may take over those of lost nodes. A node runs children
  * while it holds a {@link Lease}. Each mode of a cluster has its own implementation, which is chosen once: {@code
- * NoQuorum}, {@code QuorumGuard}, and one that asks a database. Hosts and coordinators use it through its three
+ * QuorumGuard}, or one that asks a database. Hosts and coordinators use it through its three
  * interfaces; this class adds what the {@link NodeDirectory} tells it. Any thread.
  */
 public abstract class Authority implements LeaseAuthority, TakeoverAuthority, AuthorityStatus {

@@ -76,7 +76,8 @@ public final class LeaseKeeper {
         this.children = children;
         this.thread = thread;
         this.policy = context.guard().policy(new LeasePolicy.Parts(context, this, thread, children));
-        this.gracePeriod = new GracePeriod(policy.patienceMillis());
+        // other nodes start the children after the margin, so they must stop before
+        this.gracePeriod = new GracePeriod(Authority.marginOf(lease.length()).toMillis() / 2);
     }
 
     /** Begins to ask for a lease. Completes when this node has its first one, or should not wait for it any longer. */
@@ -114,11 +115,11 @@ public final class LeaseKeeper {
 
     /**
      * Asks the other nodes once more. Completes when their answers renew the lease. This proves that no other node had
-     * taken over the children before the call. It may never complete. Without a quorum, it completes at once if the
-     * lease holds. It also completes at once before {@link #start}, when this node runs no children yet. Any thread.
+     * taken over the children before the call. It may never complete. It completes at once
+     * before {@link #start}, when this node runs no children yet. Any thread.
      */
     public CompletableFuture<@Nullable Void> confirmation() {
-        if (!started || policy.isConfirmed()) {
+        if (!started) {
             return CompletableFuture.completedFuture(null);
         }
         CompletableFuture<@Nullable Void> confirmed = new CompletableFuture<>();
@@ -134,7 +135,7 @@ public final class LeaseKeeper {
     }
 
     /**
-     * Reads something, and completes after a {@link #confirmation}. With a quorum and after {@link #start}, this proves
+     * Reads something, and completes after a {@link #confirmation}. After {@link #start}, this proves
      * that the result was not outdated. A read that began without a lease is repeated, because the confirmation may
      * come only after a split has ended. Any thread.
      */

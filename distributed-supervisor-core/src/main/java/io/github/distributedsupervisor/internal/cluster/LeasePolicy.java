@@ -29,11 +29,6 @@ public abstract class LeasePolicy {
         this.lease = context.guard().lease();
     }
 
-    /** How long the children wait for a new lease. Other nodes start them after the margin, so they must stop before. */
-    protected long patienceMillis() {
-        return Authority.marginOf(lease.length()).toMillis() / 2;
-    }
-
     /**
      * Asks for the next lease while this one holds.
      *
@@ -55,11 +50,6 @@ public abstract class LeasePolicy {
 
     /** Called when this node has joined another cluster. Any thread. */
     protected abstract void moved();
-
-    /** Whether no other node can have taken over, as far as this mode can tell without asking. Any thread. */
-    protected boolean isConfirmed() {
-        return false;
-    }
 
     /** Whether this node has ended its lease on purpose. */
     protected boolean hasResigned() {

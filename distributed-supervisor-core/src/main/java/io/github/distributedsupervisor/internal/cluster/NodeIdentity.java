@@ -56,8 +56,9 @@ public record NodeIdentity(@Nullable String name, Map<String, String> settings) 
         return lease == null ? Duration.ZERO : Duration.parse(lease);
     }
 
+    /** A node that announces {@code min-nodes=1} runs children without a majority, so it can share no cluster. */
     static boolean mayDiffer(Difference difference) {
-        return MAY_DIFFER.contains(difference.setting());
+        return MAY_DIFFER.contains(difference.setting()) && !difference.there().equals("1");
     }
 
     /** The differences between the settings of this node and those of another node. */

@@ -38,15 +38,6 @@ public interface TakeoverAuthority {
      */
     long giveUp(Set<String> members);
 
-    /**
-     * Like {@link #giveUp}, for the question of another node.
-     *
-     * @param seen the members that this node sees
-     */
-    default long giveUpAsAsked(Set<String> members, Set<String> seen) {
-        return giveUp(members);
-    }
-
     /** Whether these answers, by member, to a question of this term allow a takeover. */
     boolean areEnough(long term, Map<String, NodeReply> answers);
 

@@ -137,7 +137,7 @@ final class Takeover {
         if (question.term() != guard.term()) {
             return NodeReply.RETRY;
         }
-        long hold = guard.giveUpAsAsked(question.members(), context.directory().members());
+        long hold = guard.giveUp(question.members());
         return new NodeReply.TakeoverAnswer(running(question.incarnations(), claims::isOpen), hold).toReply();
     }
 

@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -45,6 +46,29 @@ public final class LockFiles implements Successors {
         this.directory = directory;
     }
 
+    /** Creates the default folder. Others must not own it: with a file of theirs, a living node could count as dead. */
+    public static Path folderOfThisUserIn(Path temporary) throws IOException {
+        String user = System.getProperty("user.name", "unknown").replaceAll("[^A-Za-z0-9._-]", "_");
+        Path folder = temporary.resolve("distributed-supervisor-" + user).toAbsolutePath();
+        boolean posix = folder.getFileSystem().supportedFileAttributeViews().contains("posix");
+        if (posix) {
+            Files.createDirectories(
+                    folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        } else {
+            Files.createDirectories(folder);
+        }
+        Path probe = Files.createTempFile(folder, "probe", null);
+        try {
+            if (Files.isSymbolicLink(folder)
+                    || (posix && !Files.getOwner(probe).equals(Files.getOwner(folder, LinkOption.NOFOLLOW_LINKS)))) {
+                throw new IOException(folder + " is a link, or belongs to another user");
+            }
+        } finally {
+            Files.delete(probe);
+        }
+        return folder;
+    }
+
     private static String nameOf(String node) {
         return node.substring(0, Math.max(0, node.indexOf('@'))) + ".lock";
     }
@@ -52,34 +76,50 @@ public final class LockFiles implements Successors {
     @Override
     public void begin(String self) {
         try {
-            Files.createDirectories(directory);
-            Path file = directory.toRealPath().resolve(nameOf(self));
-            own = file;
-            FileChannel channel = FileChannel.open(file, CREATE_NEW, WRITE);
-            LOCKED.put(file, channel);
-            channel.lock();
+            lock(self);
         } catch (IOException | RuntimeException e) {
-            end(true);
-            deleteOwnFile();
+            remove();
             LOG.warn(
                     "cannot lock a file in {}: {}. After a crash of all nodes, the next one waits for the outage"
                             + " tolerance. Set cluster.lock-directory to a local folder that this process can write",
                     directory,
                     e.toString());
-            return;
         }
+    }
+
+    /** Creates and locks the file of this node. After a failure, call {@link #remove}. */
+    public void lock(String self) throws IOException {
+        Files.createDirectories(directory);
+        Path file = directory.toRealPath().resolve(nameOf(self));
+        FileChannel channel;
+        synchronized (LOCKED) {
+            channel = FileChannel.open(file, CREATE_NEW, WRITE);
+            own = file;
+            LOCKED.put(file, channel);
+        }
+        channel.lock();
         deleteOldFiles();
     }
 
-    /** A file without a lock would say that this node is dead. */
-    private void deleteOwnFile() {
+    /** Replaces the text in the file of this node. A death in between leaves it empty. */
+    public void write(String note) throws IOException {
+        FileChannel channel = own == null ? null : LOCKED.get(own);
+        if (channel != null) {
+            channel.truncate(0).write(StandardCharsets.US_ASCII.encode(note));
+        }
+    }
+
+    /** Deletes the file of this node before it frees the lock, because a free file would say that this node is dead. */
+    public void remove() {
         try {
             if (own != null) {
                 Files.deleteIfExists(own);
+                end(true);
             }
         } catch (IOException e) {
             LOG.debug("cannot delete {}", own, e);
         }
+        own = null;
     }
 
     private void deleteOldFiles() {
@@ -100,6 +140,18 @@ public final class LockFiles implements Successors {
     @Override
     public boolean isDead(String node) {
         return isFree(nameOf(node));
+    }
+
+    public boolean exists(String node) {
+        return directory.resolve(nameOf(node)).toFile().exists();
+    }
+
+    /** The text in the file of a dead node; null while the file is locked. */
+    public @Nullable String noteIfDead(String node) throws IOException {
+        Path file = directory.toRealPath().resolve(nameOf(node));
+        synchronized (LOCKED) {
+            return !LOCKED.containsKey(file) && canLock(file) ? Files.readString(file) : null;
+        }
     }
 
     private boolean isFree(String name) {

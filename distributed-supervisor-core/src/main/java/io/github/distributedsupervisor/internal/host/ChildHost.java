@@ -90,10 +90,7 @@ public class ChildHost implements ProcessOwner {
                 settings.sweepInterval().toMillis(),
                 parts.node()::announcesRuns);
         Confirmations confirmations = new Confirmations(
-                records,
-                parts.node()::confirmation,
-                parts.threads().timer(),
-                settings.quorum().isOn());
+                records, parts.node()::confirmation, parts.threads().timer());
         this.writing = new ChildWriter.Services(
                 records, confirmations, children.catalog, parts.threads().control(), time, new AfterWrites());
         this.life = new ChildLife(parts, children, dueRuns, events, failedMessages, this);

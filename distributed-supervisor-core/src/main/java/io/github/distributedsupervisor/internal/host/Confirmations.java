@@ -15,10 +15,8 @@ import org.jspecify.annotations.Nullable;
  * Tells a child when the cluster certainly has a change that was written. Any thread.
  *
  * @param lease completes when this node is known not to be cut off
- * @param insistsOnBackups whether even a checkpoint waits for the backups
  */
-record Confirmations(
-        RecordSaves records, Supplier<CompletableFuture<@Nullable Void>> lease, Timer timer, boolean insistsOnBackups) {
+record Confirmations(RecordSaves records, Supplier<CompletableFuture<@Nullable Void>> lease, Timer timer) {
 
     private static final long LIMIT_MILLIS = 30_000;
     private static final long STORE_RETRY_MILLIS = 500;
@@ -53,7 +51,7 @@ record Confirmations(
         if (confirmed.isDone()) {
             return;
         }
-        if ((durable || insistsOnBackups) && !outcome.backedUp()) {
+        if (!outcome.backedUp()) {
             writeAgain.run();
         } else if (durable && records.isStored() && !outcome.stored()) {
             awaitStore(written, confirmed, writeAgain);

@@ -170,11 +170,9 @@ public final class UnsavedStates implements Fencing.Keeper {
         if (state == null || (record != null && record.live() && record.incarnation() <= state.incarnation())) {
             return; // no other node has run it, and it is about to start again
         }
-        // without a quorum, both sides of a split may have started the same child
         if (record == null
                 || !record.live()
-                || (context.settings().quorum().isOn()
-                        && !record.startId().equals(state.record().startId()))) {
+                || !record.startId().equals(state.record().startId())) {
             forget(name);
             return;
         }

@@ -31,7 +31,9 @@ final class CommonSettings {
         }
         settings.put("codec", kindOf(plan.codec()));
         settings.put("lease", plan.settings().lease().toString());
-        settings.put("min-nodes", plan.settings().quorum().toString());
+        int least = plan.settings().quorum().needed(0);
+        // 1 would say that this node needs no majority
+        settings.put("min-nodes", least > 1 ? Integer.toString(least) : "majority");
         settings.put("node-monitoring", plan.nodeMonitoring().name());
         settings.put("nodes", new TreeSet<>(plan.settings().nodes()).toString());
         settings.put("placement", kindOf(plan.settings().placement()));

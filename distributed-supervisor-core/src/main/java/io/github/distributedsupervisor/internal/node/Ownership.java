@@ -10,8 +10,8 @@ import io.github.distributedsupervisor.internal.group.GroupRules;
 import io.github.distributedsupervisor.internal.group.ListChanges;
 import io.github.distributedsupervisor.internal.group.LockFiles;
 import io.github.distributedsupervisor.internal.group.Successors;
-import io.github.distributedsupervisor.internal.quorum.NoQuorum;
 import io.github.distributedsupervisor.internal.quorum.QuorumGuard;
+import io.github.distributedsupervisor.internal.quorum.QuorumSetup;
 import io.github.distributedsupervisor.internal.records.Records;
 import io.github.distributedsupervisor.internal.records.Registry;
 import io.github.distributedsupervisor.internal.records.memory.MapRecords;
@@ -45,10 +45,7 @@ record Ownership(Authority guard, Records records) {
         if (!(plan.store() instanceof ClusterDatabase database)) {
             StoreSync sync = plan.store() == null ? null : new StoreSync(map, setupOf.apply(plan.store()));
             return new Ownership(
-                    settings.quorum().isOn()
-                            ? new QuorumGuard(settings.quorum(), time, lease)
-                            : new NoQuorum(time, lease),
-                    new MapRecords(map, sync, threads.control()));
+                    new QuorumGuard(quorumSetup(plan), time, lease), new MapRecords(map, sync, threads.control()));
         }
         String id = GroupSetup.newId(NodeIdentity.addressOf(map.localMember()));
         StoreSetup store = setupOf.apply(database.fencedFor(id));
@@ -75,5 +72,13 @@ record Ownership(Authority guard, Records records) {
         GroupRules rules = new GroupRules();
         return new Ownership(
                 new GroupGuard(setup, rules, new ListChanges(rules), time, lease), switched == null ? inMap : switched);
+    }
+
+    private static QuorumSetup quorumSetup(NodePlan plan) {
+        Settings settings = plan.settings();
+        return new QuorumSetup(
+                settings.quorum(),
+                ListedMembers.of(plan.hazelcast(), settings.quorum()),
+                MemberLocks.of(plan.hazelcast(), plan.name(), settings.lockDirectory(), settings.lease()));
     }
 }

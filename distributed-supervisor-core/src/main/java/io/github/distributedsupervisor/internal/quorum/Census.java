@@ -25,8 +25,14 @@ final class Census {
     private volatile int unknown;
     private volatile Electorate electorate = Electorate.NONE;
 
-    Census(Time time) {
+    /** How many members the cluster is meant to have; 0 as soon as this node knows that it has formed. */
+    private volatile int listed;
+    /** The members that have said that they take no part. */
+    private volatile int bystanders;
+
+    Census(Time time, int listed) {
         this.time = time;
+        this.listed = listed;
         this.lastQuorum = new LastQuorum(time.nanos());
     }
 
@@ -44,6 +50,20 @@ final class Census {
         return Math.max(electorate.size(), present.size() + unknown);
     }
 
+    int listed() {
+        return listed;
+    }
+
+    /** How many nodes a new cluster needs to have a majority of the listed members; 0 when it has formed. */
+    int founders() {
+        int all = listed;
+        return all == 0 ? 0 : all / 2 + 1 - bystanders;
+    }
+
+    void formed() {
+        listed = 0;
+    }
+
     /**
      * @param silent they count until they say whether they take part. If they leave before that, they still count until
      *     another node has told this one how many nodes there are
@@ -55,11 +75,13 @@ final class Census {
         }
         unknown = Math.max(silent.size(), unheard.size());
         present = nodes;
+        bystanders = members.size() - nodes.size() - silent.size();
         lastQuorum.sees(members);
         change(known -> known.forgetting(time.epochMillis() - Authority.FORGET_DEPARTURES_MILLIS));
     }
 
     void confirmedBy(Set<String> nodes, Lease.Moment asked) {
+        formed();
         lastQuorum.confirmed(nodes, asked.nanos());
         electorate.departed().keySet().forEach(lastQuorum::left);
     }
@@ -88,6 +110,7 @@ final class Census {
     void moved() {
         present = Set.of();
         unknown = 0;
+        bystanders = 0;
         lastQuorum.moved();
     }
 
@@ -99,6 +122,8 @@ final class Census {
             change(known -> known.lowered(present.size(), decision, time.epochMillis()));
         }
         lastQuorum.reset(present);
+        missing = Math.max(missing, listed - present.size() - bystanders);
+        formed();
         return missing;
     }
 

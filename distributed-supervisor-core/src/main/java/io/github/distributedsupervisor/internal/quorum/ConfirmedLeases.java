@@ -54,7 +54,9 @@ final class ConfirmedLeases {
 
     /** For some time, confirms only the leases of these members: this node may not have noticed a loss yet. */
     void promise(Set<String> members) {
-        promises.put(Set.copyOf(members), time.millis() + holdMillis);
+        if (members.size() > 1) { // a lone member admits each later one, so none of them can be a lost one
+            promises.put(Set.copyOf(members), time.millis() + holdMillis);
+        }
     }
 
     /**

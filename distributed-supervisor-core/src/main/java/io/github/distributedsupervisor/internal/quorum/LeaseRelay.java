@@ -158,7 +158,7 @@ final class LeaseRelay {
     private CompletableFuture<NodeReply> collect(Roster roster, NodeRequest bulletin) {
         CompletableFuture<NodeReply> result = new CompletableFuture<>();
         Set<String> confirmedBy = ConcurrentHashMap.newKeySet();
-        // a majority also without a quorum: after this answer, the senders no longer repeat their announcements to all
+        // a majority of the roster too: after this answer, the senders no longer repeat their announcements to all
         int needed = Math.max(guard.report().needed(), roster.nodes().size() / 2 + 1);
         AtomicInteger open = new AtomicInteger(roster.nodes().size());
         for (String node : roster.nodes()) {

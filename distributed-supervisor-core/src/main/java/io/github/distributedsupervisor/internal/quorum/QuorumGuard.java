@@ -12,6 +12,9 @@ import io.github.distributedsupervisor.internal.protocol.Announcement;
 import io.github.distributedsupervisor.internal.protocol.NodeReply;
 import io.github.distributedsupervisor.operations.NodeReport;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -28,17 +31,22 @@ public class QuorumGuard extends Authority {
     private final Census census;
     private final ConfirmedLeases leases;
     private final MergingSide side = new MergingSide();
+    private final ProcessLocks locks;
+    private final Deaths deaths = new Deaths();
+    /** The nodes whose deaths this node can prove. */
+    private Set<String> watched = Set.of();
 
-    public QuorumGuard(Quorum quorum, ClusterTime time, Lease lease) {
+    public QuorumGuard(QuorumSetup setup, ClusterTime time, Lease lease) {
         super(time, lease);
-        this.quorum = quorum;
-        this.census = new Census(time);
+        this.quorum = setup.quorum();
+        this.locks = setup.locks();
+        this.census = new Census(time, setup.listed());
         this.leases = new ConfirmedLeases(time, lease.length());
     }
 
     @Override
     protected LeasePolicy policy(LeasePolicy.Parts parts) {
-        return new QuorumLeases(parts, this);
+        return new QuorumLeases(parts, this, locks);
     }
 
     // ---- leases of other nodes
@@ -60,7 +68,7 @@ public class QuorumGuard extends Authority {
      *     {@linkplain #mayConfirm may confirm no lease}
      */
     synchronized boolean confirm(String node) {
-        boolean confirmed = mayConfirm() && leases.confirm(node);
+        boolean confirmed = mayConfirm() && !deaths.includes(node) && leases.confirm(node);
         if (confirmed) {
             clearance.sees(node);
         }
@@ -85,7 +93,7 @@ public class QuorumGuard extends Authority {
 
     @Override
     public synchronized void remember(Set<String> others, Set<String> members) {
-        leases.remember(others, members);
+        leases.remember(living(others), members);
     }
 
     @Override
@@ -97,7 +105,9 @@ public class QuorumGuard extends Authority {
     @Override
     public synchronized long giveUp(Set<String> members) {
         leases.promise(members);
-        return holdMillis(members);
+        long hold = holdMillis(members);
+        // the proof of a death may end the wait at any moment, so the other node should ask again soon
+        return members.containsAll(watched) ? hold : Math.min(hold, 2 * DeathWatch.PERIOD_MILLIS);
     }
 
     /** How long a lost node may still run children, as far as this node knows; 0 when there is no such node. */
@@ -119,7 +129,7 @@ public class QuorumGuard extends Authority {
 
     /** How many nodes are a quorum now. */
     public int needed() {
-        return quorum.needed(census.size());
+        return Math.max(quorum.needed(census.size()), census.founders());
     }
 
     /** Whether this number of nodes is a quorum. */
@@ -134,8 +144,7 @@ public class QuorumGuard extends Authority {
         }
         int there = present().size();
         if (!isQuorum(there)) {
-            return "min-nodes requires " + needed() + " nodes that reach each other, and there "
-                    + (there == 1 ? "is" : "are") + " only " + there + ". Start the missing ones";
+            return tooFew(there);
         }
         return mayBeLeftBehind()
                 ? census.lastQuorum.missing()
@@ -144,10 +153,24 @@ public class QuorumGuard extends Authority {
                 : null;
     }
 
+    private String tooFew(int there) {
+        String found = " nodes that reach each other, and there " + (there == 1 ? "is" : "are") + " only " + there
+                + ". Start the missing ones";
+        if (there < quorum.needed(0)) {
+            return "min-nodes requires " + needed() + found;
+        }
+        String accept = ", or accept the losses with acceptLostNodes() if they certainly do not run";
+        return there < census.founders()
+                ? "a new cluster needs a majority of the " + census.listed() + " members in cluster.members, which is "
+                        + needed() + found + accept
+                : "a majority is " + needed() + found + accept;
+    }
+
     @Override
     public synchronized void sees(Set<String> nodes, Set<String> silent, Set<String> members) {
         super.sees(nodes, silent, members);
-        census.sees(nodes, silent, members);
+        deaths.forgetBefore(time.millis() - FORGET_DEPARTURES_MILLIS);
+        census.sees(living(nodes), living(silent), living(members));
     }
 
     @Override
@@ -174,6 +197,11 @@ public class QuorumGuard extends Authority {
     /** Called when another node says that a quorum has confirmed it before. */
     synchronized void meetsConfirmed(String node) {
         census.meetsConfirmed(node);
+    }
+
+    /** Called when such a node confirms the lease of this one, so that this node founds no cluster. */
+    void joinsFormedCluster() {
+        census.formed();
     }
 
     /**
@@ -223,6 +251,62 @@ public class QuorumGuard extends Authority {
 
     @Override
     public NodeReport.Lease report() {
-        return new NodeReport.Lease(holds(), needed(), Math.max(0, electorate().size()));
+        return new NodeReport.Lease(
+                holds(), needed(), Math.max(census.listed(), electorate().size()));
+    }
+
+    // ---- proven deaths
+
+    /** Hazelcast removes a dead member only after a while. */
+    private Set<String> living(Set<String> nodes) {
+        if (Collections.disjoint(nodes, deaths.nodes())) {
+            return nodes;
+        }
+        Set<String> living = new HashSet<>(nodes);
+        living.removeAll(deaths.nodes());
+        return living;
+    }
+
+    private int presentAmong(Set<String> members) {
+        return (int) present().stream().filter(members::contains).count();
+    }
+
+    /** Whether these members may go on without all others. */
+    boolean hasQuorumAmong(Set<String> members) {
+        return presentAmong(members) >= needed();
+    }
+
+    /** Whether these members include as many nodes as are counted. */
+    boolean missesNobodyAmong(Set<String> members) {
+        return presentAmong(members) >= census.size();
+    }
+
+    /**
+     * Called when the death of a node is proven, so that nobody has to wait for its lease.
+     *
+     * @param together whether this node was a member when the dead one last had a quorum. Otherwise that quorum may have
+     *     admitted nodes that this one does not know, so the number stays
+     */
+    synchronized void died(String node, boolean together) {
+        deaths.add(node, together, time.millis());
+        leases.left(node);
+    }
+
+    /**
+     * Updates the nodes whose deaths this node can prove, and subtracts the dead ones whose time has come.
+     *
+     * @return whether the number has changed
+     */
+    synchronized boolean watches(Set<String> nodes) {
+        watched = nodes;
+        List<String> due =
+                deaths.takeDue(census.size(), electorate().departed().keySet(), time.millis() - leasesOfDeadMillis());
+        due.forEach(node -> census.left(node, time.epochMillis()));
+        return !due.isEmpty();
+    }
+
+    /** How long the leases that a node has confirmed can outlast it. */
+    long leasesOfDeadMillis() {
+        return leases.holdMillis();
     }
 }

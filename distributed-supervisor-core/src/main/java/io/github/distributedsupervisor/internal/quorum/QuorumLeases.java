@@ -1,17 +1,25 @@
 package io.github.distributedsupervisor.internal.quorum;
 
 import io.github.distributedsupervisor.internal.cluster.Lease;
+import io.github.distributedsupervisor.internal.cluster.LeasePolicy;
 import io.github.distributedsupervisor.internal.decisions.NodeState;
 import io.github.distributedsupervisor.internal.protocol.Announcement;
+import io.github.distributedsupervisor.internal.protocol.NodeReply;
+import io.github.distributedsupervisor.internal.protocol.NodeRequest;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Renews the lease when a quorum of nodes has confirmed it. */
-final class QuorumLeases extends PeerLeases {
+/** Renews the lease when a quorum of nodes has confirmed it, and relays the leases of others in a large cluster. */
+final class QuorumLeases extends LeasePolicy {
 
+    private final QuorumGuard guard;
+    private final LeaseRelay relay;
+    private final DeathWatch deaths;
     private final LeaseRetries retries;
     private Set<String> lastConfirmedBy = Set.of();
 
@@ -27,9 +35,23 @@ final class QuorumLeases extends PeerLeases {
     private record Round(
             Lease.Moment asked, int needed, Set<String> nodes, Set<String> confirmedBy, AtomicBoolean over) {}
 
-    QuorumLeases(Parts parts, QuorumGuard guard) {
-        super(parts, guard);
+    QuorumLeases(Parts parts, QuorumGuard guard, ProcessLocks locks) {
+        super(parts);
+        this.guard = guard;
+        this.relay = new LeaseRelay(context, parts.thread());
+        this.deaths = new DeathWatch(parts, guard, locks);
         this.retries = new LeaseRetries(context.settings());
+    }
+
+    @Override
+    protected CompletableFuture<?> start(boolean takesChildren, CompletableFuture<?> firstLease) {
+        deaths.start();
+        return super.start(takesChildren, firstLease);
+    }
+
+    @Override
+    protected void close() {
+        deaths.close();
     }
 
     @Override
@@ -47,11 +69,23 @@ final class QuorumLeases extends PeerLeases {
         }
         Announcement own = directory.own();
         peers.forEach(peer -> askForLease(peer, own, (reply, failure) -> {
-            noteConfirmed(peer, reply);
+            boolean confirmedBefore = reply != null && reply.confirmedBefore();
+            if (confirmedBefore) {
+                guard.meetsConfirmed(peer);
+            }
             if (confirms(reply)) {
+                if (confirmedBefore) {
+                    guard.joinsFormedCluster();
+                }
                 count(peer, round);
             }
         }));
+    }
+
+    /** A node that has left must not confirm a lease, and this answer may be the first to say that it has left. */
+    private boolean confirms(@Nullable NodeReply reply) {
+        Announcement other = learn(reply);
+        return other != null && other.state() != NodeState.ABSENT;
     }
 
     private boolean isEnough(List<String> confirmedBy, Round round) {
@@ -79,7 +113,7 @@ final class QuorumLeases extends PeerLeases {
             tryOne();
         }
         boolean tooFew = !guard.isQuorum(guard.present().size()); // then there is no reason to wait for answers
-        return tooFew || outOfPatience ? "fewer nodes answer than min-nodes requires" : null;
+        return tooFew || outOfPatience ? "fewer nodes answer than a quorum requires" : null;
     }
 
     private void tryOne() {
@@ -97,5 +131,15 @@ final class QuorumLeases extends PeerLeases {
     @Override
     protected void moved() {
         retries.endPause();
+    }
+
+    @Override
+    public void relay(NodeRequest.MembershipRequest.RelayLease request, Consumer<NodeReply> replyTo) {
+        relay.relay(request, replyTo);
+    }
+
+    @Override
+    public NodeReply confirm(NodeRequest.MembershipRequest.Bulletin bulletin) {
+        return relay.confirm(bulletin);
     }
 }

@@ -16,7 +16,7 @@
  * <h2>Why leases</h2>
  *
  * <p>Suppose that node C is cut off from A and B. C must stop its children before A and B start them, although no
- * message gets through. With {@code min-nodes}, the library achieves this with <em>leases</em>: C may run children only
+ * message gets through. The library achieves this with <em>leases</em>: C may run children only
  * for a short time after enough nodes have last confirmed it.
  *
  * <p>Hazelcast cannot do this for us. Its split-brain protection follows the member list, which is still wrong in the
@@ -47,12 +47,6 @@
  * starts, terminations and the actions of operators are answered only after the lease was confirmed once more. A read
  * that began without a lease is retried when the lease is back.
  *
- * <h2>Without a quorum</h2>
- *
- * <p>A node renews its own lease. After a pause, it asks the nodes that it knew before, and stops its children if one
- * of them says that it was removed. A coordinator takes over no child while another node sees a member that the
- * coordinator does not see, because that member may be new instead of dead.
- *
  * <h2>In a large cluster</h2>
  *
  * <p>If each node asked all others, traffic would grow with the square of their number. With more than eight nodes, the
@@ -61,7 +55,7 @@
  *
  * <h2>Who counts</h2>
  *
- * <p>{@code majority} means more than half of the largest number of nodes that were connected at the same time, less
+ * <p>A majority is more than half of the largest number of nodes that were connected at the same time, less
  * those that have stopped normally ({@code Electorate}). A node counts from its first lease request, because its
  * announcement may be lost. A node that has left confirms no more leases. A drained node still counts, so draining and
  * undraining do not change the quorum.
@@ -73,6 +67,32 @@
  *
  * <p>A vote on each new member, as in Raft, would close the remaining cases, which {@code Quorum} lists. But three
  * nodes would then not survive two crashes in a row.
+ *
+ * <h2>A new cluster</h2>
+ *
+ * <p>A process that reaches nobody has counted one node, and would be its majority. So its first lease also needs a
+ * majority of the members in Hazelcast's list. A member that says that it takes no part counts as one of them, because a
+ * supervisor need not run on all members. The rule ends for a node when one that has had a lease confirms it, or when an
+ * operator accepts the losses. So a cluster that has shrunk can grow again, one node at a time.
+ *
+ * <h2>A proven death</h2>
+ *
+ * <p>Each node holds a lock that ends with its process, or a third of a lease after its Hazelcast member. A node that is
+ * paused or cut off keeps it. {@code DeathWatch} takes a lock as the proof of a death if it has seen it held, and then
+ * finds it free. So a missing, deleted or copied file proves nothing, and neither does a folder whose locks do not reach
+ * both processes. A node that has the proof does not wait for the dead node's lease, and subtracts it like one that has
+ * stopped normally. The others learn the new number from its announcements.
+ *
+ * <p>It is safe that only some nodes know of a death. Each node still counts all living ones, so each quorum is a
+ * majority of the living, and any two share a node. Two more rules are needed:
+ *
+ * <ul>
+ *   <li>The dead node may have gone on without this one, and admitted nodes that this one has never counted. So each node
+ *       notes in its lock who were members when it last had a quorum, and only these subtract it.
+ *   <li>Dead nodes may have confirmed the lease of a node that is cut off, and the smaller quorum would not know of that
+ *       lease. So they are subtracted only after 4/3 of a lease, unless at most two nodes remain, which must both agree
+ *       to any takeover ({@code Deaths}).
+ * </ul>
  *
  * <h2>Merges</h2>
  *
@@ -91,10 +111,10 @@
  *
  * <p>When a network partition ends, each side may have a record for the same child. {@code RecordMerge} has the rules
  * for choosing one. They work only if the records of an outdated side never look newer. So a merge of two records of
- * the same instance keeps the incarnation, and marking a child as a suspect does not make its record newer. With a
- * quorum, a restart adds one to the incarnation instead of taking it from the clock.
+ * the same instance keeps the incarnation, and marking a child as a suspect does not make its record newer. A
+ * restart adds one to the incarnation instead of taking it from the clock.
  *
- * <p>With {@code cluster.records: database}, these rules do not apply to a child that its row owns. The map keeps the
+ * <p>With a database, these rules do not apply to a child that its row owns. The map keeps the
  * newer of the two entries as it is, and the row decides.
  */
 @NullMarked

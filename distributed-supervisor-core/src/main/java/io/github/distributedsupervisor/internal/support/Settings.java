@@ -4,12 +4,15 @@ import io.github.distributedsupervisor.Quorum;
 import io.github.distributedsupervisor.RestartBackOff;
 import io.github.distributedsupervisor.RestartIntensity;
 import io.github.distributedsupervisor.spi.PlacementStrategy;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The settings of a supervisor. The builder has checked them.
  *
+ * @param lockDirectory null for the default
  * @param failoverSlice how many records a node reads or claims at a time after the loss of another node
  * @param directNodes up to this number of members, each node asks all others for its lease
  */
@@ -34,6 +37,7 @@ public record Settings(
         Set<String> nodes,
         PlacementStrategy placement,
         Quorum quorum,
+        @Nullable Path lockDirectory,
         Duration lease,
         int historySize,
         int failoverSlice,

@@ -226,8 +226,6 @@ public final class HazelcastTransport implements Transport {
                                 null));
                     } else if (failure == null) {
                         result.complete(reply.reply());
-                    } else if (failure instanceof CallerNotMemberException) {
-                        result.completeExceptionally(new RemovedException(node, failure));
                     } else if (RegistrySerialization.isOfForeignMember(failure)) {
                         warnOfForeign(member);
                         result.complete(NodeReply.NONE);
@@ -244,12 +242,6 @@ public final class HazelcastTransport implements Transport {
         if (!member.isLiteMember() && foreign.add(member.getUuid())) {
             LOG.warn(RecordStoreException.foreign(member));
         }
-    }
-
-    @Override
-    public CompletableFuture<Boolean> isMemberFor(Address address) {
-        UUID self = nodeEngine.getLocalMember().getUuid();
-        return invoke(new MembershipCheckOperation().setCallerUuid(self), address);
     }
 
     private <T> InternalCompletableFuture<T> invoke(Operation operation, Address address) {

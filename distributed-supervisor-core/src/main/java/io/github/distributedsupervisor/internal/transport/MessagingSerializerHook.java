@@ -14,7 +14,6 @@ public final class MessagingSerializerHook implements DataSerializerHook {
     static final int NODE_REQUEST = 101;
     static final int REPLY = 102;
     static final int NODE_REPLY = 103;
-    static final int MEMBERSHIP_CHECK = 104;
     static final int CHANGE_ENTRIES = 105;
     static final int BY_KEY = 106;
     static final int BATCH = 107;
@@ -40,7 +39,6 @@ public final class MessagingSerializerHook implements DataSerializerHook {
             case NODE_REQUEST -> new NodeRequestOperation();
             case REPLY -> new WireReply();
             case NODE_REPLY -> new WireNodeReply();
-            case MEMBERSHIP_CHECK -> new MembershipCheckOperation();
             case CHANGE_ENTRIES -> new ChangeEntriesOperation();
             case BY_KEY -> new ChangeEntriesOperation.ByKey(new HashMap<>());
             case BATCH -> new BatchOperation();

@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.internal.transport;
 
-import com.hazelcast.cluster.Address;
 import io.github.distributedsupervisor.exception.OutcomeUnknownException;
 import io.github.distributedsupervisor.internal.protocol.Envelope;
 import io.github.distributedsupervisor.internal.protocol.NodeReply;
@@ -21,18 +20,11 @@ public interface Transport {
     void deliver(String node, Envelope envelope, Consumer<Reply> replyTo);
 
     /**
-     * Sends a request. The future fails when the node is lost or does not run the supervisor. It fails with a {@link
-     * RemovedException} when the other node has removed this one from its cluster. It fails with an {@link
+     * Sends a request. The future fails when the node is lost or does not run the supervisor. It fails with an {@link
      * OutcomeUnknownException} when the nodes have different versions and cannot read each other's data; do not repeat
      * the request then.
      */
     CompletableFuture<NodeReply> control(String node, NodeRequest request);
-
-    /**
-     * Asks the node at an address whether this node is a member of its cluster. The other node need not be a member of
-     * this node's cluster.
-     */
-    CompletableFuture<Boolean> isMemberFor(Address address);
 
     /** Starts to receive messages and requests. */
     void attach(Receiver receiver);

@@ -7,7 +7,7 @@ import io.github.distributedsupervisor.Shutdown;
 import io.github.distributedsupervisor.internal.decisions.ClusterView;
 import io.github.distributedsupervisor.internal.decisions.NodeState;
 import io.github.distributedsupervisor.internal.decisions.PartitionOwnerPlacement;
-import io.github.distributedsupervisor.internal.quorum.NoQuorum;
+import io.github.distributedsupervisor.internal.quorum.QuorumGuard;
 import io.github.distributedsupervisor.internal.quorum.QuorumGuardTest;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
@@ -21,7 +21,11 @@ class LostNodesTest {
 
     private final QuorumGuardTest.Clocks clocks = new QuorumGuardTest.Clocks();
     private final LostNodes lost = new LostNodes(
-            clocks, new NoQuorum(new ClusterTime(clocks, 0), new Lease(Duration.ofSeconds(3), clocks, () -> true)));
+            clocks,
+            new QuorumGuard(
+                    QuorumGuardTest.SETUP,
+                    new ClusterTime(clocks, 0),
+                    new Lease(Duration.ofSeconds(3), clocks, () -> true)));
 
     private ClusterView see(Map<String, NodeState> states) {
         ClusterView view = new ClusterView(

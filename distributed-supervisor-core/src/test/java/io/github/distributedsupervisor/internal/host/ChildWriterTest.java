@@ -64,7 +64,7 @@ class ChildWriterTest implements RecordSaves, ChildWriter.Listener {
                 ChildRecord.create(spec, null, "node", UUID.randomUUID(), 0).running(0),
                 new ChildWriter.Services(
                         this,
-                        new Confirmations(this, () -> CompletableFuture.completedFuture(null), timer, false),
+                        new Confirmations(this, () -> CompletableFuture.completedFuture(null), timer),
                         new ChildCatalog(new BackLinks(Set.of(), Set.of()), this::sleeping),
                         timer.on(control::add),
                         Time.SYSTEM,

@@ -17,11 +17,13 @@ import org.junit.jupiter.api.Test;
 
 public class QuorumGuardTest {
 
+    public static final QuorumSetup SETUP = new QuorumSetup(Quorum.majority(), 1, ProcessLocks.NONE);
+
     private static final Duration LEASE = Duration.ofSeconds(3);
 
     private final Clocks clocks = new Clocks();
     private final QuorumGuard guard =
-            new QuorumGuard(Quorum.majority(), new ClusterTime(clocks, 0), new Lease(LEASE, clocks, () -> true));
+            new QuorumGuard(SETUP, new ClusterTime(clocks, 0), new Lease(LEASE, clocks, () -> true));
 
     public static final class Clocks implements Time {
         private long nanos = -5_000_000_000L;
@@ -334,8 +336,7 @@ public class QuorumGuardTest {
     void acceptedLossesEndTheDoubtOfAllNodes() {
         loseMajority();
         see("a", "d");
-        QuorumGuard another =
-                new QuorumGuard(Quorum.majority(), new ClusterTime(clocks, 0), new Lease(LEASE, clocks, () -> true));
+        QuorumGuard another = new QuorumGuard(SETUP, new ClusterTime(clocks, 0), new Lease(LEASE, clocks, () -> true));
         another.learn(guard.electorate(), true);
         another.sees(Set.of("a", "d"), Set.of(), Set.of("a", "d"));
         another.acceptLosses();

@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.internal.quorum;
 
-import io.github.distributedsupervisor.Quorum;
 import io.github.distributedsupervisor.internal.cluster.ClusterTime;
 import io.github.distributedsupervisor.internal.cluster.Lease;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
@@ -19,8 +18,12 @@ public final class WeakGuard extends QuorumGuard {
     private final Predicate<Mitigation> uses;
 
     public WeakGuard(
-            Quorum quorum, Duration length, ClusterTime time, BooleanSupplier memberRuns, Predicate<Mitigation> uses) {
-        super(quorum, time, new WeakLease(length, time, memberRuns, uses));
+            QuorumSetup setup,
+            Duration length,
+            ClusterTime time,
+            BooleanSupplier memberRuns,
+            Predicate<Mitigation> uses) {
+        super(setup, time, new WeakLease(length, time, memberRuns, uses));
         this.uses = uses;
     }
 
@@ -55,6 +58,11 @@ public final class WeakGuard extends QuorumGuard {
     @Override
     public boolean isQuorum(int answers) {
         return super.isQuorum(answers) || !uses.test(Mitigation.COLLECT_QUORUM);
+    }
+
+    @Override
+    long leasesOfDeadMillis() {
+        return uses.test(Mitigation.LEASES_OF_THE_DEAD) ? super.leasesOfDeadMillis() : 0;
     }
 
     @Override

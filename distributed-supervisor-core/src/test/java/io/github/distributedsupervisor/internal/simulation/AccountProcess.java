@@ -22,7 +22,6 @@ import org.jspecify.annotations.Nullable;
 /** An instance of the {@link Account}. Its timing and its life cycle are simulated, but its turns are the real ones. */
 final class AccountProcess extends SimulatedProcess implements InstanceMaker {
 
-    /** These also allow request keys without a quorum, which a real node refuses because of splits. */
     static final CallRules RULES = rules();
 
     private final Simulation simulation;

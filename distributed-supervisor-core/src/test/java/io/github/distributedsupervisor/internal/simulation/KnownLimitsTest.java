@@ -11,10 +11,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Plays two cases of "What is not promised" in {@code docs/reference/guarantees.md}, which the random faults excuse or
- * avoid. Each script shows the limit in its mode, and that the database mode does not have it.
+ * Plays cases that the random faults avoid. One is a limit of the majority, which the database does not have.
  */
 class KnownLimitsTest {
 
@@ -56,8 +56,8 @@ class KnownLimitsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"NO_QUORUM, true", "ROWS, false"})
-    void terminationInASplitAlsoEndsTheChildOfTheOtherSide(Mode mode, boolean hasLimit) {
+    @EnumSource
+    void terminationInASplitLeavesNoChildOnTheOtherSide(Mode mode) {
         begin(mode);
         SimulatedNode larger = add();
         add();
@@ -67,9 +67,7 @@ class KnownLimitsTest {
         startOn(larger);
         new SimulatedClients(simulation).terminateOn(larger, NAME);
         simulation.runFor(REST);
-        assertThat(smaller.host().hosts(NAME))
-                .as("a child that nobody has terminated")
-                .isEqualTo(hasLimit);
+        assertThat(smaller.host().hosts(NAME)).isFalse();
 
         simulation.network.heal();
         simulation.grid.mergeAfter(0);

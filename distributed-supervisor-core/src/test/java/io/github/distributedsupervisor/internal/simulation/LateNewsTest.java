@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Without a quorum, a coordinator that has not heard of a new member takes that member for dead. */
+/** A coordinator that has not heard of a new member would take that member for dead. */
 class LateNewsTest {
 
     /** The oldest node owns its partition, also after a join. */
@@ -25,7 +25,7 @@ class LateNewsTest {
             .findFirst()
             .orElseThrow();
 
-    private final Simulation simulation = new Simulation(Mode.NO_QUORUM, 0, Set.of(), false);
+    private final Simulation simulation = new Simulation(Mode.MAJORITY, 0, Set.of(), false);
     private final List<SimulatedProcess> begun = new ArrayList<>();
     private SimulatedNode coordinator;
 
@@ -41,16 +41,16 @@ class LateNewsTest {
     }
 
     @Test
-    void childOfAnUnseenMemberIsNotTakenOver() {
+    void unseenMemberGetsNoChild() {
         coordinator.hazelcast().membersChanged(simulation.grid.only().ids(), Long.MAX_VALUE); // ignores later news
         SimulatedNode added = simulation.newNode();
         simulation.grid.join(added);
         simulation.runFor(5_000);
 
-        startOn(added);
+        askToStartOn(added);
         simulation.runFor(60_000);
 
-        assertThat(begun).hasSize(1);
+        assertThat(begun).isEmpty();
     }
 
     @Test
@@ -75,9 +75,13 @@ class LateNewsTest {
         assertThat(begun).hasSize(2);
     }
 
-    private void startOn(SimulatedNode host) {
+    private void askToStartOn(SimulatedNode host) {
         ChildRequest start = new ChildRequest.Start(SimulatedClients.pinned(NAME, host), new UUID(0, 1));
         host.transport().asked(start, reply -> {});
+    }
+
+    private void startOn(SimulatedNode host) {
+        askToStartOn(host);
         simulation.runFor(500);
         assertThat(begun).extracting(SimulatedProcess::node).containsExactly(host);
     }

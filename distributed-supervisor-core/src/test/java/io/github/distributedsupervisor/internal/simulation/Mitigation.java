@@ -28,6 +28,11 @@ public enum Mitigation {
     LAST_QUORUM(38, "a node confirms no leases while so many nodes are missing that they could be a quorum without it"),
     MERGED_START(
             null, "when both sides of a split start a child and one start fails, the child of the other side stays"),
+    PROVEN_DEATH(null, "a node whose lock is free counts as stopped, and nobody waits for its lease"),
+    LOCK_SEEN_HELD(null, "a free lock proves a death only if it was seen held before"),
+    DIED_TOGETHER(null, "a dead node is not subtracted by one that it had left behind"),
+    LEASES_OF_THE_DEAD(null, "dead nodes are subtracted only when the leases that they have confirmed are over"),
+    FIRST_MAJORITY(null, "a new cluster forms only with a majority of the listed members"),
     COMPARE_AND_SET(263, "a record changes only if it still has the revision that the writer has read"),
     SAME_INCARNATION(
             9289, "a child is claimed only if its record still has the incarnation that was found to have ended"),
@@ -94,7 +99,8 @@ public enum Mitigation {
     final Mode mode;
     /**
      * A seed that fails without this rule; {@code .ci/seeds} searches new ones. Null when such seeds are rare: most of
-     * these rules have a script in {@link ScriptedFaultsTest}, {@link RowRulesTest} or {@link TurnRulesTest}.
+     * these rules have a script in {@link ScriptedFaultsTest}, {@link MajorityRulesTest},
+     * {@link RowRulesTest} or {@link TurnRulesTest}.
      */
     final @Nullable Integer seed;
 

@@ -6,7 +6,6 @@ import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Phase;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -42,9 +41,6 @@ final class Referee {
     private final Map<UUID, Run> runs = new HashMap<>();
     /** The last instance of a job that ended by itself. */
     private SimulatedProcess finished;
-
-    /** The children with the name {@link SimulatedClients#IN_TURN} that have run and were not terminated. */
-    private final Set<UUID> unterminated = new HashSet<>();
 
     private final Set<String> mustRun = new TreeSet<>();
     private final Set<String> ending = new TreeSet<>();
@@ -85,18 +81,12 @@ final class Referee {
 
     void begins(SimulatedProcess process) {
         starts++;
-        if (process.name().equals(SimulatedClients.IN_TURN)) {
-            unterminated.add(process.madeBy());
-        }
         onBegin.accept(process);
         simulation.trace(process, "begins");
         List<SimulatedProcess> others = alive.computeIfAbsent(process.name(), name -> new ArrayList<>(2));
         checkAlone(process, others);
         others.add(process);
         check(!process.node().drained(), () -> "begins on a node that was drained: " + process);
-        if (hasTwoSides()) {
-            return;
-        }
         long stored = storedCheckpoints.getOrDefault(process.madeBy(), 0L);
         check(
                 process.handled() >= stored,
@@ -124,11 +114,6 @@ final class Referee {
                 () -> "the state went back: " + process + " begins with " + process.handled() + " after " + state);
     }
 
-    /** Whether both sides of a split may have run the children. Then only the checks at the end apply. */
-    boolean hasTwoSides() {
-        return split && simulation.mode == Mode.NO_QUORUM;
-    }
-
     boolean hasLostAllCopies(String name) {
         return copiesLost.contains(Simulation.partitionOf(name));
     }
@@ -150,7 +135,6 @@ final class Referee {
 
     /** Called when a child is stopped for good. A very late copy of its start request may create it again. */
     void stopsForGood(SimulatedProcess process) {
-        unterminated.remove(process.madeBy());
         checkpoints.remove(process.madeBy());
         storedCheckpoints.remove(process.madeBy());
     }
@@ -158,7 +142,7 @@ final class Referee {
     void handles(SimulatedProcess process) {
         check(!process.node().over(), () -> "runs without its Hazelcast member: " + process);
         checkAlone(process, alive.get(process.name()));
-        if (hasTwoSides() || process.isReplacedEarly()) {
+        if (process.isReplacedEarly()) {
             return;
         }
         long highest = written.getOrDefault(process.name(), 0L);
@@ -181,7 +165,7 @@ final class Referee {
         boolean whole = simulation.network.isWhole() && simulation.grid.quiet();
         long known = last == null || whole ? scheduledFor : last.known();
         runs.put(process.madeBy(), new Run(process, scheduledFor, firedAt, known));
-        if (last == null || !partitionsLost.isEmpty() || hasTwoSides()) {
+        if (last == null || !partitionsLost.isEmpty()) {
             return;
         }
         long later = scheduledFor - last.scheduledFor();
@@ -202,7 +186,6 @@ final class Referee {
                     other == process
                             || !other.mayAct()
                             || other.isBetweenRuns()
-                            || hasTwoSides()
                             || other.isReplacedEarly()
                             || process.isReplacedEarly(),
                     () -> "two instances run: " + other + " and " + process);
@@ -278,9 +261,6 @@ final class Referee {
     }
 
     void terminated(String name) {
-        if (hasTwoSides() && name.equals(SimulatedClients.IN_TURN)) {
-            return; // the other side may have started another child with this name
-        }
         mustNotRun.add(name);
         if (simulation.database != null && simulation.database.hasTombstone(name)) {
             storedEnds.add(name);
@@ -290,9 +270,6 @@ final class Referee {
     /** Called when a cluster has no copy of a partition, or only an outdated one. */
     void mayHaveLost(int partition) {
         partitionsLost.add(partition);
-        if (simulation.mode == Mode.NO_QUORUM) { // a checkpoint does not insist on its backups then
-            copiesLost.add(partition);
-        }
     }
 
     /** Called when a cluster that may run children has no copy of a partition. */
@@ -402,17 +379,8 @@ final class Referee {
         if (!running.isEmpty()) {
             return "removed, but runs";
         }
-        if (hasTwoSides() && record != null && (record.failedToStart() || endsRival(record))) {
-            return null; // each side has started a child with this name, and the one that has won has ended
-        }
         boolean kept = simulation.database != null || !partitionsLost.contains(Simulation.partitionOf(name));
         return kept && mustRun.contains(name) ? "was started and never terminated, but is lost" : null;
-    }
-
-    /** Whether a child with this name has run that is not the one of the tombstone, and was not terminated. */
-    private boolean endsRival(ChildRecord tombstone) {
-        return tombstone.name().equals(SimulatedClients.IN_TURN)
-                && unterminated.stream().anyMatch(child -> !child.equals(tombstone.startId()));
     }
 
     private @Nullable String problemOfLive(ChildRecord record, List<SimulatedProcess> running, String home) {

@@ -217,7 +217,7 @@ final class SimulatedCluster {
                                     simulation.uses(Mitigation.MERGED_INCARNATION),
                                     simulation.uses(Mitigation.MERGED_TOMBSTONES),
                                     simulation.uses(Mitigation.MERGED_START),
-                                    simulation.uses(Mitigation.MERGED_NEWEST) && simulation.mode != Mode.NO_QUORUM);
+                                    simulation.uses(Mitigation.MERGED_NEWEST));
             RegistryMap.changed(owner.hazelcast().instance(), record.name());
             simulation.trace("MERGED", record, "gives", merged);
             backUp(record.name(), owner);

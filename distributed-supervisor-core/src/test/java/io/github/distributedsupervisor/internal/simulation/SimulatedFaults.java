@@ -146,13 +146,14 @@ final class SimulatedFaults {
 
     private void splitAndReplace() {
         List<SimulatedNode> all = new ArrayList<>(simulation.nodes());
-        if (all.stream().anyMatch(SimulatedNode::leaseIsOver) || simulation.staysTogether) {
+        if (all.stream().anyMatch(SimulatedNode::leaseIsOver)) {
             return; // a node that has never had a lease is like a new one
         }
         Collections.shuffle(all, simulation.random);
         SimulatedNode added = simulation.newNode();
         all.add(0, added);
-        separate(all.subList(0, all.size() / 2), all, 2);
+        // with a list of the members, the new node may also reach nobody
+        separate(all.subList(0, simulation.hasList && simulation.chance(50) ? 1 : all.size() / 2), all, 2);
         simulation.grid.checkAfter(simulation.between(300, 2_000));
         simulation.after(simulation.between(2_000, 5_000), () -> simulation.grid.join(added));
     }
@@ -178,10 +179,8 @@ final class SimulatedFaults {
         simulation.nodes().stream().filter(SimulatedNode::paused).forEach(node -> node.resume(false));
         if (simulation.mode == Mode.MAJORITY) {
             restoreMajority();
-        } else if (simulation.mode == Mode.ROWS) {
+        } else {
             simulation.databaseFaults.end();
-        } else if (ready().stream().allMatch(SimulatedNode::leaving)) {
-            simulation.after(3_000, () -> simulation.grid.join(simulation.newNode()));
         }
         simulation.grid.checkAfter(0);
         simulation.grid.mergeAfter(500);
@@ -295,7 +294,7 @@ final class SimulatedFaults {
     }
 
     private void pause(SimulatedNode node, long millis, boolean clockStands) {
-        if (!node.awake() || simulation.staysTogether) {
+        if (!node.awake()) {
             return;
         }
         simulation.trace(node, "STANDS STILL");
@@ -311,8 +310,7 @@ final class SimulatedFaults {
     }
 
     private void cut(String how, List<SimulatedNode> some, List<SimulatedNode> others, int direction) {
-        if (others.stream().anyMatch(node -> isUnknownAndAlone(node) || missesAFirstNode(node))
-                || simulation.staysTogether) {
+        if (others.stream().anyMatch(node -> isUnknownAndAlone(node) || missesAFirstNode(node))) {
             return;
         }
         simulation.trace("THE NETWORK IS CUT", how, some);

@@ -23,7 +23,8 @@ import io.github.distributedsupervisor.internal.host.HostParts;
 import io.github.distributedsupervisor.internal.node.BackLinks;
 import io.github.distributedsupervisor.internal.node.CoordinatorAssembly;
 import io.github.distributedsupervisor.internal.node.NodeParts;
-import io.github.distributedsupervisor.internal.quorum.NoQuorum;
+import io.github.distributedsupervisor.internal.quorum.ProcessLocks;
+import io.github.distributedsupervisor.internal.quorum.QuorumSetup;
 import io.github.distributedsupervisor.internal.quorum.WeakGuard;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.PlainMapAccess;
@@ -64,7 +65,7 @@ final class SimulatedNode {
             SizeLimits.NONE,
             SimulatedClients.OFTEN);
 
-    private static Settings settings(Mode mode, Duration lease, boolean asIfLarge) {
+    private static Settings settings(Duration lease, boolean asIfLarge) {
         return new Settings(
                 Duration.ofSeconds(5),
                 Duration.ofSeconds(5),
@@ -85,7 +86,8 @@ final class SimulatedNode {
                 RestartBackOff.DEFAULT,
                 Set.of(),
                 PlacementStrategy.partitionOwner(),
-                mode == Mode.NO_QUORUM ? Quorum.off() : Quorum.majority(),
+                Quorum.majority(),
+                null,
                 lease,
                 0,
                 asIfLarge ? 1 : 1_024,
@@ -113,6 +115,7 @@ final class SimulatedNode {
     private final WeakHost host;
     final BackLinks links = new WeakLinks();
     final NodeMessages messages;
+    final SimulatedLocks locks;
     private final NodeParts parts;
     private final Deque<Runnable> held = new ArrayDeque<>();
 
@@ -143,9 +146,10 @@ final class SimulatedNode {
         this.number = number;
         this.lease = simulation.leases.get(number % simulation.leases.size());
         this.patience = Authority.marginOf(lease).toMillis();
-        Settings settings = settings(simulation.mode, lease, simulation.asIfLarge);
+        Settings settings = settings(lease, simulation.asIfLarge);
         this.simulation = simulation;
         this.clock = clock;
+        this.locks = new SimulatedLocks(this, simulation);
         takeNewId();
         this.hazelcast = new SimulatedHazelcast(this, simulation);
         this.transport = new SimulatedTransport(this, simulation);
@@ -264,11 +268,17 @@ final class SimulatedNode {
                 database, storeCalls, threads.timer(), time, problem -> simulation.database.alarm(problem));
     }
 
+    private QuorumSetup quorumSetup() {
+        return new QuorumSetup(
+                Quorum.majority(),
+                simulation.uses(Mitigation.FIRST_MAJORITY) ? simulation.listed : 1,
+                simulation.machines > 0 && simulation.uses(Mitigation.PROVEN_DEATH) ? locks : ProcessLocks.NONE);
+    }
+
     private Authority newAuthority(@Nullable SwitchedRecords rows) {
         Lease own = new Lease(lease, clock, () -> !over);
         return switch (simulation.mode) {
-            case NO_QUORUM -> new NoQuorum(time, own);
-            case MAJORITY -> new WeakGuard(Quorum.majority(), lease, time, () -> !over, simulation::uses);
+            case MAJORITY -> new WeakGuard(quorumSetup(), lease, time, () -> !over, simulation::uses);
             case ROWS -> {
                 GroupRules rules = new WeakRules(simulation);
                 long tolerance = simulation.forever ? Group.FOREVER : 6 * lease.toMillis();
@@ -477,8 +487,7 @@ final class SimulatedNode {
             lostLeaseAt = simulation.now();
         }
         leaseWasOver = isOver;
-        boolean mustStop = isOver && (over || simulation.mode != Mode.NO_QUORUM);
-        if (mustStop && simulation.now() - lostLeaseAt > patience && simulation.uses(Mitigation.STOP_WHEN_LOST)) {
+        if (isOver && simulation.now() - lostLeaseAt > patience && simulation.uses(Mitigation.STOP_WHEN_LOST)) {
             simulation.referee.mustHaveStoppedChildren(this);
         }
     }

@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.internal.simulation;
 
-import com.hazelcast.cluster.Address;
 import io.github.distributedsupervisor.internal.protocol.Envelope;
 import io.github.distributedsupervisor.internal.protocol.NodeReply;
 import io.github.distributedsupervisor.internal.protocol.NodeRequest;
@@ -85,19 +84,5 @@ final class SimulatedTransport implements Transport {
     @Override
     public void deliver(String to, Envelope envelope, Consumer<Reply> replyTo) {
         throw new UnsupportedOperationException("messages come by themselves");
-    }
-
-    @Override
-    public CompletableFuture<Boolean> isMemberFor(Address address) {
-        CompletableFuture<Boolean> answer = new CompletableFuture<>();
-        String id = node.id();
-        simulation.nodes().stream()
-                .filter(other -> SimulatedHazelcast.addressOf(other.id()).equals(address))
-                .filter(other -> other.running() && simulation.network.connects(node, other))
-                .forEach(other -> other.after(simulation.network.hop(), () -> {
-                    boolean member = other.hazelcast().sees(id);
-                    node.after(simulation.network.hop(), () -> answer.complete(member));
-                }));
-        return answer;
     }
 }

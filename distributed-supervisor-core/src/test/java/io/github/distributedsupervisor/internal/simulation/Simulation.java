@@ -76,8 +76,16 @@ final class Simulation {
     final @Nullable SimulatedDatabase database;
     /** Whether the outage tolerance is endless. */
     final boolean forever;
-    /** Whether no fault splits the cluster, so that no child may run twice even without a quorum. */
-    final boolean staysTogether;
+    /** Over how many machines the processes are spread in turn; 0 when none can see the lock file of another. */
+    int machines;
+    /** False for a folder in which the lock of one process does not reach the others. */
+    boolean locksWork = true;
+    /** How many members each node has in its list. */
+    int listed = 1;
+    /** Whether the nodes have a list of the first members. */
+    final boolean hasList;
+
+    private final int randomMachines;
 
     final DatabaseFaults databaseFaults = new DatabaseFaults(this);
 
@@ -157,7 +165,9 @@ final class Simulation {
         this.database = mode == Mode.ROWS ? new SimulatedDatabase(this, store) : null;
         this.forever = mode == Mode.ROWS && chance(10);
 
-        this.staysTogether = mode == Mode.NO_QUORUM && chance(50);
+        boolean allRules = mode == Mode.MAJORITY && off.isEmpty();
+        this.randomMachines = allRules ? (int) (Math.abs(seed) / 10 % 3) : 0;
+        this.hasList = allRules && Math.abs(seed) / 30 % 2 == 1;
         this.fewChanges = asIfLarge && random.nextInt(3) > 0;
         this.idle = random.nextInt(4) == 0 || fewChanges;
         if (fewChanges && random.nextBoolean()) {
@@ -194,9 +204,11 @@ final class Simulation {
 
     void run() {
         int size = scenario.hasPoison() ? SimulatedFaults.MOST_NODES : FIRST_NODES + random.nextInt(3);
-        if (mode != Mode.MAJORITY && !scenario.hasPoison() && chance(50)) {
+        machines = randomMachines;
+        if ((mode != Mode.MAJORITY || machines == 1) && !scenario.hasPoison() && chance(50)) {
             size = 2;
         }
+        listed = hasList ? size : 1;
         for (int i = 0; i < size; i++) {
             grid.join(newNode());
         }
@@ -315,9 +327,8 @@ final class Simulation {
 
     // ---- processes
 
-    /** Without a quorum, a node can run children before it has heard the time of the others. */
     SimulatedNode newNode() {
-        return newNode(mode == Mode.NO_QUORUM ? between(-100, 100) : skew());
+        return newNode(skew());
     }
 
     SimulatedNode newNode(long skew) {

@@ -30,9 +30,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>The checks are relaxed where all current copies of a partition were lost, but never for a {@code STORED}
  * checkpoint in the database mode.
- * Without a quorum, only the checks at the end apply after a network partition.
  *
- * <p>With a quorum, the simulation avoids the cases in which one instance is not promised:
+ * <p>With a majority, the simulation avoids the cases in which one instance is not promised:
  *
  * <ul>
  *   <li>New nodes during a network partition, except one in the scenario {@code REPLACEMENT}. Say {@code c} of
@@ -44,10 +43,9 @@ import org.slf4j.LoggerFactory;
  *   <li>A map that is cleared just after the members have changed.
  * </ul>
  *
- * <p>{@code KnownLimitsTest} shows two of the documented limits step by step: a new cluster that gets two majorities,
- * and a termination during a network partition without a quorum, which also removes the other side's child of that
- * name. Clocks begin up to an hour apart, except without a quorum, where a node can run children before it has heard
- * the time of the others.
+ * <p>{@code KnownLimitsTest} shows a new cluster that gets two majorities step by step. Clocks begin up to an hour apart.
+ * With a majority, two thirds of the seeds put the processes on one or two machines, where they prove each other's death,
+ * and half of them give the nodes a list of the first members. {@code MajorityRulesTest} has the scripts of these rules.
  *
  * <p>A simulated merge moves all records in one step; {@code SlowMergeTest} covers merges that take long. The
  * simulation does not reach batched starts and writes, or a full {@code HandOffQueue}, which have their own tests.

@@ -212,8 +212,7 @@ final class TurnReferee {
 
     /** As for checkpoints. In the database mode, the answers of a durable child wait until its change is stored. */
     private boolean mayHaveLostAnswers() {
-        return simulation.referee.hasTwoSides()
-                || simulation.table.wentBack()
+        return simulation.table.wentBack()
                 || (simulation.mode != Mode.ROWS && simulation.referee.hasLostAllCopies(Account.NAME));
     }
 

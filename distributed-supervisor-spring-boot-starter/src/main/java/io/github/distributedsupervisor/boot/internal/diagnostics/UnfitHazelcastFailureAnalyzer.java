@@ -31,6 +31,9 @@ public final class UnfitHazelcastFailureAnalyzer extends AbstractFailureAnalyzer
                         + " merge policy of the supervisor.";
             case OTHER_STORE ->
                 "Use the same set-up, database or memory, on all nodes. To change it, stop all nodes first.";
+            case UNKNOWN_SIZE ->
+                "Set distributed-supervisor.min-nodes to a number above half of the replicas. Or give the application a"
+                        + " database, and let that decide with distributed-supervisor.cluster.type=database.";
             case NAME_IN_USE ->
                 "Give each supervisor a name of its own: distributed-supervisor.name, and the key below"
                         + " distributed-supervisor.supervisors.";

@@ -1,13 +1,12 @@
 package io.github.distributedsupervisor.boot.internal.store;
 
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
+import io.github.distributedsupervisor.internal.group.LockFiles;
 import io.github.distributedsupervisor.internal.support.LogText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
@@ -36,34 +35,15 @@ public final class LockDirectory {
         }
     }
 
-    /** Others must not own it: with a file of theirs, a node that is only cut off would count as dead. */
+    /** Null when the default folder cannot be used. */
     public static @Nullable Path ofThisUserIn(Path temporary) {
-        String user = System.getProperty("user.name", "unknown").replaceAll("[^A-Za-z0-9._-]", "_");
-        Path folder = temporary.resolve("distributed-supervisor-" + user).toAbsolutePath();
         try {
-            boolean posix = folder.getFileSystem().supportedFileAttributeViews().contains("posix");
-            if (posix) {
-                Files.createDirectories(
-                        folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-            } else {
-                Files.createDirectories(folder);
-            }
-            Path probe = Files.createTempFile(folder, "probe", null);
-            try {
-                if (Files.isSymbolicLink(folder)
-                        || (posix
-                                && !Files.getOwner(probe).equals(Files.getOwner(folder, LinkOption.NOFOLLOW_LINKS)))) {
-                    throw new IOException("it is a link, or belongs to another user");
-                }
-            } finally {
-                Files.delete(probe);
-            }
-            return folder;
+            return LockFiles.folderOfThisUserIn(temporary);
         } catch (IOException e) {
             LOGGER.warn(
-                    "The folder {} cannot be used for lock files: {}. After a crash of the last active node, this one"
+                    "The folder in {} cannot be used for lock files: {}. After a crash of the last active node, this one"
                             + " waits for the whole outage-tolerance. Set {} to a writable folder on a local disk.",
-                    folder,
+                    temporary,
                     e.toString(),
                     PROPERTY);
             return null;
