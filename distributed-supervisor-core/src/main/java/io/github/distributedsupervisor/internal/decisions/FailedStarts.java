@@ -25,7 +25,7 @@ public final class FailedStarts {
                 failure.at(), failure.incarnation(), failure.type(), failure.message(), failure.stack() + IN_START);
     }
 
-    private static boolean isOfStart(ChildFailure failure) {
+    public static boolean isOfStart(ChildFailure failure) {
         return isUnreadable(failure) || failure.stack().endsWith(IN_START);
     }
 

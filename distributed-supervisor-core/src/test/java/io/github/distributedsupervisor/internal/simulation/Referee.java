@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.internal.simulation;
 
 import io.github.distributedsupervisor.ChildContext.Checkpoint;
+import io.github.distributedsupervisor.internal.decisions.FailedStarts;
 import io.github.distributedsupervisor.internal.decisions.Placement;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Phase;
@@ -399,7 +400,14 @@ final class Referee {
         if (running.size() != 1) {
             return running.isEmpty() ? "runs nowhere" : "more than one runs in the end";
         }
-        return problemOfRunning(record, running.get(0), home);
+        SimulatedProcess process = running.get(0);
+        return problemOfRunning(
+                record, process, hasFailedToStart(record) ? process.node().id() : home);
+    }
+
+    /** Such a child stays on the node on which it could start. */
+    private static boolean hasFailedToStart(ChildRecord record) {
+        return record.history().lastFailures().stream().anyMatch(FailedStarts::isOfStart);
     }
 
     private static String homeOf(ChildRecord record, SimulatedNode owner, SimulatedCluster cluster) {
