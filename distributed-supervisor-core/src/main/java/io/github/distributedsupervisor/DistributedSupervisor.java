@@ -29,9 +29,8 @@ import org.jspecify.annotations.Nullable;
  * crashes, started on another node when its node dies, and moved with its state when nodes join or leave. Every node
  * can reach it by name.
  *
- * <p><b>One instance.</b> In the recommended set-up, {@code cluster.type: database} in the starter, the database lets only
- * one side of a network partition run children. With a {@link Quorum} instead, only a side with enough nodes runs them.
- * With neither, each side runs its own instance of every child until the sides are connected again.
+ * <p><b>One instance.</b> The database lets only one side of a network partition run children. Without a database, only
+ * a side with a {@linkplain Quorum majority} of the nodes runs them.
  *
  * <p><b>Delivery.</b> A message is executed at most once, unless its method has {@link Once} or a {@link RequestKey}.
  * Messages from one thread to one child arrive in the order in

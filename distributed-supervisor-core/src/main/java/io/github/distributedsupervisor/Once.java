@@ -14,7 +14,7 @@ import java.lang.annotation.Target;
  * <p>Only the effect on the state happens once. If the node dies before the state is saved, the method runs again, and
  * repeats what it did elsewhere. A call that the application itself repeats is a new call: see {@link RequestKey}.
  *
- * <p>The cluster needs the database mode or a {@link Quorum}.
+ * <p>A cluster without a database needs at least one backup.
  */
 @Documented
 @Target(ElementType.METHOD)

@@ -17,12 +17,9 @@ public record OnceRules(int maxBytes, @Nullable String whyUnsafe, Supplier<@Null
     }
 
     private static @Nullable String unsafeIn(Settings settings, boolean stored) {
-        if (!settings.quorum().isOn()) {
-            return "both sides of a split network would run the child. Set distributed-supervisor.cluster.type=database, or min-nodes=majority";
-        }
         return stored || settings.backupCount() > 0
                 ? null
-                : "its receipts would be lost with its node. Set distributed-supervisor.store.type=jdbc, or raise backup-count";
+                : "its receipts would be lost with its node. Raise distributed-supervisor.backup-count, or use a database";
     }
 
     /** Null unless a node could not read receipts. Called before each use of them. */

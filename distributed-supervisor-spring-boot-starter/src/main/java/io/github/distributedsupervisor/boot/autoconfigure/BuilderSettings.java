@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.boot.autoconfigure;
 import io.github.distributedsupervisor.DistributedSupervisorBuilder;
 import io.github.distributedsupervisor.Quorum;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
+import io.github.distributedsupervisor.boot.internal.store.LockDirectory;
 import io.github.distributedsupervisor.spi.PlacementStrategy;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,6 +22,10 @@ import org.springframework.util.unit.DataSize;
 record BuilderSettings(ConfigurableListableBeanFactory beanFactory, Environment environment) {
 
     void apply(DistributedSupervisorBuilder builder, SupervisorProperties properties) {
+        String locks = properties.cluster().lockDirectory();
+        if (locks != null) {
+            builder.lockDirectory(LockDirectory.configured(locks));
+        }
         builder.nodeName(StringUtils.hasText(properties.nodeName()) ? properties.nodeName() : null)
                 .callTimeout(properties.callTimeoutOrDefault())
                 .startTimeout(properties.startTimeout())

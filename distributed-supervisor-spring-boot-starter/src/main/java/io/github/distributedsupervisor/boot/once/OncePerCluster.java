@@ -34,9 +34,8 @@ import java.lang.annotation.Target;
  * {@code @RabbitListener}. Its container runs on one node, and has finished its last message before it starts on another.
  * A container that stops itself after an error is replaced. One that the application stops or pauses is left alone.
  *
- * <p><b>Quorum.</b> Without {@code distributed-supervisor.min-nodes}, each side of a split network runs the method and
- * starts the bean. With {@code min-nodes: majority} only the larger side does, and with
- * {@code cluster.type: database} only the side that the database lists. A node that cannot reach the others
+ * <p><b>Network partitions.</b> Only one side runs the method and starts the bean: the side that the database lists, or
+ * without a database the majority. A node that cannot reach the others
  * starts no more runs and calls {@code stop()}. Another node may take over after a third of
  * {@code distributed-supervisor.lease}. So set a lease that is more than three times as long as {@code stop()} takes.
  *

@@ -294,7 +294,7 @@ class SetupMistakesTest {
 
         assertThat(output)
                 .containsPattern(
-                        "Supervisor 'default' has joined .* node 'first'; nodes: 1, min-nodes: 1, store: none");
+                        "Supervisor 'default' has joined .* node 'first'; nodes: 1, min-nodes: majority, store: none");
     }
 
     @Configuration(proxyBeanMethods = false)

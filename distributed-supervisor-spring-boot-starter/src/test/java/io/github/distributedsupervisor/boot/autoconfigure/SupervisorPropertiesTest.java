@@ -38,7 +38,7 @@ class SupervisorPropertiesTest {
         assertThat(properties.handoffTimeout()).isEqualTo(DistributedSupervisorBuilder.DEFAULT_HANDOFF_TIMEOUT);
         assertThat(properties.drainTimeout()).isEqualTo(DistributedSupervisorBuilder.DEFAULT_DRAIN_TIMEOUT);
         assertThat(properties.sweepInterval()).isEqualTo(DistributedSupervisorBuilder.DEFAULT_SWEEP_INTERVAL);
-        assertThat(Quorum.parse(properties.minNodes())).isEqualTo(Quorum.atLeast(1));
+        assertThat(Quorum.parse(properties.minNodes())).isEqualTo(Quorum.majority());
         assertThat(properties.lease()).isEqualTo(DistributedSupervisorBuilder.DEFAULT_LEASE);
         assertThat(properties.rebalance().stableAfter()).isEqualTo(DistributedSupervisorBuilder.DEFAULT_STABLE_AFTER);
         assertThat(properties.rebalance().maxConcurrentMoves())

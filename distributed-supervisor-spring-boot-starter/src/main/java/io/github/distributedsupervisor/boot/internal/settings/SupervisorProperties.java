@@ -40,10 +40,10 @@ import org.springframework.util.unit.DataSize;
  *     nodes.
  * @param sweepInterval Interval at which records, members and local children are compared to repair differences. While
  *     the nodes stay the same, at most every 15th comparison reads all records. The others read only the changed ones.
- * @param minNodes Number of nodes that must reach each other to run children, or 'majority' for more than half of the
- *     largest number of nodes that were connected at the same time. With 1, each side of a network partition runs all
- *     children. Use the same value on all nodes.
- * @param lease Time that a node runs its children when it cannot reach the other nodes. With min-nodes, the children of
+ * @param minNodes Without a database: a lower bound for the number of nodes that must reach each other to run children.
+ *     A majority is always needed, and 'majority' sets no bound. With cluster.kubernetes.service-dns, set a number above
+ *     half of the replicas. Use the same value on all nodes.
+ * @param lease Time that a node runs its children when it cannot reach the other nodes. The children of
  *     a lost node start on other nodes after this time plus a third, counted from the last contact. Use the same value
  *     on all nodes.
  * @param rebalance Moves of children to balance the nodes.
@@ -92,7 +92,7 @@ public record SupervisorProperties(
         @DefaultValue("10s") Duration handoffTimeout,
         @DefaultValue("20s") Duration drainTimeout,
         @DefaultValue("2s") Duration sweepInterval,
-        @DefaultValue("1") String minNodes,
+        @DefaultValue("majority") String minNodes,
         @DefaultValue("3s") Duration lease,
         @DefaultValue Rebalance rebalance,
         @DefaultValue Mailbox mailbox,
@@ -415,9 +415,9 @@ public record SupervisorProperties(
      * @param outageTolerance In the database set-up: time that children run on while no node reaches the database. A
      *     standby waits just as long after the loss of all active nodes. At least three leases, or 'forever'.
      *     An application with only entities, listeners and jobs gets three leases.
-     * @param lockDirectory With the type 'database': folder for the file by which the next process on this machine sees
-     *     that this one has died, and takes over within seconds. By default a folder of this user in java.io.tmpdir.
-     *     Never use a folder that is copied or that other machines share.
+     * @param lockDirectory Folder for the file by which other processes on this machine see that this one has died, and
+     *     take over within seconds. By default a folder of this user in java.io.tmpdir. Never use a folder that is copied
+     *     or that other machines share.
      * @param kubernetes Discovery of other members in Kubernetes.
      * @param ssl Mutual TLS between the members.
      */

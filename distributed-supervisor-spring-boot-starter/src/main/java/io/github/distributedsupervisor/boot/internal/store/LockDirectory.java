@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
-/** Prepares the folder in which nodes lock the files that tell their successors that they have died. */
+/** Prepares the folder in which nodes lock the files that tell the others that they have died. */
 public final class LockDirectory {
 
     private static final Logger LOGGER = LogText.logger(LockDirectory.class);
@@ -20,9 +20,13 @@ public final class LockDirectory {
 
     /** Returns null when no folder is configured and the default cannot be used. */
     public static @Nullable Path prepare(@Nullable String configured) {
-        if (configured == null) {
-            return ofThisUserIn(Path.of(System.getProperty("java.io.tmpdir")));
-        }
+        return configured == null
+                ? ofThisUserIn(Path.of(System.getProperty("java.io.tmpdir")))
+                : configured(configured);
+    }
+
+    /** Creates the folder that the property names, and fails if it is not writable. */
+    public static Path configured(String configured) {
         try {
             Path folder = Files.createDirectories(Path.of(configured).toAbsolutePath());
             Files.delete(Files.createTempFile(folder, "probe", null));
