@@ -111,7 +111,7 @@ public final class SupervisorEndpoint {
     }
 
     /**
-     * Shows the nodes, the number of children, and one page of children. With {@code cluster.type=database}, the answer
+     * Shows the nodes, the number of children, and one page of children. In the database set-up, the answer
      * on the web also has the {@code role} of this node; a standby shows no children.
      *
      * @param supervisor the name of the supervisor; by default the first one

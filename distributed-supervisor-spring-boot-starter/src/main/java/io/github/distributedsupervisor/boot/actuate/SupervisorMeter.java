@@ -47,7 +47,7 @@ enum SupervisorMeter {
     ROLE(
             "role",
             Kind.GAUGE,
-            "1 for the role that this node has, 0 for the others. Only with cluster.type=database.",
+            "1 for the role that this node has, 0 for the others. Only in the database set-up.",
             "role"),
     CHILD_STARTS(
             "child.starts",

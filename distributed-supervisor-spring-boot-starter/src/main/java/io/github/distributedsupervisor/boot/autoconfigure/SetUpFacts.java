@@ -66,7 +66,7 @@ record SetUpFacts(SupervisorProperties properties, Environment environment, Conf
     }
 
     /** Without a data source for the store, these are the beans among which Spring would choose for an injection. */
-    private List<String> candidates() {
+    List<String> candidates() {
         if (beans.containsBean(StoreDatabase.DATA_SOURCE_BEAN)) {
             return List.of(StoreDatabase.DATA_SOURCE_BEAN);
         }

@@ -17,6 +17,9 @@ import io.github.distributedsupervisor.boot.internal.settings.ProcessRole;
 import io.github.distributedsupervisor.boot.internal.settings.SetUp;
 import io.github.distributedsupervisor.boot.internal.settings.SetUpRules;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
+import io.github.distributedsupervisor.boot.internal.settings.TrainingRun;
+import io.github.distributedsupervisor.boot.internal.store.StoredChildren;
+import io.github.distributedsupervisor.boot.internal.store.Tables;
 import io.github.distributedsupervisor.boot.once.OncePerClusterBeans;
 import io.github.distributedsupervisor.internal.group.ClientMember;
 import io.github.distributedsupervisor.internal.support.LogText;
@@ -26,12 +29,15 @@ import io.github.distributedsupervisor.operations.NodeRole;
 import io.github.distributedsupervisor.spi.ChildStore;
 import io.github.distributedsupervisor.spi.MessageCodec;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
+import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.springframework.beans.factory.ObjectProvider;
@@ -225,6 +231,7 @@ class SupervisorFactory {
 
     /** Returns all supervisors of the application, each with the children that are declared for it. */
     List<RunningSupervisor> running() {
+        refuseHiddenChildren();
         calls.check();
         TransactionalChildren.check(beanFactory, first, setUp);
         beanFactory.getBeanProvider(DurableListeners.class).ifAvailable(DurableListeners::checkEvents);
@@ -246,6 +253,28 @@ class SupervisorFactory {
                     each -> declared.put(String.valueOf(each.supervisor().name()), each.declaredChildren()));
         }
         return running;
+    }
+
+    /** Comes when all beans exist, because the DataSource of a cluster in memory may need the supervisor or its member. */
+    private void refuseHiddenChildren() {
+        if (setUp.isDatabase() || first.cluster().type() != null || isOfTestKit() || TrainingRun.isActive()) {
+            return;
+        }
+        List<String> dataSources = new SetUpFacts(first, environment, beanFactory).candidates();
+        if (dataSources.size() != 1) {
+            return;
+        }
+        Set<String> names = new LinkedHashSet<>();
+        names.add(SetUp.nameInDatabase(first.cluster(), environment.getProperty("spring.application.name")));
+        // a store beside a cluster in memory has kept its rows under the name of the Hazelcast cluster
+        beanFactory
+                .getBeanProvider(HazelcastInstance.class)
+                .ifUnique(member -> names.add(member.getConfig().getClusterName()));
+        StoredChildren.refuseHidden(
+                setUp,
+                beanFactory.getBean(dataSources.get(0), DataSource.class),
+                new Tables(first.store().table()),
+                names);
     }
 
     private SupervisorProperties propertiesOf(String bean) {

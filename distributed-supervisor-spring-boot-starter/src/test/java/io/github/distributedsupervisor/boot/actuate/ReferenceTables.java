@@ -41,7 +41,7 @@ public final class ReferenceTables {
         }
         rows.add(List.of(
                 code(SupervisorHealthIndicator.ROLE),
-                "Only with `cluster.type=database`: `kind`, `since`, `reason`, `term`, `address`, `active-nodes`, and"
+                "Only in the database set-up: `kind`, `since`, `reason`, `term`, `address`, `active-nodes`, and"
                         + " where they apply `remaining` and `database-problem`. A standby has the status `STANDBY`."));
         rows.add(
                 List.of(

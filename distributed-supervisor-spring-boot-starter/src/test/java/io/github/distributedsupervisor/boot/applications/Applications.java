@@ -19,7 +19,7 @@ import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 import org.springframework.scheduling.annotation.EnableScheduling;
 
-/** Starts applications with scheduling that form a cluster of their own, and closes them after the test. */
+/** Starts applications with scheduling that form a cluster on a database of their own, and closes them after the test. */
 public final class Applications implements AfterEachCallback {
 
     private final String cluster = UUID.randomUUID().toString();
@@ -55,6 +55,7 @@ public final class Applications implements AfterEachCallback {
         Map<String, Object> values = new LinkedHashMap<>();
         values.put("distributed-supervisor.cluster.name", cluster);
         values.put("distributed-supervisor.cluster.port", port);
+        values.put("spring.datasource.url", "jdbc:h2:mem:" + cluster + ";DB_CLOSE_DELAY=-1");
         for (String property : properties) {
             int equals = property.indexOf('=');
             values.put(property.substring(0, equals), property.substring(equals + 1));

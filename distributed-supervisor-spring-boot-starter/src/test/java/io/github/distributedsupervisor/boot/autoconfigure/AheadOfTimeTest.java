@@ -187,12 +187,8 @@ class AheadOfTimeTest {
     }
 
     private static void configureDatabase(GenericApplicationContext context) {
-        TestPropertyValues.of(Stream.of(
-                                "cluster.type=database",
-                                "cluster.records=database",
-                                "store.type=jdbc",
-                                "cluster.name=" + UUID.randomUUID())
-                        .map(each -> "distributed-supervisor." + each))
+        TestPropertyValues.of(
+                        Stream.of("cluster.name=" + UUID.randomUUID()).map(each -> "distributed-supervisor." + each))
                 .applyTo(context);
     }
 

@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.boot.autoconfigure;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jayway.jsonpath.JsonPath;
+import io.github.distributedsupervisor.boot.internal.settings.RemovedProperties;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
 import java.io.IOException;
 import java.lang.reflect.Parameter;
@@ -32,7 +33,7 @@ class ConfigurationMetadataTest {
 
     private final String json = read();
     private final Map<String, Map<String, Object>> properties =
-            JsonPath.<List<Map<String, Object>>>read(json, "$.properties").stream()
+            JsonPath.<List<Map<String, Object>>>read(json, "$.properties[?(!@.deprecation)]").stream()
                     .collect(Collectors.toMap(property -> (String) property.get("name"), property -> property));
 
     private static String read() {
@@ -108,12 +109,19 @@ class ConfigurationMetadataTest {
     void hintsBelongToExistingProperties() {
         Set<String> hinted = new TreeSet<>(JsonPath.<List<String>>read(json, "$.hints[*].name"));
 
-        assertThat(hinted)
-                .contains(
-                        "distributed-supervisor.cluster.interface",
-                        "distributed-supervisor.store.platform",
-                        "distributed-supervisor.store.schema");
+        assertThat(hinted).contains("distributed-supervisor.cluster.interface");
         assertThat(hinted)
                 .allSatisfy(hint -> assertThat(properties).containsKey(hint.replaceAll("\\.(keys|values)$", "")));
+    }
+
+    @Test
+    void listsTheRemovedPropertiesAsErrorsWithAReason() {
+        List<String> removed =
+                JsonPath.read(json, "$.properties[?(@.deprecation.level == 'error' && @.deprecation.reason)].name");
+
+        assertThat(removed)
+                .containsExactlyInAnyOrderElementsOf(RemovedProperties.NAMES.stream()
+                        .map(name -> PREFIX + "." + name)
+                        .toList());
     }
 }

@@ -88,6 +88,9 @@ class OtherHazelcastVersionTest {
         assertThat(output)
                 .contains("APPLICATION FAILED TO START")
                 .containsPattern("This node has Hazelcast 5\\.\\S+ and cannot join the nodes that run, which have 5.4")
-                .contains("<hazelcast.version>5.4.0</hazelcast.version>", "Or stop all nodes", "store.type=jdbc");
+                .contains(
+                        "<hazelcast.version>5.4.0</hazelcast.version>",
+                        "Or stop all nodes",
+                        "only declared children come back");
     }
 }

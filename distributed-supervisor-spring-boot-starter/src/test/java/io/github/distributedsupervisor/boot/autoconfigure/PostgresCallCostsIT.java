@@ -49,7 +49,6 @@ class PostgresCallCostsIT {
                         "spring.datasource.password=" + database.password(),
                         // pg_stat_statements counts a prepared SET only once
                         "spring.datasource.hikari.data-source-properties.prepareThreshold=0",
-                        "distributed-supervisor.cluster.type=database",
                         "distributed-supervisor.cluster.name=call-costs",
                         "distributed-supervisor.store.initialize-schema=always")
                 .run();

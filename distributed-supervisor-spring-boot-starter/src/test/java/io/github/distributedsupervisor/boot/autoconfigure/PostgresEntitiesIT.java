@@ -133,9 +133,7 @@ class PostgresEntitiesIT {
                         "spring.datasource.url=" + database.url(),
                         "spring.datasource.username=shop",
                         "distributed-supervisor.call-timeout=1m",
-                        "distributed-supervisor.store.type=jdbc",
                         "distributed-supervisor.store.initialize-schema=always",
-                        "distributed-supervisor.cluster.type=database",
                         "distributed-supervisor.cluster.records=" + records)
                 .getBean(DistributedSupervisor.class);
     }

@@ -33,10 +33,7 @@ final class ShopProcess {
                         "--spring.datasource.url=" + database.url(),
                         "--spring.datasource.username=shop",
                         "--distributed-supervisor.call-timeout=10s",
-                        "--distributed-supervisor.store.type=jdbc",
                         "--distributed-supervisor.store.initialize-schema=always",
-                        "--distributed-supervisor.cluster.type=database",
-                        "--distributed-supervisor.cluster.records=database",
                         "--distributed-supervisor.cluster.name=shop",
                         "--distributed-supervisor.cluster.port=" + Shell.freePort())
                 .redirectErrorStream(true)

@@ -32,10 +32,7 @@ import org.springframework.test.annotation.DirtiesContext;
 @SpringBootTest(
         classes = {Shop.class, RefusalsInTheKitTest.Alerts.class},
         webEnvironment = SpringBootTest.WebEnvironment.NONE,
-        properties = {
-            "distributed-supervisor.cluster.type=database",
-            "distributed-supervisor.messages.initial-delay=1h",
-            "distributed-supervisor.messages.max-delay=1h"
+        properties = {"distributed-supervisor.messages.initial-delay=1h", "distributed-supervisor.messages.max-delay=1h"
         })
 @ExtendWith(OutputCaptureExtension.class)
 class RefusalsInTheKitTest {

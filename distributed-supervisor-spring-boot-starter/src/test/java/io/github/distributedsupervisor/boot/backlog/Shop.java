@@ -187,13 +187,10 @@ class Shop {
     }
 
     static List<String> properties(List<String> database, String... own) {
-        Stream<String> usual = Stream.of(
-                "cluster.type=database",
-                "store.type=jdbc",
-                "store.initialize-schema=always",
-                "cluster.name=shop-" + UUID.randomUUID());
+        Stream<String> usual = Stream.of("store.initialize-schema=always", "cluster.name=shop-" + UUID.randomUUID());
+
         return Stream.concat(
-                        database.stream(),
+                        Stream.concat(database.stream(), Stream.of("supervisor-test.database=application")),
                         Stream.concat(usual, Stream.of(own)).map(each -> "distributed-supervisor." + each))
                 .toList();
     }

@@ -41,9 +41,7 @@ abstract class RunningPlant {
     @BeforeAll
     void start() {
         Stream<String> own = Stream.of(
-                        "cluster.type=database",
                         "cluster.name=plant-" + UUID.randomUUID(),
-                        "store.type=jdbc",
                         "store.initialize-schema=always",
                         "sweep-interval=200ms",
                         "lease=10s",
@@ -53,7 +51,12 @@ abstract class RunningPlant {
                         "messages.types.tuned.timeout=300ms")
                 .map(each -> "distributed-supervisor." + each);
         cluster = Clusters.start(
-                Plant.class, 1, Stream.concat(database().stream(), own).toList());
+                Plant.class,
+                1,
+                Stream.concat(
+                                database().stream(),
+                                Stream.concat(own, Stream.of("supervisor-test.database=application")))
+                        .toList());
         bean(JdbcTemplate.class).execute("create table if not exists plant_row (subject varchar(99))");
     }
 

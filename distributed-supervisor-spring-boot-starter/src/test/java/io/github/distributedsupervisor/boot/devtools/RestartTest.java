@@ -7,6 +7,7 @@ import com.hazelcast.config.Config;
 import com.hazelcast.core.HazelcastInstance;
 import io.github.distributedsupervisor.ChildStatus;
 import io.github.distributedsupervisor.DistributedSupervisor;
+import io.github.distributedsupervisor.boot.Clusters;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.util.ArrayList;
@@ -35,6 +36,7 @@ class RestartTest {
     private static final int CHILDREN = 12;
 
     private final String cluster = "--distributed-supervisor.cluster.name=" + UUID.randomUUID();
+    private final String database = "--" + Clusters.h2().get(0);
     private final String port = "--distributed-supervisor.cluster.port="
             + (19_000 + 10 * ThreadLocalRandom.current().nextInt(90));
     private final List<ConfigurableApplicationContext> nodes = new ArrayList<>();
@@ -97,6 +99,7 @@ class RestartTest {
         application.setRegisterShutdownHook(false);
         ConfigurableApplicationContext node = application.run(
                 cluster,
+                database,
                 port,
                 "--spring.main.web-application-type=none",
                 "--distributed-supervisor.rebalance.stable-after=300ms",

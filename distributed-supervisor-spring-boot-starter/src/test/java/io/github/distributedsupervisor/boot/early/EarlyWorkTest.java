@@ -37,7 +37,6 @@ import org.springframework.test.annotation.DirtiesContext;
         classes = EarlyWorkTest.Application.class,
         webEnvironment = SpringBootTest.WebEnvironment.NONE,
         properties = {
-            "distributed-supervisor.cluster.type=database",
             "distributed-supervisor.sweep-interval=200ms",
             "trial.length=14d",
             "spring.main.lazy-initialization=true"
@@ -142,9 +141,8 @@ class EarlyWorkTest {
 
     @Test
     void aMissingPropertyOfAnEntityFailsTheStart() {
-        SpringApplicationBuilder application = new SpringApplicationBuilder(Application.class)
-                .web(WebApplicationType.NONE)
-                .properties("distributed-supervisor.cluster.type=database");
+        SpringApplicationBuilder application =
+                new SpringApplicationBuilder(Application.class).web(WebApplicationType.NONE);
 
         assertThatThrownBy(() -> application.run().close()).hasMessageContainingAll("TrialChild", "trial.length");
     }
@@ -158,10 +156,7 @@ class EarlyWorkTest {
     private static void startAs(String node) {
         new SpringApplicationBuilder(Application.class)
                 .web(WebApplicationType.NONE)
-                .properties(
-                        "distributed-supervisor.cluster.type=database",
-                        "distributed-supervisor.node-name=" + node,
-                        "distributed-supervisor.nodes=worker")
+                .properties("distributed-supervisor.node-name=" + node, "distributed-supervisor.nodes=worker")
                 .run()
                 .close();
     }
@@ -177,10 +172,7 @@ class EarlyWorkTest {
     void aCallFromAConstructorNamesTheBetterPlace() {
         SpringApplicationBuilder application = new SpringApplicationBuilder(Application.class, EagerCaller.class)
                 .web(WebApplicationType.NONE)
-                .properties(
-                        "distributed-supervisor.cluster.type=database",
-                        "distributed-supervisor.call-timeout=1s",
-                        "trial.length=1d");
+                .properties("distributed-supervisor.call-timeout=1s", "trial.length=1d");
 
         assertThatThrownBy(() -> application.run().close()).hasStackTraceContaining("from an ApplicationRunner on");
     }

@@ -192,7 +192,6 @@ class ProblemDetailsTest {
                         "spring.webflux.problemdetails.enabled=true",
                         "spring.web.error.include-stacktrace=always",
                         "management.endpoints.web.exposure.include=supervisor",
-                        "distributed-supervisor.min-nodes=majority",
                         "distributed-supervisor.cluster.port="
                                 + (23_000 + 10 * ThreadLocalRandom.current().nextInt(900)),
                         "distributed-supervisor.cluster.name=" + UUID.randomUUID())
@@ -283,10 +282,7 @@ class ProblemDetailsTest {
 
     @Test
     void tableThatIgnoresCaseIsRefused() {
-        assertThatThrownBy(() -> start(
-                                "none",
-                                "distributed-supervisor.store.type=jdbc",
-                                "spring.datasource.url=jdbc:h2:mem:cases;IGNORECASE=TRUE")
+        assertThatThrownBy(() -> start("none", "spring.datasource.url=jdbc:h2:mem:cases;IGNORECASE=TRUE")
                         .close())
                 .hasStackTraceContaining("would share one row");
     }

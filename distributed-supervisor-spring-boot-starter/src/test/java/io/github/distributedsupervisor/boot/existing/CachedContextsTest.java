@@ -39,7 +39,6 @@ class CachedContextsTest {
             webEnvironment = SpringBootTest.WebEnvironment.NONE,
             properties = {
                 "spring.datasource.url=jdbc:h2:mem:cached-contexts",
-                "distributed-supervisor.cluster.type=database",
                 "distributed-supervisor.cluster.port=" + PORT
             })
     static class Plain {

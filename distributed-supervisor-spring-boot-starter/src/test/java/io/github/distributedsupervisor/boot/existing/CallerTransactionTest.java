@@ -25,7 +25,6 @@ import org.springframework.transaction.support.TransactionTemplate;
         webEnvironment = SpringBootTest.WebEnvironment.NONE,
         properties = {
             "spring.datasource.url=jdbc:h2:mem:caller-transaction;LOCK_TIMEOUT=30000",
-            "distributed-supervisor.cluster.type=database",
             "distributed-supervisor.cluster.port=24400"
         })
 class CallerTransactionTest {

@@ -177,10 +177,9 @@ class ClientTest {
 
     @Test
     void isRefusedInOtherSetUps() {
-        assertThatThrownBy(() -> start(CLIENT, "distributed-supervisor.cluster.records=memory"))
-                .hasMessageContaining("records in memory");
+
         assertThatThrownBy(() -> start(CLIENT, "distributed-supervisor.cluster.type=network"))
-                .hasMessageContainingAll("role is 'client'", "not 'database'");
+                .hasMessageContainingAll("role is 'client'", "the set-up is memory");
         assertThatThrownBy(() -> start(CLIENT, "spring.hazelcast.config=classpath:own.yaml"))
                 .hasMessageContaining("configures Hazelcast itself");
     }

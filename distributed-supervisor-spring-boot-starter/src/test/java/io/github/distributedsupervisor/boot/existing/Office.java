@@ -43,7 +43,6 @@ class Office {
         return new SpringApplicationBuilder(Office.class)
                 .web(WebApplicationType.NONE)
                 .properties(
-                        "distributed-supervisor.cluster.type=database",
                         "distributed-supervisor.cluster.port=24700",
                         "distributed-supervisor.store.initialize-schema=always")
                 .properties(common.toArray(String[]::new))

@@ -22,7 +22,6 @@ import org.springframework.test.context.bean.override.mockito.MockitoBean;
         properties = {
             "spring.datasource.url=${postgresql.url}",
             "spring.datasource.username=postgres",
-            "distributed-supervisor.cluster.type=database",
             "distributed-supervisor.store.initialize-schema=always",
             "distributed-supervisor.call-timeout=10m",
             "spring.transaction.default-timeout=10m"

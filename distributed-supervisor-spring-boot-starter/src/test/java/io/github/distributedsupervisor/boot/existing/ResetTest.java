@@ -39,7 +39,6 @@ import org.springframework.transaction.annotation.Transactional;
         classes = Shop.class,
         webEnvironment = SpringBootTest.WebEnvironment.NONE,
         properties = {
-            "distributed-supervisor.cluster.type=database",
             "distributed-supervisor.cluster.port=24500",
             "distributed-supervisor.store.initialize-schema=always",
             "distributed-supervisor.children[0].name=main",

@@ -22,10 +22,7 @@ class StartLogTest {
         LoggingSystem.get(getClass().getClassLoader()).cleanUp(); // or the levels of an earlier application would stay
         new SpringApplicationBuilder(Shop.class)
                 .web(WebApplicationType.NONE)
-                .properties(
-                        "distributed-supervisor.cluster.type=database",
-                        "distributed-supervisor.cluster.port=24600",
-                        "logging.level." + logger + "=info")
+                .properties("distributed-supervisor.cluster.port=24600", "logging.level." + logger + "=info")
                 .run("--logging.level.root=info", "--logging.level.io.github.distributedsupervisor.boot=info")
                 .close();
 

@@ -95,7 +95,6 @@ class TrainingRunTest {
                 "-Dspring.sql.init.mode=never",
                 "-Dlogging.level.com.zaxxer=info",
                 "-Dspring.datasource.url=jdbc:h2:" + directory.resolve("missing") + ";IFEXISTS=TRUE",
-                "-Ddistributed-supervisor.cluster.type=database",
                 "-Ddistributed-supervisor.cluster.name=shop",
                 "-Ddistributed-supervisor.cluster.interface=192.0.2.*"));
         command.addAll(List.of(arguments));

@@ -11,8 +11,6 @@ import io.github.distributedsupervisor.SupervisedChild;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.ThreadLocalRandom;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.Banner;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -63,7 +61,7 @@ class FastFailoverSetUpTest {
 
     @Test
     void eachReadWritesTheRowWithThePromise() {
-        try (ConfigurableApplicationContext node = start("distributed-supervisor.cluster.type=database")) {
+        try (ConfigurableApplicationContext node = start()) {
             Cart cart = node.getBean(DistributedSupervisor.class).child("cart:a", Cart.class);
             JdbcClient jdbc = node.getBean(JdbcClient.class);
             JdbcClient.MappedQuerySpec<Long> revision =
@@ -81,13 +79,10 @@ class FastFailoverSetUpTest {
         }
     }
 
-    @ParameterizedTest
-    @CsvSource({
-        "distributed-supervisor.store.type=none, distributed-supervisor.cluster.name=no-database",
-        "distributed-supervisor.cluster.type=database, distributed-supervisor.cluster.records=memory"
-    })
-    void refusesToStartWithoutRows(String one, String other) {
-        assertThatThrownBy(() -> start(one, other).close())
+    @Test
+    void refusesToStartInMemory() {
+        assertThatThrownBy(() ->
+                        start("distributed-supervisor.cluster.type=network").close())
                 .hasStackTraceContaining(CartChild.class.getName() + " has fastFailover, so its row");
     }
 }

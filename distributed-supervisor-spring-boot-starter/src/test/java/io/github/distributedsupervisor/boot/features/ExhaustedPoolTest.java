@@ -58,8 +58,6 @@ class ExhaustedPoolTest {
                 2,
                 Office.class,
                 ClerkChild.class,
-                "distributed-supervisor.cluster.type=database",
-                "distributed-supervisor.cluster.records=database",
                 "spring.datasource.hikari.pool-name=orders",
                 "spring.datasource.hikari.maximum-pool-size=1")) {
             assertThat(applications.create(Where.REMOTE_CHILD, Clerk.class).book())

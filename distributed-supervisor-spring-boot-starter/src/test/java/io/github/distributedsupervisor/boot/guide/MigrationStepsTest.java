@@ -38,7 +38,6 @@ import org.springframework.transaction.support.TransactionTemplate;
         classes = MigrationStepsTest.Application.class,
         webEnvironment = SpringBootTest.WebEnvironment.NONE,
         properties = {
-            "distributed-supervisor.cluster.type=database",
             "spring.jpa.defer-datasource-initialization=true", // usual beside data.sql, and changes the order of beans
             "distributed-supervisor.messages.initial-delay=10ms"
         })

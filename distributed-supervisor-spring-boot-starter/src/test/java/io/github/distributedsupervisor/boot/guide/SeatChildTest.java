@@ -11,10 +11,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.context.SpringBootTest;
 
-@SpringBootTest(
-        classes = SeatChildTest.Application.class,
-        webEnvironment = SpringBootTest.WebEnvironment.NONE,
-        properties = {"distributed-supervisor.cluster.type=database"})
+@SpringBootTest(classes = SeatChildTest.Application.class, webEnvironment = SpringBootTest.WebEnvironment.NONE)
 @AutoConfigureTestSupervisor
 class SeatChildTest {
 

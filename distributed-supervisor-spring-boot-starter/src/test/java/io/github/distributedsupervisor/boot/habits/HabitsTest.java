@@ -53,7 +53,7 @@ import org.springframework.transaction.event.TransactionalEventListener;
 @SpringBootTest(
         classes = HabitsTest.Application.class,
         webEnvironment = SpringBootTest.WebEnvironment.NONE,
-        properties = {"distributed-supervisor.cluster.type=database", "distributed-supervisor.child-threads=1"})
+        properties = {"distributed-supervisor.child-threads=1"})
 @ExtendWith(OutputCaptureExtension.class)
 @DirtiesContext
 class HabitsTest {

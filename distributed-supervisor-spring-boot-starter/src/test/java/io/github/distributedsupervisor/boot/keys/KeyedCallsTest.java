@@ -54,8 +54,6 @@ class KeyedCallsTest {
 
     private final String[] mode = {
         "spring.datasource.url=jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1",
-        "distributed-supervisor.store.type=jdbc",
-        "distributed-supervisor.cluster.type=database",
         "distributed-supervisor.cluster.lock-directory=target/locks"
     };
 
@@ -170,8 +168,7 @@ class KeyedCallsTest {
     }
 
     private ConfigurableApplicationContext start(String... properties) {
-        Stream<String> usual =
-                Stream.of("distributed-supervisor.cluster.records=database", "distributed-supervisor.call-timeout=60s");
+        Stream<String> usual = Stream.of("distributed-supervisor.call-timeout=60s");
         return applications.start(
                 Bank.class,
                 Stream.of(Stream.of(mode), usual, Stream.of(properties))

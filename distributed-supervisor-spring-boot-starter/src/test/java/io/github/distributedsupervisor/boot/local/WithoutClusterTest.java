@@ -43,10 +43,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 @Transactional
 @DirtiesContext
 @AutoConfigureTestSupervisor
-@SpringBootTest(
-        classes = Depot.class,
-        webEnvironment = SpringBootTest.WebEnvironment.NONE,
-        properties = {"distributed-supervisor.cluster.type=database"})
+@SpringBootTest(classes = Depot.class, webEnvironment = SpringBootTest.WebEnvironment.NONE)
 class WithoutClusterTest {
 
     @Autowired

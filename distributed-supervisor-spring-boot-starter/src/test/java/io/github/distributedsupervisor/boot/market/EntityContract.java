@@ -44,7 +44,7 @@ abstract class EntityContract {
     abstract List<String> setUp();
 
     static List<String> withStore(List<String> database) {
-        return Stream.of(database, List.of("distributed-supervisor.store.type=jdbc"))
+        return Stream.of(database, List.of("supervisor-test.database=application"))
                 .flatMap(List::stream)
                 .toList();
     }

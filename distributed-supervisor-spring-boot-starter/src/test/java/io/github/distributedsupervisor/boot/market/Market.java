@@ -102,7 +102,6 @@ class Market {
         return Stream.concat(
                         others.stream(),
                         Stream.of(
-                                        "cluster.type=database",
                                         "store.initialize-schema=always",
                                         "cluster.name=market-" + UUID.randomUUID(),
                                         "sweep-interval=200ms",

@@ -29,7 +29,7 @@ class H2MessagesTest extends DurableMessagesContract {
     @Override
     List<String> database() {
         return List.of(
-                "distributed-supervisor.store.type=jdbc",
+                "supervisor-test.database=application",
                 "spring.datasource.url=jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1");
     }
 

@@ -265,8 +265,6 @@ class Post {
                                 Stream.of(
                                         "distributed-supervisor.store.initialize-schema=always",
                                         "distributed-supervisor.cluster.name=post-" + UUID.randomUUID(),
-                                        "distributed-supervisor.cluster.type=database",
-                                        "distributed-supervisor.cluster.records=database",
                                         "distributed-supervisor.sweep-interval=200ms",
                                         "distributed-supervisor.propagate=mdc,security",
                                         "management.endpoints.web.exposure.include=supervisor,health",

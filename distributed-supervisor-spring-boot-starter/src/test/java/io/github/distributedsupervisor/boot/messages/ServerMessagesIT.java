@@ -10,7 +10,7 @@ class ServerMessagesIT extends DurableMessagesContract {
 
     @Override
     List<String> database() {
-        return Stream.concat(Stream.of("distributed-supervisor.store.type=jdbc"), Clusters.server().stream())
+        return Stream.concat(Stream.of("supervisor-test.database=application"), Clusters.server().stream())
                 .toList();
     }
 }

@@ -68,7 +68,6 @@ class OptionalLibrariesTest {
     @Test
     void allLibrariesGiveAllBeans() {
         runner.withBean(ObservationRegistry.class, ObservationRegistry::create)
-                .withPropertyValues("distributed-supervisor.store.type=jdbc")
                 .run(context -> assertThat(context)
                         .hasSingleBean(DistributedSupervisor.class)
                         .hasBean(ENDPOINT)
@@ -97,7 +96,8 @@ class OptionalLibrariesTest {
     @ParameterizedTest
     @MethodSource("libraries")
     void missingLibraryRemovesOnlyItsBeans(ClassLoader remaining, List<String> away) {
-        ApplicationContextRunner without = runner.withClassLoader(remaining);
+        ApplicationContextRunner without = runner.withClassLoader(remaining)
+                .withPropertyValues("distributed-supervisor.cluster.type=" + (away.contains(STORE) ? "network" : ""));
         boolean observed = !away.contains(OBSERVATION);
         (observed ? without.withBean(ObservationRegistry.class, ObservationRegistry::create) : without).run(context -> {
             assertThat(context).hasNotFailed().hasSingleBean(DistributedSupervisor.class);

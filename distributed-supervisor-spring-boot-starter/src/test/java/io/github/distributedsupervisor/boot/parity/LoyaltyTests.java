@@ -20,7 +20,6 @@ import org.springframework.transaction.support.TransactionTemplate;
 @SpringBootTest(
         webEnvironment = SpringBootTest.WebEnvironment.NONE,
         properties = {
-            "distributed-supervisor.cluster.type=database",
             "distributed-supervisor.propagate=mdc",
             "logging.level.io.github.distributedsupervisor.internal.messaging.CallerTransactions=warn"
         })

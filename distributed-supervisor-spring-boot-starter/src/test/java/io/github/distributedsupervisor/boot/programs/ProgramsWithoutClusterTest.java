@@ -12,7 +12,6 @@ import org.springframework.test.annotation.DirtiesContext;
         classes = Stage.class,
         webEnvironment = SpringBootTest.WebEnvironment.NONE,
         properties = {
-            "distributed-supervisor.cluster.type=database",
             "distributed-supervisor.answers=io.github.distributedsupervisor.boot.programs.Attempt$ListedException"
         })
 class ProgramsWithoutClusterTest {

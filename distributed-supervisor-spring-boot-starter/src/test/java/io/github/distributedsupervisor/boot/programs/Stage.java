@@ -85,12 +85,11 @@ class Stage {
     /** Starts nodes with the shipped back-off, and with time limits that a busy machine keeps. */
     static SupervisorCluster start(int nodes, List<String> database, String... overrides) {
         List<String> properties = new ArrayList<>(database);
+        properties.add("supervisor-test.database=application");
         properties.add("spring.datasource.hikari.maximum-pool-size=" + 2 * (Bystanders.MAX_BLOCKED + 4));
         properties.add("spring.datasource.hikari.minimum-idle=4");
         Stream.concat(
                         Stream.of(
-                                "cluster.type=database",
-                                "store.type=jdbc",
                                 "store.initialize-schema=always",
                                 "cluster.name=programs-" + UUID.randomUUID(),
                                 "answers=" + ListedException.class.getName(),

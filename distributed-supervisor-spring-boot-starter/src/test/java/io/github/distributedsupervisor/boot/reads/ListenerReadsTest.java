@@ -76,10 +76,7 @@ class ListenerReadsTest {
     void start() {
         context = new SpringApplicationBuilder(Application.class)
                 .web(WebApplicationType.NONE)
-                .properties(
-                        Clusters.h2().get(0),
-                        "distributed-supervisor.cluster.type=database",
-                        "distributed-supervisor.cluster.name=reads-" + UUID.randomUUID())
+                .properties(Clusters.h2().get(0), "distributed-supervisor.cluster.name=reads-" + UUID.randomUUID())
                 .run();
         sql = new JdbcTemplate(context.getBean(DataSource.class));
         begun = context.getBean(Application.class).begun;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.github.distributedsupervisor.DistributedSupervisor;
+import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
 import io.github.distributedsupervisor.test.SupervisorCluster;
 import java.io.IOException;
@@ -18,7 +19,6 @@ import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -28,7 +28,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/** Two settings and H2 give every feature. */
+/** H2 gives every feature without a setting. */
 @ExtendWith(OutputCaptureExtension.class)
 class DevelopmentSetUpTest {
 
@@ -88,7 +88,37 @@ class DevelopmentSetUpTest {
 
     @Test
     @Tag("slow")
-    void theTestKitFollowsBothSettings() {
+    void secondProcessWithH2InMemoryIsRefusedUntilTheFirstHasEnded() throws IOException {
+        String name = "spring.application.name=" + UUID.randomUUID();
+        try (Replica first = new Replica(name)) {
+            assertThat(first.ask("order")).isEqualTo("1");
+
+            assertThatThrownBy(() -> Shop.start(List.of(port, name)).close())
+                    .rootCause()
+                    .isInstanceOfSatisfying(InvalidSupervisorSetupException.class, refusal -> {
+                        assertThat(refusal).hasMessageContaining("Another process on this machine");
+                        assertThat(refusal.action()).contains("AUTO_SERVER=TRUE");
+                    });
+            Shop.start(List.of(port, name + "-other")).close();
+            assertThat(first.ask("nodes")).isEqualTo("1");
+        }
+        Shop.start(List.of(port, name)).close();
+        try (Replica afterAStop = new Replica(name)) {
+            assertThat(afterAStop.ask("order")).isEqualTo("1");
+        }
+    }
+
+    @Test
+    void replicasOnACloudPlatformNeedARealDatabase() {
+        assertThatThrownBy(() -> Shop.start(List.of(port, "spring.main.cloud-platform=kubernetes"))
+                        .close())
+                .rootCause()
+                .hasMessageContainingAll("KUBERNETES", "H2 in memory");
+    }
+
+    @Test
+    @Tag("slow")
+    void theTestKitFollowsTheChoice() {
         try (SupervisorCluster cluster = inTheKit()) {
             assertThat(Shop.counter(cluster.supervisor(), "shipped").count()).isZero();
             cluster.supervisor()
@@ -103,18 +133,15 @@ class DevelopmentSetUpTest {
         try (SupervisorCluster cluster = inTheKit("distributed-supervisor.callTimeout=2s")) {
             assertThat(callTimeoutOf(cluster)).hasSeconds(2);
         }
-        for (String older : List.of("cluster.records=memory", "defaults=v0.3")) {
-            assertThatThrownBy(() -> inTheKit("distributed-supervisor." + older))
-                    .hasStackTraceContaining("must own it");
-        }
+        assertThatThrownBy(() -> inTheKit("distributed-supervisor.cluster.type=network"))
+                .hasStackTraceContaining("must own it");
     }
 
     private static SupervisorCluster inTheKit(String... further) {
         return SupervisorCluster.builder()
                 .nodes(1)
                 .classes(Shop.class)
-                .properties(Stream.concat(Shop.TWO_LINES.stream(), Stream.of(further))
-                        .toArray(String[]::new))
+                .properties(further)
                 .start();
     }
 
@@ -122,22 +149,26 @@ class DevelopmentSetUpTest {
         return cluster.node(0)
                 .applicationContext()
                 .getBean(SupervisorProperties.class)
-                .callTimeout();
+                .callTimeoutOrDefault();
     }
 
-    /** A process of the shop on the file of this test. */
+    /** A process of the shop, by default on the file of this test. */
     private final class Replica implements AutoCloseable {
         private final Path output = folder.resolve(UUID.randomUUID() + ".log");
         private final Process process;
         private int questions;
 
         Replica() throws IOException {
+            this("spring.datasource.url=jdbc:h2:file:" + folder.resolve("children") + ";AUTO_SERVER=TRUE");
+        }
+
+        Replica(String property) throws IOException {
             List<String> command = new ArrayList<>();
             command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
             command.addAll(List.of("-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
             command.addAll(List.of("-Djava.net.preferIPv4Stack=true", "-Dh2.bindAddress=127.0.0.1"));
             command.addAll(List.of("-cp", System.getProperty("java.class.path"), Shop.class.getName(), port));
-            command.add("spring.datasource.url=jdbc:h2:file:" + folder.resolve("children") + ";AUTO_SERVER=TRUE");
+            command.add(property);
             process = new ProcessBuilder(command)
                     .redirectErrorStream(true)
                     .redirectOutput(output.toFile())

@@ -11,7 +11,6 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -20,11 +19,9 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Uses each feature that needs the recommended set-up: a call that takes effect once, SQL in its commit, and a message. */
+/** Uses each feature that needs the database set-up: a call that takes effect once, SQL in its commit, and a message. */
 @EnableAutoConfiguration
 class Shop {
-
-    static final List<String> TWO_LINES = List.of("distributed-supervisor.cluster.type=database");
 
     interface Counter {
         @Once
@@ -83,9 +80,8 @@ class Shop {
         }
     }
 
-    static ConfigurableApplicationContext start(List<String> further) {
-        List<String> properties = new ArrayList<>(TWO_LINES);
-        properties.addAll(further);
+    static ConfigurableApplicationContext start(List<String> properties) {
+
         ConfigurableApplicationContext context = new SpringApplicationBuilder(Shop.class)
                 .web(WebApplicationType.NONE)
                 .properties(properties.toArray(String[]::new))

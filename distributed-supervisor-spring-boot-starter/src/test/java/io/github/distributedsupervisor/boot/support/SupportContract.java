@@ -83,11 +83,9 @@ abstract class SupportContract {
                     .classes(Shop.class)
                     .properties(Stream.concat(
                                     Stream.of(
-                                            "distributed-supervisor.store.type=jdbc",
+                                            "supervisor-test.database=application",
                                             "distributed-supervisor.store.initialize-schema=always",
                                             "distributed-supervisor.cluster.name=shop-" + UUID.randomUUID(),
-                                            "distributed-supervisor.cluster.type=database",
-                                            "distributed-supervisor.cluster.records=database",
                                             "distributed-supervisor.sweep-interval=200ms",
                                             "distributed-supervisor.max-state-size=100KB",
                                             "distributed-supervisor.messages.max-attempts=1",

@@ -166,9 +166,8 @@ class Office {
                 .classes(Office.class, beans)
                 .properties(
                         "spring.datasource.url=jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1",
-                        "distributed-supervisor.cluster.type=database",
                         "distributed-supervisor.cluster.name=office",
-                        "distributed-supervisor.store.type=jdbc",
+                        "supervisor-test.database=application",
                         "distributed-supervisor.sweep-interval=100ms")
                 .start());
     }

@@ -5,18 +5,15 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.distributedsupervisor.test.SupervisorCluster;
 import io.github.distributedsupervisor.test.SupervisorClusterTest;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.PropertySource;
+import org.springframework.jdbc.core.JdbcTemplate;
 
 /** A cluster test uses the database of the application only when it is asked to. */
 class StoredApplicationTest {
-
-    @Configuration(proxyBeanMethods = false)
-    @Import(RoomApplication.class)
-    @PropertySource("classpath:stored-application.properties")
-    static class Stored {}
 
     @Configuration(proxyBeanMethods = false)
     @Import(RoomApplication.class)
@@ -29,7 +26,7 @@ class StoredApplicationTest {
             classes = Decided.class,
             properties = "distributed-supervisor.cluster.interface=auto")
     void applicationInTheDatabaseModeGetsTheDatabaseOfTheTest(SupervisorCluster cluster) {
-        assertThat(storeOf(cluster)).isEqualTo("none");
+        assertThat(tablesOf(cluster)).isEmpty();
 
         cluster.database().makeUnavailable();
 
@@ -37,25 +34,35 @@ class StoredApplicationTest {
                 cluster.supervisor().operations().role().orElseThrow().databaseProblem() != null);
     }
 
-    private static String storeOf(SupervisorCluster cluster) {
+    private static List<String> tablesOf(SupervisorCluster cluster) {
         return cluster.node(0)
                 .applicationContext()
-                .getEnvironment()
-                .getProperty("distributed-supervisor.store.type", "");
+                .getBean(JdbcTemplate.class)
+                .query("SHOW TABLES", (row, number) -> row.getString(1));
     }
 
     @Test
-    @SupervisorClusterTest(nodes = 1, classes = Stored.class)
-    void clusterTestLeavesTheDatabaseAlone(SupervisorCluster cluster) {
-        assertThat(storeOf(cluster)).isEqualTo("none");
+    @SupervisorClusterTest(nodes = 1, classes = RoomApplication.class)
+    void applicationWithOnlyADataSourceGetsTheDatabaseOfTheTest(SupervisorCluster cluster) {
+        assertThat(cluster.supervisor().operations().role()).isPresent();
+        assertThat(tablesOf(cluster)).isEmpty();
     }
 
     @Test
     @SupervisorClusterTest(
             nodes = 1,
-            classes = Stored.class,
-            properties = {"distributed-supervisor.store.type=jdbc", "spring.datasource.url=jdbc:h2:mem:asked"})
+            classes = RoomApplication.class,
+            properties = "distributed-supervisor.cluster.members=127.0.0.1")
+    void applicationWithMembersRunsInMemory(SupervisorCluster cluster) {
+        assertThat(cluster.supervisor().operations().role()).isEmpty();
+    }
+
+    @Test
+    @SupervisorClusterTest(
+            nodes = 1,
+            classes = RoomApplication.class,
+            properties = "supervisor-test.database=application")
     void clusterTestUsesTheDatabaseWhenAsked(SupervisorCluster cluster) {
-        assertThat(storeOf(cluster)).isEqualTo("jdbc");
+        assertThat(tablesOf(cluster)).contains("SUPERVISED_CHILD");
     }
 }

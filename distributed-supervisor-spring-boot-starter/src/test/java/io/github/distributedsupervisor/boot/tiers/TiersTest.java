@@ -96,7 +96,6 @@ class TiersTest {
                 .properties(database.toArray(String[]::new))
                 .properties(
                         "distributed-supervisor.role=" + role,
-                        "distributed-supervisor.cluster.type=database",
                         "distributed-supervisor.cluster.name=" + cluster,
                         "distributed-supervisor.cluster.port=24860",
                         "distributed-supervisor.store.initialize-schema=always")

@@ -62,20 +62,19 @@ class TestKitTransactionsTest {
         public void bill() {}
     }
 
-    private static SupervisorClusterBuilder inMemory(Class<?> job, String records) {
+    private static SupervisorClusterBuilder inMemory(Class<?> job, String type) {
         return SupervisorCluster.builder()
                 .nodes(1)
                 .classes(TransactionalShop.class, job)
                 .properties(
                         "spring.datasource.url=jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1",
-                        "distributed-supervisor.cluster.type=database",
-                        "distributed-supervisor.cluster.records=" + records,
+                        "distributed-supervisor.cluster.type=" + type,
                         "distributed-supervisor.call-timeout=60s");
     }
 
     @Test
     void rowsInMemoryFollowTheTransactionsOfTheApplication() throws Exception {
-        try (SupervisorCluster cluster = inMemory(Billing.class, "database").start()) {
+        try (SupervisorCluster cluster = inMemory(Billing.class, "").start()) {
             Table table = failAndLoseCommits(cluster);
 
             await().atMost(Duration.ofSeconds(30))
@@ -124,8 +123,8 @@ class TestKitTransactionsTest {
     @Test
     @Tag("slow")
     void refusesAtTheStartWhatTheApplicationWould() {
-        assertThatThrownBy(inMemory(BillingApart.class, "database")::start)
+        assertThatThrownBy(inMemory(BillingApart.class, "")::start)
                 .hasStackTraceContaining("has another propagation than REQUIRED");
-        assertThatThrownBy(inMemory(Billing.class, "memory")::start).hasStackTraceContaining("must own it");
+        assertThatThrownBy(inMemory(Billing.class, "network")::start).hasStackTraceContaining("must own it");
     }
 }

@@ -416,11 +416,9 @@ class TransactionalShop {
                     .classes(classes)
                     .properties(
                             "spring.datasource.url=jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1",
-                            "distributed-supervisor.store.type=jdbc",
+                            "supervisor-test.database=application",
                             "distributed-supervisor.store.initialize-schema=always",
                             "distributed-supervisor.cluster.name=shop",
-                            "distributed-supervisor.cluster.type=database",
-                            "distributed-supervisor.cluster.records=database",
                             "distributed-supervisor.call-timeout=60s")
                     .start();
         } finally {

@@ -411,10 +411,7 @@ class FailedCommitTest {
                 shop = SupervisorCluster.builder()
                         .nodes(1)
                         .classes(Shop.class)
-                        .properties(
-                                "distributed-supervisor.cluster.type=database",
-                                "distributed-supervisor.cluster.records=database",
-                                "distributed-supervisor.call-timeout=60s")
+                        .properties("distributed-supervisor.call-timeout=60s")
                         .start();
             } finally {
                 System.clearProperty(WEB);

@@ -52,9 +52,6 @@ class EventsOverHttpTest {
                         "server.address=127.0.0.1",
                         "server.port=0",
                         "spring.datasource.url=jdbc:h2:mem:" + UUID.randomUUID(),
-                        "distributed-supervisor.store.type=jdbc",
-                        "distributed-supervisor.cluster.type=database",
-                        "distributed-supervisor.cluster.records=database",
                         "distributed-supervisor.cluster.port="
                                 + (23_000 + 10 * ThreadLocalRandom.current().nextInt(900)),
                         "distributed-supervisor.cluster.name=" + UUID.randomUUID())

@@ -55,7 +55,6 @@ class EntityIT {
     @Test
     fun anEntityRollsBackWithItsEvents() {
         runApplication<BasketApplication>(
-            "--distributed-supervisor.cluster.type=database",
             "--distributed-supervisor.cluster.name=${UUID.randomUUID()}",
             "--distributed-supervisor.cluster.port=22800",
         ).use {

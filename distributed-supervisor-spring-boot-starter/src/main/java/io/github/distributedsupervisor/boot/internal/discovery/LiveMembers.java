@@ -19,6 +19,9 @@ final class LiveMembers {
 
     private static final Duration EXPIRES_AFTER = Duration.ofSeconds(20);
 
+    /** A member that runs renews its row each second. */
+    private static final Duration FRESH_FOR = Duration.ofSeconds(2);
+
     private enum Status {
         UNPROVEN,
         LIVE,
@@ -66,6 +69,14 @@ final class LiveMembers {
     /** The addresses to join, youngest first. */
     List<String> joinable() {
         return live(EXPIRES_AFTER);
+    }
+
+    /**
+     * The addresses at which to look for the other side of a partition. That search goes on for ever, so it must give up
+     * the address of a dead member before a process with the same cluster name and another database listens there.
+     */
+    List<String> mergeable() {
+        return live(FRESH_FOR);
     }
 
     /** The addresses whose members are on time. */

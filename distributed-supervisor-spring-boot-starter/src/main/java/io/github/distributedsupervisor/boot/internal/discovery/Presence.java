@@ -179,7 +179,7 @@ final class Presence implements DiscoveryService {
         }
         running = members.running();
         others = nodesAt(members.joinable());
-        withClients = Stream.concat(others.stream(), nodesAt(clients.running()).stream())
+        withClients = Stream.concat(nodesAt(members.mergeable()).stream(), nodesAt(clients.mergeable()).stream())
                 .toList();
         if (compared.containsAll(running) || missing.check()) {
             compared = running;

@@ -41,10 +41,7 @@ import org.springframework.test.context.bean.override.mockito.MockitoBean;
 import org.springframework.web.server.ResponseStatusException;
 
 /** The guide's fragments do what the guide says of them. */
-@SpringBootTest(
-        classes = ShopTest.Application.class,
-        webEnvironment = SpringBootTest.WebEnvironment.NONE,
-        properties = {"distributed-supervisor.cluster.type=database"})
+@SpringBootTest(classes = ShopTest.Application.class, webEnvironment = SpringBootTest.WebEnvironment.NONE)
 @AutoConfigureTestSupervisor
 @DirtiesContext
 class ShopTest {

@@ -25,7 +25,7 @@ import org.springframework.core.env.MapPropertySource;
 public final class SpringNodeLauncher implements NodeLauncher {
 
     private static final String MANAGEMENT_PORT = "management.server.port";
-    private static final String STORE_TYPE = "distributed-supervisor.store.type";
+    private static final String OWN_DATABASE = "supervisor-test.database=application";
     private static final String INTERFACE = "distributed-supervisor.cluster.interface";
     private static final String SOURCE = "supervisor-cluster";
 
@@ -89,10 +89,7 @@ public final class SpringNodeLauncher implements NodeLauncher {
         Map<String, Object> own = new HashMap<>();
         own.put("distributed-supervisor.node-name", setup.name());
         own.put("server.port", "0");
-        boolean asksForStore = properties.stream()
-                .map(String::strip)
-                .anyMatch(property -> property.startsWith(STORE_TYPE) && !property.endsWith("none"));
-        if (!asksForStore) {
+        if (properties.stream().map(String::strip).noneMatch(OWN_DATABASE::equals)) {
             // the configured database may contain real data
             context.getBeanFactory().registerSingleton("supervisorClusterDatabase", new SpringDatabaseMode(setup));
             // the default of the call timeout follows it
@@ -102,7 +99,7 @@ public final class SpringNodeLauncher implements NodeLauncher {
             }
         } else if (setup.outageTolerance() != null) {
             throw new IllegalStateException(
-                    "the test asks for the test kit's database and also sets " + STORE_TYPE + ". Remove one of them");
+                    "the test asks for the test kit's database and also sets " + OWN_DATABASE + ". Remove one of them");
         }
         if (environment.getProperty(INTERFACE, "").strip().equalsIgnoreCase("auto")) {
             own.put(INTERFACE, "127.0.0.1"); // this machine may have no private address, or several

@@ -29,10 +29,7 @@ import org.springframework.test.annotation.DirtiesContext;
 @DisabledIfSystemProperty(named = "application.spring-boot", matches = "3\\..*")
 @DirtiesContext
 @AutoConfigureTestSupervisor
-@SpringBootTest(
-        classes = DomainEventsIT.Application.class,
-        webEnvironment = SpringBootTest.WebEnvironment.NONE,
-        properties = {"distributed-supervisor.cluster.type=database"})
+@SpringBootTest(classes = DomainEventsIT.Application.class, webEnvironment = SpringBootTest.WebEnvironment.NONE)
 class DomainEventsIT {
 
     @EnableAutoConfiguration

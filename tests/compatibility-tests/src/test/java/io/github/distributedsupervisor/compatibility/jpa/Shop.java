@@ -22,8 +22,6 @@ class Shop {
                         "spring.main.web-application-type=none",
                         "spring.datasource.hikari.pool-name=shop",
                         "spring.jpa.hibernate.ddl-auto=update",
-                        "distributed-supervisor.cluster.type=database",
-                        "distributed-supervisor.cluster.records=database",
                         "distributed-supervisor.call-timeout=60s")
                 .start();
     }

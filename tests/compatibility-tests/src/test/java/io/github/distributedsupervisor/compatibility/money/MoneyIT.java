@@ -77,12 +77,7 @@ class MoneyIT {
         return SupervisorCluster.builder()
                 .nodes(nodes)
                 .classes(Application.class)
-                .properties(
-                        "spring.main.web-application-type=none",
-                        "distributed-supervisor.cluster.type=database",
-                        "distributed-supervisor.cluster.records=database",
-                        "distributed-supervisor.call-timeout=60s",
-                        setting)
+                .properties("spring.main.web-application-type=none", "distributed-supervisor.call-timeout=60s", setting)
                 .start();
     }
 

@@ -109,9 +109,7 @@ class PayloadsIT {
         return new SpringApplicationBuilder(Application.class)
                 .sources(beans)
                 .web(WebApplicationType.NONE)
-                .properties(
-                        "distributed-supervisor.message-packages=" + packages,
-                        "distributed-supervisor.cluster.type=database")
+                .properties("distributed-supervisor.message-packages=" + packages)
                 .run();
     }
 

@@ -50,7 +50,6 @@ final class Office implements AutoCloseable {
                         "distributed-supervisor.messages.max-attempts=4",
                         "distributed-supervisor.messages.initial-delay=300ms",
                         "distributed-supervisor.store.initialize-schema=always",
-                        "distributed-supervisor.cluster.type=database",
                         "distributed-supervisor.cluster.name=" + database.name,
                         "distributed-supervisor.cluster.port="
                                 + (23_000 + 10 * ThreadLocalRandom.current().nextInt(900)))

@@ -36,10 +36,7 @@ import org.springframework.transaction.annotation.Transactional;
 @DisabledIfSystemProperty(named = "application.spring-boot", matches = "3\\..*")
 @DirtiesContext
 @AutoConfigureTestSupervisor
-@SpringBootTest(
-        classes = JpaResultsIT.Application.class,
-        webEnvironment = SpringBootTest.WebEnvironment.NONE,
-        properties = {"distributed-supervisor.cluster.type=database"})
+@SpringBootTest(classes = JpaResultsIT.Application.class, webEnvironment = SpringBootTest.WebEnvironment.NONE)
 class JpaResultsIT {
 
     @EnableAutoConfiguration

@@ -73,10 +73,7 @@ final class Shop implements AutoCloseable {
                         "spring.jpa.open-in-view=false",
                         "distributed-supervisor.call-timeout=40s",
                         "distributed-supervisor.rebalance.stable-after=1h",
-                        "distributed-supervisor.store.type=jdbc",
                         "distributed-supervisor.store.initialize-schema=always",
-                        "distributed-supervisor.cluster.type=database",
-                        "distributed-supervisor.cluster.records=database",
                         "distributed-supervisor.cluster.name=" + database,
                         "distributed-supervisor.cluster.port=" + freePort())
                 .properties(properties)
