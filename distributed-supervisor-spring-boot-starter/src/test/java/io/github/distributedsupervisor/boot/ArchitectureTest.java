@@ -42,7 +42,6 @@ class ArchitectureTest {
     private static final Set<String> WAITS_AND_QUEUES = Set.of(
             "AsyncJobInterceptor", // the work of a job, until the node ends
             "Borrower", // the time limit of the data source; a thread for each one that waits
-            "ChildStoreSchema", // the time limits of the data source, five attempts
             "ClusterTls", // one repeated check of the certificates
             "CommitCheck", // a second connection, at the start: 4 s
             "ContainerWaits", // the messages that a listener is handling, until the node ends; a silent broker: 5 s
@@ -51,6 +50,7 @@ class ArchitectureTest {
             "Handover", // the work of a job or the stop of a bean, until the node ends
             "LateListener", // on its own thread, until the application has made its listeners or is closed
             "LifecycleChild", // the stop of a bean, until the node ends
+            "OldData", // old nodes, at the start: their outage tolerance and 4/3 of their lease
             "PausedNode", // one entry
             "ScheduledMethod", // the work of a job, until the node ends
             "SilentConnections", // one repeated check
@@ -63,6 +63,7 @@ class ArchitectureTest {
             "ClusterDatabase",
             "WriteResult",
             "StoreBusyException",
+            "RecordColumns",
             "RowTable",
             "SleepingChildren",
             "Phase");
@@ -127,7 +128,7 @@ class ArchitectureTest {
         assertThat(places)
                 .as("waits and queues; state the bound of a new one in WAITS_AND_QUEUES, then count it here")
                 .allMatch(WAITS_AND_QUEUES::contains)
-                .hasSize(14);
+                .hasSize(15);
     }
 
     private static boolean makesQueue(JavaCall<?> call) {

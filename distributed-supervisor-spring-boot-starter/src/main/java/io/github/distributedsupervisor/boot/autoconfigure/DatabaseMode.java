@@ -1,45 +1,50 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
 import com.hazelcast.config.Config;
+import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
 import io.github.distributedsupervisor.boot.internal.discovery.CompatibleMembers;
 import io.github.distributedsupervisor.boot.internal.discovery.DatabaseDiscovery;
 import io.github.distributedsupervisor.boot.internal.discovery.MissingListeners;
 import io.github.distributedsupervisor.boot.internal.events.DurableListeners;
 import io.github.distributedsupervisor.boot.internal.member.JoinRefusal;
-import io.github.distributedsupervisor.boot.internal.settings.GivenProperties;
+import io.github.distributedsupervisor.boot.internal.member.OldMembers;
+import io.github.distributedsupervisor.boot.internal.member.OwnMember;
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
 import io.github.distributedsupervisor.boot.internal.settings.OutageTolerance;
 import io.github.distributedsupervisor.boot.internal.settings.ProcessRole;
 import io.github.distributedsupervisor.boot.internal.settings.SetUp;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
-import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties.InitializeSchema;
-import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties.Store;
-import io.github.distributedsupervisor.boot.internal.store.ChildStoreSchema;
-import io.github.distributedsupervisor.boot.internal.store.ClusterSchema;
 import io.github.distributedsupervisor.boot.internal.store.DatabaseKind;
+import io.github.distributedsupervisor.boot.internal.store.HiddenChildren;
 import io.github.distributedsupervisor.boot.internal.store.JdbcClusterDatabase;
 import io.github.distributedsupervisor.boot.internal.store.JdbcMessageTable;
 import io.github.distributedsupervisor.boot.internal.store.ListenerRows;
 import io.github.distributedsupervisor.boot.internal.store.LockDirectory;
 import io.github.distributedsupervisor.boot.internal.store.MemberTable;
+import io.github.distributedsupervisor.boot.internal.store.OldData;
 import io.github.distributedsupervisor.boot.internal.store.Owner;
 import io.github.distributedsupervisor.boot.internal.store.StoreDatabase;
+import io.github.distributedsupervisor.boot.internal.store.StoreSchema;
 import io.github.distributedsupervisor.boot.internal.store.TablePlace;
 import io.github.distributedsupervisor.boot.internal.store.Tables;
 import io.github.distributedsupervisor.boot.internal.transactions.SpringTransactions;
 import io.github.distributedsupervisor.boot.internal.transactions.TransactionalMethods;
+import io.github.distributedsupervisor.internal.group.LockFiles;
+import io.github.distributedsupervisor.internal.group.Successors;
 import io.github.distributedsupervisor.internal.store.StoreBusyException;
 import io.github.distributedsupervisor.internal.transactions.MessageTable;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.core.env.Environment;
 import org.springframework.dao.DataAccessException;
+import org.springframework.util.function.SingletonSupplier;
 
 /** Puts the parts of the database set-up together. Does nothing until one of them is asked for. */
 final class DatabaseMode implements CompatibleMembers, AutoCloseable {
@@ -53,7 +58,9 @@ final class DatabaseMode implements CompatibleMembers, AutoCloseable {
     private final StoreDatabase database;
     private final Supplier<List<List<String>>> listenerNames;
     private final MissingListeners missingListeners;
+    private final SingletonSupplier<@Nullable Path> locks;
     private @Nullable DatabaseKind kind;
+    private @Nullable StoreSchema schema;
     private boolean prepared;
 
     DatabaseMode(
@@ -69,6 +76,8 @@ final class DatabaseMode implements CompatibleMembers, AutoCloseable {
         this.environment = environment;
         this.beans = beans;
         this.tables = new Tables(properties.store().table());
+        this.locks = SingletonSupplier.of(
+                () -> LockDirectory.prepare(properties.cluster().lockDirectory()));
         this.listenerNames = listenerNames;
         this.missingListeners = new MissingListeners(this::listenerRows, listenerNames);
         this.discovery = new DatabaseDiscovery(this::members, missingListeners);
@@ -82,22 +91,6 @@ final class DatabaseMode implements CompatibleMembers, AutoCloseable {
     private ListenerRows listenerRows() {
         List<List<String>> hosted = properties.role() == ProcessRole.CLIENT ? List.of() : listenerNames.get();
         return new ListenerRows(database.statements(), tables, new Owner(clusterName(), properties.name()), hosted);
-    }
-
-    /** Returns the settings of the store. H2 is for development, so its tables are created by default. */
-    Store store() {
-        Store given = properties.store();
-        if (!kind().isForDevelopment() || new GivenProperties(environment).has("store.initialize-schema")) {
-            return given;
-        }
-        return new Store(
-                given.table(), InitializeSchema.ALWAYS, given.schema(), given.platform(), given.maxConnections());
-    }
-
-    /** Runs the script of the children's table ahead of its bean, if the properties ask for the script. */
-    void createChildTable() {
-
-        new ChildStoreSchema(dataSource, store()).initializeDatabase();
     }
 
     StartSummary.Database found() {
@@ -118,19 +111,50 @@ final class DatabaseMode implements CompatibleMembers, AutoCloseable {
 
     /** Makes the tables ready for this cluster. The first call comes after the migrations, and before the member joins. */
     synchronized void prepare() {
-        if (!prepared) {
-            ClusterSchema.prepare(dataSource, tables, store().initializeSchema());
-            prepared = true;
+        if (prepared) {
+            return;
         }
+        schema().prepare();
+        database.requireVisibleCommits();
+        if (properties.cluster().name() == null) {
+            new HiddenChildren(database.statements(), tables).refuse(clusterName());
+        }
+        openOldData();
+        prepared = true;
+    }
+
+    private void openOldData() {
+        List<Owner> owners = Stream.concat(Stream.of(properties.name()), properties.supervisors().keySet().stream())
+                .map(supervisor -> new Owner(clusterName(), supervisor))
+                .toList();
+        OldData oldData = new OldData(database.statements(), tables, OldData.Time.REAL);
+        if (properties.role() == ProcessRole.CLIENT) {
+            oldData.requireOpened(owners);
+            return;
+        }
+        Path folder = locks.get();
+        oldData.open(
+                owners,
+                properties.lease(),
+                folder == null ? Successors.NONE : new LockFiles(folder),
+                () -> OldMembers.find(properties.cluster(), clusterName(), this::newMember));
+    }
+
+    private HazelcastInstance newMember(Config config) {
+        OwnMember own = beans.getBeanProvider(OwnMember.class).getIfAvailable();
+        return own == null ? Hazelcast.newHazelcastInstance(config) : own.create(config);
+    }
+
+    synchronized StoreSchema schema() {
+        if (schema == null) {
+            schema = new StoreSchema(dataSource, tables, properties.store().initializeSchema(), beans);
+        }
+        return schema;
     }
 
     void requireTableOf(DurableListeners listeners) {
         if (!listeners.all().isEmpty()) {
-            ClusterSchema.requireMessages(
-                    dataSource,
-                    tables,
-                    store().initializeSchema(),
-                    listeners.all().get(0).toString());
+            schema().requireMessages(listeners.all().get(0).toString());
         }
     }
 
@@ -140,7 +164,7 @@ final class DatabaseMode implements CompatibleMembers, AutoCloseable {
         if (properties.role() == ProcessRole.CLIENT) {
             missingListeners.watch();
         }
-        Path locks = LockDirectory.prepare(properties.cluster().lockDirectory());
+        Path folder = locks.get();
         TablePlace ofTables = new TablePlace(database.statements(), tables);
         return supervisor -> {
             Owner owner = new Owner(clusterName(), supervisor);
@@ -162,7 +186,7 @@ final class DatabaseMode implements CompatibleMembers, AutoCloseable {
                     owner,
                     own.lease(),
                     OutageTolerance.millis(tolerance().value()),
-                    locks,
+                    folder,
                     rows -> new SpringTransactions(methods, rows, messages),
                     messages,
                     ServerThreads.of(environment),

@@ -60,9 +60,7 @@ final class OwnMemberDefinition implements BeanDefinitionRegistryPostProcessor {
         }
         // The stores wait for migrations, such as those of Flyway. With this property they also wait for JPA, which
         // waits for the member.
-        if (context.getEnvironment().getProperty("spring.jpa.defer-datasource-initialization", Boolean.class, false)) {
-            mode.createChildTable();
-        } else {
+        if (!context.getEnvironment().getProperty("spring.jpa.defer-datasource-initialization", Boolean.class, false)) {
             context.getBean(ChildStores.class);
         }
         return mode.join(config, () -> member.create(config));

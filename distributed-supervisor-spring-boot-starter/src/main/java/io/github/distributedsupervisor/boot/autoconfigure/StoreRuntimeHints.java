@@ -1,6 +1,6 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
-import io.github.distributedsupervisor.boot.internal.store.Dialect;
+import io.github.distributedsupervisor.boot.internal.store.SchemaScript;
 import java.sql.Connection;
 import java.sql.Statement;
 import java.util.List;
@@ -19,7 +19,7 @@ final class StoreRuntimeHints implements RuntimeHintsRegistrar {
         hints.proxies().registerJdkProxy(Connection.class).registerJdkProxy(Statement.class);
         hints.proxies().registerJdkProxy(ConnectionProxy.class);
         hints.reflection().registerType(ConnectionHolder.class, MemberCategory.INVOKE_DECLARED_METHODS);
-        hints.resources().registerPattern(Dialect.SCRIPTS + "*.sql");
+        hints.resources().registerPattern(SchemaScript.FOLDER + "*.sql");
         for (String type : List.of(
                 "com.zaxxer.hikari.HikariDataSource",
                 "com.zaxxer.hikari.HikariConfig",
@@ -28,6 +28,9 @@ final class StoreRuntimeHints implements RuntimeHintsRegistrar {
                 "com.zaxxer.hikari.util.Credentials",
                 "com.zaxxer.hikari.pool.HikariPool",
                 "com.mysql.cj.MysqlConnection",
+                "liquibase.integration.spring.SpringLiquibase",
+                "org.flywaydb.core.Flyway",
+                "org.flywaydb.core.api.configuration.ClassicConfiguration",
                 "org.mariadb.jdbc.Connection",
                 "org.postgresql.PGConnection",
                 "org.postgresql.util.PSQLException",

@@ -9,15 +9,8 @@ import io.github.distributedsupervisor.boot.internal.settings.ClusterType;
 import io.github.distributedsupervisor.boot.internal.settings.GivenProperties;
 import io.github.distributedsupervisor.boot.internal.settings.SetUp;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
-import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties.InitializeSchema;
-import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties.Store;
-import io.github.distributedsupervisor.boot.internal.store.ChildStoreSchema;
-import io.github.distributedsupervisor.boot.internal.store.ClusterSchema;
-import io.github.distributedsupervisor.boot.internal.store.Indexes;
 import io.github.distributedsupervisor.boot.internal.store.Sessions;
-import io.github.distributedsupervisor.boot.internal.store.Statements;
 import io.github.distributedsupervisor.boot.internal.store.StoreDatabase;
-import io.github.distributedsupervisor.boot.internal.store.Tables;
 import io.github.distributedsupervisor.boot.internal.store.VolatileDatabase;
 import io.github.distributedsupervisor.boot.internal.transactions.TransactionManagers;
 import io.github.distributedsupervisor.boot.internal.transactions.TransactionalMethods;
@@ -76,22 +69,6 @@ class SupervisorStoreAutoConfiguration {
     }
 
     @Bean
-    ChildStoreSchema childStoreSchema(SupervisorProperties properties, DatabaseMode databaseMode) {
-        if (setUp.opensDatabase()) {
-            return new ChildStoreSchema(dataSource, databaseMode.store());
-        }
-        Store given = properties.store();
-        return new ChildStoreSchema(
-                dataSource,
-                new Store(
-                        given.table(),
-                        InitializeSchema.NEVER,
-                        given.schema(),
-                        given.platform(),
-                        given.maxConnections()));
-    }
-
-    @Bean
     StoreDatabase childStoreConnections(SupervisorProperties properties) {
         return new StoreDatabase(dataSource, onlyForStore, properties.store());
     }
@@ -135,7 +112,6 @@ class SupervisorStoreAutoConfiguration {
     @Bean
     @DependsOnDatabaseInitialization
     ChildStores childStores(
-            ChildStoreSchema schema,
             StoreDatabase database,
             DatabaseMode databaseMode,
             TransactionalMethods methods,
@@ -151,29 +127,18 @@ class SupervisorStoreAutoConfiguration {
         if (!isDevelopment(properties, beanFactory)) {
             VolatileDatabase.refuse(dataSource, isOfSpringBoot(beanFactory), environment);
         }
-        schema.requireTable();
-        database.requireVisibleCommits();
-        Tables tables = new Tables(properties.store().table());
-        Statements statements = database.statements();
         ChildStores stores = databaseMode.stores(methods);
         beanFactory.getBeanProvider(DurableListeners.class).ifAvailable(databaseMode::requireTableOf);
-        new Indexes(dataSource, statements, tables).check(databaseMode.store().initializeSchema());
         DataSource ofRequests = beanFactory.getBeanProvider(DataSource.class).getIfUnique(() -> dataSource);
-        silent.watch(new Sessions(statements), dataSource, ofRequests);
+        silent.watch(new Sessions(database.statements()), dataSource, ofRequests);
         return stores;
     }
 
     @Bean
-    StoreTables supervisorStoreTables(
-            ChildStoreSchema schema,
-            DatabaseMode databaseMode,
-            SupervisorProperties properties,
-            ObjectProvider<DurableListeners> listeners) {
+    StoreTables supervisorStoreTables(DatabaseMode databaseMode, ObjectProvider<DurableListeners> listeners) {
         return () -> {
             if (setUp.opensDatabase()) {
-                schema.prepareAgain();
-                Tables tables = new Tables(properties.store().table());
-                ClusterSchema.prepare(dataSource, tables, databaseMode.store().initializeSchema());
+                databaseMode.schema().prepare();
                 listeners.ifAvailable(databaseMode::requireTableOf);
             }
         };

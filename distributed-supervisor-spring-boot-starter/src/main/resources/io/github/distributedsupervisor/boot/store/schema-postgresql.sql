@@ -1,3 +1,5 @@
+-- The tables of distributed-supervisor. The script creates only what is missing, so it also upgrades those of earlier releases.
+
 CREATE TABLE IF NOT EXISTS supervised_child (
   cluster_name    VARCHAR(255) NOT NULL,
   supervisor_name VARCHAR(200) NOT NULL,
@@ -9,5 +11,68 @@ CREATE TABLE IF NOT EXISTS supervised_child (
   revision        BIGINT       NOT NULL,
   updated_at      TIMESTAMP    NOT NULL,
   content         BYTEA NOT NULL,
+  due_at          BIGINT       DEFAULT 0 NOT NULL,
   CONSTRAINT supervised_child_pk PRIMARY KEY (cluster_name, supervisor_name, child_name)
 );
+
+-- A table of an earlier release may lack this column.
+ALTER TABLE supervised_child ADD COLUMN IF NOT EXISTS due_at BIGINT DEFAULT 0 NOT NULL;
+
+-- The condition is always true. It keeps the planner from using this index to find a name.
+CREATE INDEX IF NOT EXISTS supervised_child_due
+  ON supervised_child (cluster_name, supervisor_name, phase, due_at, child_name) WHERE due_at >= 0;
+
+CREATE INDEX IF NOT EXISTS supervised_child_sleeping
+  ON supervised_child (cluster_name, supervisor_name, child_name COLLATE "C", child_type) WHERE phase = 'PASSIVE';
+
+CREATE TABLE IF NOT EXISTS supervisor_group (
+  cluster_name     VARCHAR(255) NOT NULL,
+  supervisor_name  VARCHAR(200) NOT NULL,
+  term             BIGINT DEFAULT 0 NOT NULL,
+  beat             BIGINT DEFAULT 0 NOT NULL,
+  nodes            TEXT NOT NULL,
+  wait_millis      BIGINT DEFAULT 0 NOT NULL,
+  lease_millis     BIGINT DEFAULT 0 NOT NULL,
+  tolerance_millis BIGINT DEFAULT 0 NOT NULL,
+  CONSTRAINT supervisor_group_pk PRIMARY KEY (cluster_name, supervisor_name)
+);
+
+CREATE TABLE IF NOT EXISTS supervisor_member (
+  cluster_name   VARCHAR(255) NOT NULL,
+  process_id     VARCHAR(64)  NOT NULL,
+  hazelcast_name VARCHAR(255) NOT NULL,
+  address        VARCHAR(300) NOT NULL,
+  seen_at        TIMESTAMP WITH TIME ZONE NOT NULL,
+  CONSTRAINT supervisor_member_pk PRIMARY KEY (cluster_name, process_id)
+);
+
+-- The order of messages needs a sequence without a cache. Each message leaves a dead row, so vacuum goes by their number.
+CREATE TABLE IF NOT EXISTS supervised_message (
+  id              BIGINT GENERATED ALWAYS AS IDENTITY (CACHE 1) PRIMARY KEY,
+  cluster_name    VARCHAR(255) NOT NULL,
+  supervisor_name VARCHAR(200) NOT NULL,
+  receiver        VARCHAR(200) NOT NULL,
+  due_at          BIGINT       NOT NULL, -- 0 when it is due, -1 when it is refused, otherwise the end of its delay
+  due_since       BIGINT       NOT NULL,
+  attempts        INTEGER      DEFAULT 0 NOT NULL,
+  retry_at        BIGINT       DEFAULT 0 NOT NULL,
+  failure         VARCHAR(1000),
+  content         BYTEA        NOT NULL
+) WITH (autovacuum_vacuum_scale_factor = 0, autovacuum_vacuum_threshold = 10000);
+
+CREATE INDEX IF NOT EXISTS supervised_message_due
+  ON supervised_message (cluster_name, supervisor_name, receiver, id) WHERE due_at = 0;
+
+CREATE INDEX IF NOT EXISTS supervised_message_delayed
+  ON supervised_message (cluster_name, supervisor_name, due_at) WHERE due_at > 0;
+
+CREATE INDEX IF NOT EXISTS supervised_message_failed
+  ON supervised_message (cluster_name, supervisor_name, retry_at) WHERE failure IS NOT NULL;
+
+-- It finds the delayed messages of a child that is about to expire.
+CREATE INDEX IF NOT EXISTS supervised_message_awaited
+  ON supervised_message (receiver) WHERE due_at > 0;
+
+-- It finds new messages and events without reading those that have failed.
+CREATE INDEX IF NOT EXISTS supervised_message_untried
+  ON supervised_message (cluster_name, supervisor_name, receiver, id) WHERE due_at = 0 AND failure IS NULL;

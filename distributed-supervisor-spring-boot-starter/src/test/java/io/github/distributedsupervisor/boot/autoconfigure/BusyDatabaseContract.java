@@ -5,7 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
-import io.github.distributedsupervisor.boot.internal.store.ChildStoreSchema;
+import io.github.distributedsupervisor.boot.internal.store.StoreSchema;
+import io.github.distributedsupervisor.boot.internal.store.Tables;
 import java.sql.Connection;
 import java.util.ArrayList;
 import java.util.List;
@@ -111,10 +112,13 @@ abstract class BusyDatabaseContract {
                 CyclicBarrier connected = new CyclicBarrier(nodes);
                 together(nodes, node -> {
                     try (Connection connection = unpooled().getConnection()) {
-                        ChildStoreSchema schema =
-                                new ChildStoreSchema(new SingleConnectionDataSource(connection, true), store);
+                        StoreSchema schema = new StoreSchema(
+                                new SingleConnectionDataSource(connection, true),
+                                new Tables(store.table()),
+                                null,
+                                context);
                         meet(connected);
-                        schema.initializeDatabase();
+                        schema.prepare();
                         StoreContexts.storeOf(context, cluster).save(StoreContexts.ann(node));
                     }
                 });

@@ -14,9 +14,10 @@ import io.github.distributedsupervisor.Restart;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.SupervisedChild;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
-import io.github.distributedsupervisor.boot.internal.store.ChildStoreSchema;
 import io.github.distributedsupervisor.boot.internal.store.Owner;
 import io.github.distributedsupervisor.boot.internal.store.StoreDatabase;
+import io.github.distributedsupervisor.boot.internal.store.StoreSchema;
+import io.github.distributedsupervisor.boot.internal.store.Tables;
 import io.github.distributedsupervisor.exception.ChildStartException;
 import io.github.distributedsupervisor.internal.store.BatchStore;
 import io.github.distributedsupervisor.internal.store.StoreBusyException;
@@ -45,6 +46,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.hazelcast.autoconfigure.HazelcastAutoConfiguration;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
@@ -94,13 +96,8 @@ abstract class ChildStoreContract {
     // ---- the store alone
 
     private ChildStore storeOf(String clusterName, DataSource dataSource) {
-        SupervisorProperties.Store properties = new SupervisorProperties.Store(
-                "supervised_child",
-                SupervisorProperties.InitializeSchema.ALWAYS,
-                "classpath:io/github/distributedsupervisor/boot/store/schema-@@platform@@.sql",
-                null,
-                8);
-        new ChildStoreSchema(dataSource, properties).initializeDatabase();
+        SupervisorProperties.Store properties = new SupervisorProperties.Store("supervised_child", null, 8);
+        new StoreSchema(dataSource, new Tables(properties.table()), null, new DefaultListableBeanFactory()).prepare();
         StoreDatabase store = new StoreDatabase(dataSource, true, properties);
         opened.add(store);
         return store.childrenOf(new Owner(clusterName, "rooms"));

@@ -9,9 +9,6 @@ import static org.mockito.Mockito.mock;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -22,7 +19,6 @@ import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.jdbc.datasource.AbstractDataSource;
@@ -155,15 +151,5 @@ class H2SetUpTest extends SetUpContract {
         logOfStart(mode(admin));
 
         assertThat(savedRevisions()).containsExactly(0L);
-    }
-
-    @Test
-    void ownScriptThatFailsAfterItsTableIsReported(@TempDir Path folder) throws IOException {
-        Path script = Files.writeString(
-                folder.resolve("own.sql"),
-                "CREATE TABLE IF NOT EXISTS supervised_child (a INT); CREATE INDEX ours ON supervised_child (mistyped);");
-
-        assertThat(logOfStart(mode(admin).withPropertyValues("distributed-supervisor.store.schema=" + script.toUri())))
-                .containsPattern("WARN.*has not run to its end.*CREATE INDEX ours");
     }
 }

@@ -34,7 +34,7 @@ class JdbcChildStoreTest {
                 .thenThrow(new SQLException(new SocketTimeoutException("read timed out")));
         when(connection.getMetaData()).thenReturn(mock(DatabaseMetaData.class));
         SupervisorProperties.Store settings =
-                new SupervisorProperties.Store("children", SupervisorProperties.InitializeSchema.NEVER, "", null, 5);
+                new SupervisorProperties.Store("children", SupervisorProperties.InitializeSchema.NEVER, 5);
 
         JdbcChildStore store = new StoreDatabase(pool, true, settings).childrenOf(new Owner("cluster", "supervisor"));
 

@@ -7,6 +7,7 @@ import io.github.distributedsupervisor.boot.DistributedSupervisorCustomizer;
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
 import io.github.distributedsupervisor.boot.internal.store.Dialect;
 import io.github.distributedsupervisor.boot.internal.store.LockDirectory;
+import io.github.distributedsupervisor.boot.internal.store.SchemaScript;
 import io.github.distributedsupervisor.internal.group.Group;
 import io.github.distributedsupervisor.internal.group.GroupStore;
 import io.github.distributedsupervisor.internal.store.ClusterDatabase;
@@ -103,21 +104,7 @@ class ModeSettingsTest {
         application
                 .withPropertyValues(properties("store.initialize-schema=never"))
                 .run(context -> assertThat(explanation(context.getStartupFailure()))
-                        .contains("supervisor_member", "store/cluster-h2.sql", "initialize-schema=always"));
-    }
-
-    @Test
-    void missingColumnNamesItsScript() {
-        stores.run(tables -> assertThat(tables).hasNotFailed());
-
-        application
-                .withPropertyValues(properties("cluster.records=database store.initialize-schema=never"))
-                .run(context -> assertThat(explanation(context.getStartupFailure()))
-                        .contains(
-                                "cluster.records",
-                                "no column due_at",
-                                "store/records-h2.sql",
-                                "initialize-schema=always"));
+                        .contains("supervisor_member", "store/schema-h2.sql", "initialize-schema=always"));
     }
 
     @ParameterizedTest
@@ -188,7 +175,7 @@ class ModeSettingsTest {
     @Test
     @Tag("slow")
     void memberWaitsForMigrationsAndReplacedStoreIsRefused() {
-        String scripts = "classpath:" + Dialect.SCRIPTS + "schema-h2.sql,classpath:" + Dialect.H2.script();
+        String scripts = "classpath:" + SchemaScript.of(Dialect.H2).path();
         application
                 .withConfiguration(AutoConfigurations.of(DataSourceInitializationAutoConfiguration.class))
                 .withPropertyValues(properties("store.initialize-schema=never"))
@@ -216,8 +203,10 @@ class ModeSettingsTest {
         new StoreRuntimeHints().registerHints(hints, getClass().getClassLoader());
 
         for (Dialect dialect : Dialect.values()) {
-            assertThat(getClass().getResource("/" + dialect.script())).isNotNull();
-            assertThat(RuntimeHintsPredicates.resource().forResource(dialect.script()))
+            assertThat(getClass().getResource("/" + SchemaScript.of(dialect).path()))
+                    .isNotNull();
+            assertThat(RuntimeHintsPredicates.resource()
+                            .forResource(SchemaScript.of(dialect).path()))
                     .accepts(hints);
         }
     }

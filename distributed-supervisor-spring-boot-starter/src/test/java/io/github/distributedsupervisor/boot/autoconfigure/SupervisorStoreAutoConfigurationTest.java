@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.zaxxer.hikari.HikariDataSource;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
-import io.github.distributedsupervisor.boot.internal.store.ChildStoreSchema;
 import io.github.distributedsupervisor.spi.ChildStore;
 import io.github.distributedsupervisor.spi.StoredChild;
 import java.util.List;
@@ -36,8 +35,7 @@ class SupervisorStoreAutoConfigurationTest {
         runner.withPropertyValues("spring.datasource.url=jdbc:h2:mem:" + UUID.randomUUID())
                 .run(context -> assertThat(context)
                         .hasSingleBean(DistributedSupervisor.class)
-                        .doesNotHaveBean(ChildStores.class)
-                        .doesNotHaveBean(ChildStoreSchema.class));
+                        .doesNotHaveBean(ChildStores.class));
     }
 
     @Test

@@ -14,7 +14,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
-import java.util.stream.Stream;
 import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -142,10 +141,7 @@ class ResetTest {
         String platform = jdbc.execute(
                         (Connection connection) -> connection.getMetaData().getDatabaseProductName())
                 .toLowerCase(Locale.ROOT);
-        return Stream.of("schema", "cluster", "records", "messages", "messages-2")
-                .map(script -> new ClassPathResource(
-                        "io/github/distributedsupervisor/boot/store/" + script + "-" + platform + ".sql"))
-                .toList();
+        return List.of(new ClassPathResource("io/github/distributedsupervisor/boot/store/schema-" + platform + ".sql"));
     }
 
     @Test

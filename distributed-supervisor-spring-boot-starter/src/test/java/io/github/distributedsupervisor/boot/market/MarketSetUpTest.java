@@ -13,6 +13,7 @@ import io.github.distributedsupervisor.boot.internal.events.DurableListeners;
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
 import io.github.distributedsupervisor.boot.internal.store.Dialect;
+import io.github.distributedsupervisor.boot.internal.store.SchemaScript;
 import io.github.distributedsupervisor.internal.state.CapturedState;
 import io.github.distributedsupervisor.test.ChildProbe;
 import io.github.distributedsupervisor.test.SentMessage;
@@ -169,15 +170,15 @@ class MarketSetUpTest {
 
     @Test
     @Tag("slow")
-    void aListenerWithoutItsTableStopsTheStartUntilTheNamedScriptsHaveRun() {
-        assertThatThrownBy(
-                        () -> startAfterScripts("schema", "cluster", "records").close())
+    void aListenerWithoutItsTableStopsTheStartUntilTheNamedScriptHasRun() {
+        assertThatThrownBy(() -> startAfterScripts(
+                                "earlier-scripts/schema", "earlier-scripts/cluster", "earlier-scripts/records")
+                        .close())
                 .hasStackTraceContaining("needs the table 'supervised_message'")
-                .satisfies(failure ->
-                        assertThat(actionOf(failure)).containsSubsequence("messages-h2.sql", "messages-2-h2.sql"));
+                .satisfies(failure -> assertThat(actionOf(failure))
+                        .contains(SchemaScript.of(Dialect.H2).path()));
 
-        try (ConfigurableApplicationContext context =
-                startAfterScripts("schema", "cluster", "records", "messages", "messages-2")) {
+        try (ConfigurableApplicationContext context = startAfterScripts(SchemaScript.FOLDER + "schema")) {
             assertThat(count(context)).containsOnly(1L);
         }
     }
@@ -194,7 +195,7 @@ class MarketSetUpTest {
         properties.add("spring.sql.init.mode=always");
         properties.add("spring.sql.init.schema-locations="
                 + Stream.of(scripts)
-                        .map(script -> "classpath:" + Dialect.SCRIPTS + script + "-h2.sql")
+                        .map(script -> "classpath:" + script + "-h2.sql")
                         .collect(Collectors.joining(",")));
         return start(properties, "short-form");
     }

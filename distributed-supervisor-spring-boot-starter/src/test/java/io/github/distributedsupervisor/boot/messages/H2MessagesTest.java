@@ -89,7 +89,7 @@ class H2MessagesTest extends DurableMessagesContract {
                             .messages()
                             .to("log", "a", Log.class)
                             .note("a message"))
-                    .hasMessageContainingAll("is missing", "messages-h2.sql");
+                    .hasMessageContainingAll("is missing", "schema-h2.sql");
         }
     }
 

@@ -18,38 +18,44 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** Stored data opens whole, and its work goes on: what 0.5.0 has written with {@link EventsFixtureWriter}. */
+/** Stored data opens whole, and its work goes on: what a release has written with {@link EventsFixtureWriter}. */
 class ReleasedEventsTest {
 
     private DistributedSupervisor supervisor;
     private MessageOperations messages;
     private JdbcTemplate sql;
 
-    @Test
-    void entitiesEventsPausesAndCountsOpenWhole() throws Exception {
-        String url = FixtureWriter.newDatabase();
-        ReleasedRowsTest.load("ee0d7997", url);
-        String[] mode = EventsFixtureWriter.mode("v0.6");
-        try (ConfigurableApplicationContext node = FixtureWriter.start(url, FixtureWriter.somePort(), "node-a", mode)) {
+    ScratchDatabase newDatabase() {
+        return ScratchDatabase.h2();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ee0d7997", "96f325e4"})
+    void entitiesEventsPausesAndCountsOpenWhole(String release) throws Exception {
+        Fixture fixture = Fixture.load(release, newDatabase()).onTheSameMachine();
+        sql = fixture.sql;
+        sql.update("DELETE FROM supervised_message WHERE receiver LIKE 'ledger:%'"); // see ReleasedTransactionsTest
+        assertThat(sql.queryForList("SELECT content FROM supervised_message", byte[].class))
+                .filteredOn(content -> content.length > 0 && content[0] == 11)
+                .as("format 11")
+                .hasSize(3);
+        // only a message from before the failover is a suspect, and the clock of the writer was ahead
+        sql.update("UPDATE supervised_message SET due_since = 1 WHERE failure LIKE '%attempt has begun%'");
+        try (ConfigurableApplicationContext node =
+                fixture.start("node-a", EventsFixtureWriter.mode(Fixture.NO_DEFAULTS))) {
             supervisor = node.getBean(DistributedSupervisor.class);
-            sql = node.getBean(JdbcTemplate.class);
-            sql.update("DELETE FROM supervised_message WHERE receiver LIKE 'ledger:%'"); // see ReleasedTransactionsTest
-            assertThat(sql.queryForList("SELECT id FROM supervised_message WHERE SUBSTRING(content, 1, 1) = X'0b'"))
-                    .as("format 11")
-                    .hasSize(3);
-            // only a message from before the failover is a suspect, and the clock of the writer was ahead
-            sql.update("UPDATE supervised_message SET due_since = 1 WHERE failure LIKE '%attempt has begun%'");
-            ReleasedRowsTest.replaceListedNode(supervisor);
             messages = supervisor.operations().messages();
 
             checkDueWork();
             checkAttemptsUnderWay();
             node.getBean(EventsFixtureWriter.Depot.class).release();
             checkFailures();
+            checkCheckedExceptions(release.equals("ee0d7997") ? Status.REFUSED : Status.RETRYING);
             checkCountsContinue();
             checkRepeats();
             checkPauses();
@@ -84,10 +90,20 @@ class ReleasedEventsTest {
     private void checkFailures() {
         awaitFailures(Trouble.NINE_CRASHES, Status.RETRYING, 9, "java.lang.IllegalStateException");
         awaitFailures(Trouble.TEN_CRASHES, Status.DEAD_LETTER, 10, "java.lang.IllegalStateException");
-        awaitFailures(Trouble.CHECKED_EXCEPTION, Status.REFUSED, 1, RowsFixtureWriter.Refused.class.getName());
         awaitFailures(Trouble.RETRY_LATER, Status.RETRYING, 0, "failure 2 in a row since 2100-");
         awaitFailures(Trouble.CONFLICT, Status.RETRYING, 1, "failure 4 in a row since 2100-");
         awaitFailures(Trouble.FATAL_ERROR, Status.RETRYING, 1, "its node has failed 1 of 3 times: ");
+    }
+
+    /** @param ofListener what the release has done after a checked exception of a listener */
+    private void checkCheckedExceptions(Status ofListener) {
+        assertThat(failuresOf(Trouble.CHECKED_EXCEPTION))
+                .allSatisfy(each -> assertThat(each.cause()).startsWith(RowsFixtureWriter.Refused.class.getName()))
+                .allSatisfy(each -> assertThat(each.arguments()).contains("19.90"))
+                .extracting(FailedMessage::receiver, FailedMessage::status, FailedMessage::attempts)
+                .containsExactlyInAnyOrder(
+                        tuple("parcel:" + Trouble.CHECKED_EXCEPTION.number(), Status.REFUSED, 1),
+                        tuple("invoice:events", ofListener, 1));
     }
 
     private void checkCountsContinue() {

@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.boot.released;
 
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -11,26 +12,28 @@ import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.NodePin;
 import io.github.distributedsupervisor.Restart;
 import io.github.distributedsupervisor.RestartIntensity;
+import io.github.distributedsupervisor.boot.internal.store.SchemaScript;
 import io.github.distributedsupervisor.boot.released.RowsFixtureWriter.Wallet;
 import io.github.distributedsupervisor.exception.ChildNotFoundException;
 import io.github.distributedsupervisor.exception.RequestKeyException;
 import io.github.distributedsupervisor.operations.ChildReport;
 import io.github.distributedsupervisor.operations.ChildReport.ScheduleReport;
-import io.github.distributedsupervisor.operations.NodeRole;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.sql.Connection;
-import java.sql.DriverManager;
-import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledFuture;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.FieldSource;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
 
@@ -39,28 +42,145 @@ class ReleasedRowsTest {
 
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 
-    private final String url = FixtureWriter.newDatabase();
-    private final int port = FixtureWriter.somePort();
+    ScratchDatabase newDatabase() {
+        return ScratchDatabase.h2();
+    }
 
+    /** The first two have a store without a list, the third keeps its records in memory, and the others have rows. */
     @ParameterizedTest
-    @ValueSource(strings = {"3d7459f", "f4f6c828", "2260b4f0", "bf1dc271", "129bf865", "ee0d7997"})
+    @FieldSource("io.github.distributedsupervisor.boot.released.ScratchDatabase#RELEASES")
     void rowsOpenWhole(String release) throws Exception {
-        load(release, url);
-        String[] mode = switch (release) {
-            case "3d7459f", "f4f6c828" -> new String[0];
-            case "2260b4f0" -> ClusterFixtureWriter.MODE;
-            case "bf1dc271" -> RowsFixtureWriter.MODE;
-            case "129bf865" -> TransactionsFixtureWriter.mode("v0.4");
-            default -> EventsFixtureWriter.mode("v0.5");
-        };
-        boolean listed = mode.length > 0;
-        try (ConfigurableApplicationContext node = FixtureWriter.start(url, port, "node-a", mode)) {
+        Fixture fixture = Fixture.load(release, newDatabase()).onTheSameMachine();
+
+        checkWhole(release, fixture);
+
+        // what this build has written over them opens too
+        try (ConfigurableApplicationContext node = fixture.start("node-b", settingsOf(release))) {
             DistributedSupervisor supervisor = node.getBean(DistributedSupervisor.class);
-            if (listed) {
-                replaceListedNode(supervisor);
+            checkOrder(supervisor, "required", 1);
+            checkOrder(supervisor, "running", 2);
+        }
+    }
+
+    /** Such nodes leave the column of the due times as it was when they were switched back from rows. */
+    @Test
+    void recordsInMemoryOpenWholeAfterTheirNodesHaveLeft() throws Exception {
+        Fixture fixture = Fixture.load("bf1dc271", newDatabase());
+        fixture.sql.update("UPDATE supervisor_group SET nodes = ''");
+        fixture.sql.update("UPDATE supervised_child SET due_at = ?", Long.MAX_VALUE / 2);
+
+        checkWhole("bf1dc271", fixture);
+    }
+
+    @Test
+    void recordsInMemoryOpenWholeWhenTheirListHasStoppedBeating() throws Exception {
+        Fixture fixture = Fixture.load("2260b4f0", newDatabase());
+        fixture.sql.update("UPDATE supervisor_group SET lease_millis = 300, tolerance_millis = 5000");
+        ScheduledExecutorService oldNode = Executors.newSingleThreadScheduledExecutor();
+        try {
+            ScheduledFuture<?> beats = oldNode.scheduleWithFixedDelay(
+                    () -> fixture.sql.update("UPDATE supervisor_group SET beat = beat + 1"), 0, 100, MILLISECONDS);
+            assertThatThrownBy(() -> fixture.start("node-a").close()).hasStackTraceContaining("still running");
+            assertThat(fixture.sql.queryForList("SELECT address FROM supervisor_member"))
+                    .as("no member has started")
+                    .hasSize(1);
+            beats.cancel(false);
+        } finally {
+            oldNode.shutdown();
+        }
+
+        checkWhole("2260b4f0", fixture);
+    }
+
+    @Test
+    void childrenOfAnotherDatabaseOpenWholeAfterTheCopy() throws Exception {
+        ScratchDatabase other = ScratchDatabase.h2();
+        other.run("earlier-scripts/schema-generic.sql");
+        Fixture.load("f4f6c828", ScratchDatabase.h2())
+                .sql
+                .query("SELECT * FROM supervised_child", (row, number) -> Fixture.valuesOf(row))
+                .forEach(row -> other.sql()
+                        .update("INSERT INTO supervised_child VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)", row.toArray()));
+        Fixture target = newTables();
+        target.start("too-early").close();
+
+        CopyRecipe.copyTable(other.sql(), target.sql, "shop");
+
+        checkWhole("f4f6c828", target);
+    }
+
+    @Test
+    void childrenOfACustomStoreOpenWholeAfterTheCopy() throws Exception {
+        Map<String, byte[]> records = Fixture.load("3d7459f", ScratchDatabase.h2())
+                .sql
+                .query(
+                        "SELECT child_name, content FROM supervised_child",
+                        (row, number) -> Map.entry(row.getString(1), row.getBytes(2)))
+                .stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+        CopyRecipe.OldStore store = new CopyRecipe.OldStore() {
+            @Override
+            public Set<String> names() {
+                return records.keySet();
+            }
+
+            @Override
+            public Map<String, byte[]> load(Collection<String> names) {
+                return names.stream().collect(Collectors.toMap(Function.identity(), records::get));
+            }
+        };
+        Fixture target = newTables();
+
+        CopyRecipe.copyStore(store, target.sql, "shop");
+
+        checkWhole("3d7459f", target);
+    }
+
+    @Test
+    void childrenUnderTheNameWithTheUserOpenOnlyWithThatName() throws Exception {
+        Fixture fixture = Fixture.load("3d7459f", newDatabase());
+        fixture.sql.update("UPDATE supervised_child SET cluster_name = 'shop-ann'");
+
+        assertThatThrownBy(() -> fixture.start("node-a").close())
+                .hasStackTraceContaining("only under other names")
+                .hasStackTraceContaining("'shop-ann'");
+
+        try (ConfigurableApplicationContext node =
+                fixture.start("node-a", "distributed-supervisor.cluster.name=shop")) {
+            assertThat(node.getBean(DistributedSupervisor.class).whereis("running"))
+                    .isEmpty();
+        }
+        try (ConfigurableApplicationContext node =
+                fixture.start("node-a", "distributed-supervisor.cluster.name=shop-ann")) {
+            checkOrder(node.getBean(DistributedSupervisor.class), "running", 2);
+        }
+    }
+
+    private Fixture newTables() throws IOException {
+        ScratchDatabase database = newDatabase();
+        database.run(SchemaScript.FOLDER + "schema-" + database.platform() + ".sql");
+        return Fixture.in(database);
+    }
+
+    private static String[] settingsOf(String release) {
+        return switch (release) {
+            case "3d7459f", "f4f6c828" -> new String[0];
+            case "2260b4f0", "bf1dc271" -> ClusterFixtureWriter.MODE;
+            case "129bf865" -> TransactionsFixtureWriter.mode(Fixture.NO_DEFAULTS);
+            default -> EventsFixtureWriter.mode(Fixture.NO_DEFAULTS);
+        };
+    }
+
+    private static void checkWhole(String release, Fixture fixture) throws Exception {
+        int age = ScratchDatabase.RELEASES.indexOf(release);
+        try (ConfigurableApplicationContext node = fixture.start("node-a", settingsOf(release))) {
+            DistributedSupervisor supervisor = node.getBean(DistributedSupervisor.class);
+            assertThat(fixture.sql.queryForObject("SELECT nodes FROM supervisor_group", String.class))
+                    .startsWith("~rows ");
+            if (age >= 2) {
                 checkAccounts(supervisor);
             }
-            if (listed && !release.equals("2260b4f0")) {
+            if (age >= 3) {
                 checkDueTime(node, supervisor);
                 checkWallets(supervisor);
             }
@@ -68,35 +188,13 @@ class ReleasedRowsTest {
             checkChildrenThatRan(supervisor);
             checkSleepers(supervisor);
             checkQuarantine(supervisor);
-            if (!release.equals("3d7459f")) {
+            if (age >= 1) {
                 checkSchedules(supervisor);
             }
             assertThat(supervisor.whereis("terminated")).isEmpty();
             assertThat(info(supervisor, "required").pin()).isEqualTo(new NodePin("node-b", true));
             assertThat(info(supervisor, "required").node()).isNull();
         }
-        // what this build has written over them opens too
-        try (ConfigurableApplicationContext node = FixtureWriter.start(url, port, "node-b", mode)) {
-            DistributedSupervisor supervisor = node.getBean(DistributedSupervisor.class);
-            checkOrder(supervisor, "required", 1);
-            checkOrder(supervisor, "running", 2);
-        }
-    }
-
-    static void load(String release, String url) throws Exception {
-        try (Connection connection = DriverManager.getConnection(url, "sa", "");
-                Statement statement = connection.createStatement()) {
-            statement.execute(Files.readString(Path.of("src/test/resources/fixtures", release, "rows.sql")));
-        }
-    }
-
-    /** The list still names the process that wrote the rows. */
-    static void replaceListedNode(DistributedSupervisor supervisor) {
-        NodeRole role = supervisor.operations().role().orElseThrow();
-        assertThat(role.kind()).isEqualTo(NodeRole.Kind.STANDBY);
-        assertThat(role.activeNodes()).singleElement().asString().startsWith("127.0.0.1:");
-        assertThat(supervisor.operations().acceptLostNodes()).isOne();
-        await().until(() -> supervisor.operations().role().orElseThrow().kind() == NodeRole.Kind.ACTIVE);
     }
 
     private static void checkAccounts(DistributedSupervisor supervisor) {
@@ -109,11 +207,9 @@ class ReleasedRowsTest {
     /** This build notes the same time for the reminder, so each version finds the rows of the other. */
     private static void checkDueTime(ConfigurableApplicationContext node, DistributedSupervisor supervisor) {
         JdbcTemplate sql = node.getBean(JdbcTemplate.class);
-        assertThat(sql.queryForObject("SELECT nodes FROM supervisor_group", String.class))
-                .startsWith("~rows ");
         String asleep = "SELECT due_at FROM supervised_child WHERE child_name = 'wallet:payer' AND phase = 'PASSIVE'";
         List<Long> due = List.of(TimedFixtureWriter.TRIAL_ENDS.toEpochMilli());
-        assertThat(sql.queryForList(asleep, Long.class)).isEqualTo(due);
+        await().until(() -> sql.queryForList(asleep, Long.class), due::equals);
         assertThat(wallet(supervisor, "payer").add(0)).isEqualTo(107);
         await().until(() -> sql.queryForList(asleep, Long.class), due::equals);
         assertThat(supervisor.operations().child("wallet:payer").orElseThrow().schedules())

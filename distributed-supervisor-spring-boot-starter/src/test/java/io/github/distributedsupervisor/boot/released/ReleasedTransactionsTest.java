@@ -35,18 +35,20 @@ class ReleasedTransactionsTest {
     private MessageOperations messages;
     private JdbcTemplate sql;
 
+    ScratchDatabase newDatabase() {
+        return ScratchDatabase.h2();
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"129bf865", "ee0d7997"})
+    @ValueSource(strings = {"129bf865", "ee0d7997", "96f325e4"})
     void childrenJobAndMessagesOpenWhole(String release) throws Exception {
-        String url = FixtureWriter.newDatabase();
-        ReleasedRowsTest.load(release, url);
-        String[] mode = TransactionsFixtureWriter.mode("v0.6");
-        try (ConfigurableApplicationContext node = FixtureWriter.start(url, FixtureWriter.somePort(), "node-a", mode)) {
+        Fixture fixture = Fixture.load(release, newDatabase()).onTheSameMachine();
+        sql = fixture.sql;
+        sql.update("DELETE FROM supervised_message WHERE receiver NOT LIKE 'ledger:%'"); // see ReleasedEventsTest
+        checkFormats();
+        try (ConfigurableApplicationContext node =
+                fixture.start("node-a", TransactionsFixtureWriter.mode(Fixture.NO_DEFAULTS))) {
             supervisor = node.getBean(DistributedSupervisor.class);
-            sql = node.getBean(JdbcTemplate.class);
-            sql.update("DELETE FROM supervised_message WHERE receiver NOT LIKE 'ledger:%'"); // see ReleasedEventsTest
-            checkFormats();
-            ReleasedRowsTest.replaceListedNode(supervisor);
             messages = supervisor.operations().messages();
 
             checkDueMessages();
@@ -63,7 +65,7 @@ class ReleasedTransactionsTest {
         }
     }
 
-    /** The node is still a standby, so these are the bytes of the release. */
+    /** No node has started yet, so these are the bytes of the release. */
     private void checkFormats() {
         String records = "SELECT content FROM supervised_child WHERE child_type = 'ledger' OR child_name = ?";
         assertThat(sql.queryForList(records, byte[].class, JOB)).hasSize(4).allMatch(content -> content[0] == 9);

@@ -105,7 +105,7 @@ public final class HazelcastConfigs {
         return cluster.members().stream().allMatch(HazelcastConfigs::isLoopback) ? portsFrom(cluster) : 1;
     }
 
-    private static int portsFrom(Cluster cluster) {
+    static int portsFrom(Cluster cluster) {
         return Math.min(PORTS, Cluster.LAST_PORT - cluster.port() + 1);
     }
 

@@ -41,7 +41,7 @@ public final class TlsProbe {
     }
 
     /** Leaves out what is no single host, such as a range of addresses. */
-    private static Stream<InetSocketAddress> resolve(String member, int usualPort, int ports) {
+    static Stream<InetSocketAddress> resolve(String member, int usualPort, int ports) {
         try {
             URI uri = new URI("//" + member).parseServerAuthority();
             int first = uri.getPort() < 0 ? usualPort : uri.getPort();
@@ -55,13 +55,21 @@ public final class TlsProbe {
     }
 
     private static boolean usesTls(InetSocketAddress address) {
+        return greet(address).filter(peer -> peer.answer().equals("TLS")).isPresent();
+    }
+
+    /** What has answered at an address, and the address of this machine from which it was reached. */
+    record Greeted(InetSocketAddress address, InetAddress from, String answer) {}
+
+    static Optional<Greeted> greet(InetSocketAddress address) {
         try (Socket socket = new Socket()) {
             socket.connect(address, TIMEOUT_MILLIS);
             socket.setSoTimeout(TIMEOUT_MILLIS);
             socket.getOutputStream().write(GREETING_OF_A_MEMBER);
-            return new String(socket.getInputStream().readNBytes(3), StandardCharsets.US_ASCII).equals("TLS");
+            String answer = new String(socket.getInputStream().readNBytes(3), StandardCharsets.US_ASCII);
+            return Optional.of(new Greeted(address, socket.getLocalAddress(), answer));
         } catch (IOException e) {
-            return false;
+            return Optional.empty();
         }
     }
 }

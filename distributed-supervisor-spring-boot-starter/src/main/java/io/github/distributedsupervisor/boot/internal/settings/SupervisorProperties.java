@@ -244,22 +244,15 @@ public record SupervisorProperties(
      * The tables and connections of the database set-up. They are the same for all supervisors of the application and
      * on all nodes.
      *
-     * @param table Name of the table, with its schema if needed.
-     * @param initializeSchema Databases in which the table is created: 'embedded' for embedded databases only,
-     *     'always', or 'never'. cluster.type=database implies 'always' on H2.
-     * @param schema Script that creates the table.
-     * @param platform Platform to use in the name of the script, by default the one of the database.
+     * @param table Name of the table of the children, with its schema if needed. The other tables lie in the same schema.
+     * @param initializeSchema Databases in which missing tables, columns and indexes are created: 'always', 'embedded'
+     *     for embedded databases only, or 'never'. By default, in each database that neither Flyway nor Liquibase manages.
      * @param maxConnections Most connections that one node has on the database server for all its supervisors, beside
      *     the application's pool. At least 2. An idle node keeps one.
      */
     public record Store(
             @DefaultValue("supervised_child") String table,
-            @DefaultValue("embedded") InitializeSchema initializeSchema,
-
-            @DefaultValue("classpath:io/github/distributedsupervisor/boot/store/schema-@@platform@@.sql")
-            String schema,
-
-            @Nullable String platform,
+            @Nullable InitializeSchema initializeSchema,
             @DefaultValue("5") int maxConnections) {
 
         private static final Pattern TABLE =
@@ -277,15 +270,15 @@ public record SupervisorProperties(
     }
 
     /**
-     * When the table is created. Has the same values as Spring Boot's {@code DatabaseInitializationMode}, which is
+     * When the tables are created. Has the same values as Spring Boot's {@code DatabaseInitializationMode}, which is
      * missing in applications without a database.
      */
     public enum InitializeSchema {
-        /** At each start, if it does not exist. */
+        /** At each start, if they are missing. */
         ALWAYS,
         /** Only in an embedded database. */
         EMBEDDED,
-        /** Never; the application must create it. */
+        /** Never; the application must create them. */
         NEVER
     }
 

@@ -2,8 +2,6 @@ package io.github.distributedsupervisor.boot.internal.store;
 
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
@@ -13,9 +11,6 @@ public enum Dialect {
     /** Also MariaDB. Its column has no time zone, and the sessions of two nodes may have different ones. */
     MYSQL("UTC_TIMESTAMP(3)"),
     H2("CURRENT_TIMESTAMP");
-
-    /** The folder of the scripts on the class path. */
-    public static final String SCRIPTS = "io/github/distributedsupervisor/boot/store/";
 
     private final String now;
 
@@ -31,39 +26,6 @@ public enum Dialect {
             case "H2" -> Optional.of(H2);
             default -> Optional.empty();
         };
-    }
-
-    /** The script on the class path that creates the tables of the mode. */
-    public String script() {
-        return SCRIPTS + "cluster-" + name().toLowerCase(Locale.ROOT) + ".sql";
-    }
-
-    /** The script that lets the rows own the children. */
-    public String recordsScript() {
-        return script().replace("cluster-", "records-");
-    }
-
-    /** The script that creates the table of durable messages.  */
-    public String messagesScript() {
-        return script().replace("cluster-", "messages-");
-    }
-
-    /** That script, and what has been added to the table since. Messages work without the additions. */
-    List<String> messagesScripts() {
-        return switch (this) {
-            case POSTGRESQL -> List.of(messagesScript(), messagesAddition(2), messagesAddition(3));
-            case MYSQL -> List.of(messagesScript(), messagesAddition(3));
-            case H2 -> List.of(messagesScript(), messagesAddition(2));
-        };
-    }
-
-    /** Returns the script with the index for the delayed messages of a receiver. */
-    String awaitedIndexScript() {
-        return this == MYSQL ? messagesScript() : messagesAddition(2);
-    }
-
-    private String messagesAddition(int number) {
-        return script().replace("cluster-", "messages-" + number + "-");
     }
 
     TransactionDialect transactions() {

@@ -20,12 +20,12 @@ final class IndexHints {
     static final Index DUE =
             Index.needed("supervised_message_due", "", "cluster_name", "supervisor_name", "due_at", "receiver", "id");
 
-    /** The optional index of {@code messages-3-mysql.sql}. */
+    /** An optional index on MySQL. */
     static final Index READY = Index.needed(
             "supervised_message_ready", "", "cluster_name", "supervisor_name", "due_at", "retry_at", "receiver", "id");
 
-    /** The optional index of {@code messages-3-postgresql.sql}. */
-    private static final Index UNTRIED = Index.needed(
+    /** An optional index on PostgreSQL. */
+    static final Index UNTRIED = Index.needed(
             "supervised_message_untried",
             "due_at = 0 AND failure IS NULL",
             "cluster_name",

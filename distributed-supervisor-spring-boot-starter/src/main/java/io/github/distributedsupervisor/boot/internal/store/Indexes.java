@@ -1,12 +1,11 @@
 package io.github.distributedsupervisor.boot.internal.store;
 
-import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties.InitializeSchema;
 import io.github.distributedsupervisor.internal.support.LogText;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import javax.sql.DataSource;
 import org.slf4j.Logger;
 import org.springframework.core.NestedExceptionUtils;
@@ -14,32 +13,35 @@ import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
- * Checks the indexes of the database mode at each start, because a script or a restore can fail after it has made the
- * columns. Creates the missing ones if the properties allow it, and warns of the rest. The start never fails here.
+ * Checks the indexes at each start, because a script or a restore can fail after it has made the columns. Creates the
+ * missing ones if that is allowed, and warns of the rest. The start never fails here.
  */
-public final class Indexes {
+final class Indexes {
 
     private static final Logger LOGGER = LogText.logger(Indexes.class);
+
+    /** An index of so few messages is built before a sender notices the lock. */
+    private static final int FEW_MESSAGES = 10_000;
 
     private final DataSource dataSource;
     private final Dialect dialect;
     private final Tables tables;
+    private final BooleanSupplier mayCreate;
 
-    public Indexes(DataSource dataSource, Statements statements, Tables tables) {
+    Indexes(DataSource dataSource, Dialect dialect, Tables tables, BooleanSupplier mayCreate) {
         this.dataSource = dataSource;
-        this.dialect = Objects.requireNonNull(statements.dialect());
+        this.dialect = dialect;
         this.tables = tables;
+        this.mayCreate = mayCreate;
     }
 
-    /** The tables must exist. */
-    public void check(InitializeSchema mode) {
+    /** The tables must exist, except that of the messages. */
+    void check() {
         try {
-            checkKey(tables.child(), RowSaves.KEY);
+            checkKey(tables.child(), "cluster_name, supervisor_name, child_name");
             checkKey(tables.group(), "cluster_name, supervisor_name");
             checkKey(tables.member(), "cluster_name, process_id");
-
-            boolean create = ClusterSchema.mayCreate(dataSource, mode);
-            needed().forEach(index -> checkIndex(index, create));
+            needed().forEach(this::checkIndex);
         } catch (DataAccessException e) {
             LOGGER.warn(
                     "The indexes of the supervisor's tables cannot be checked: {}",
@@ -47,7 +49,57 @@ public final class Indexes {
         }
     }
 
-    /** Those of the scripts {@code records-*.sql}. */
+    /** Messages work without these indexes, so no sender has to wait while one is built on a large table. */
+    void completeMessages() {
+        try {
+            List<Index> present = indexesOf(tables.message());
+            List<Index> missing = ofMessages().stream()
+                    .filter(index -> !anyServes(present, index)
+                            && namesakeIn(present, index).isEmpty())
+                    .toList();
+            if (!missing.isEmpty() && mayCreate.getAsBoolean() && hasFewMessages()) {
+                for (Index index : missing) {
+                    Ddl.run(dataSource, dialect, creationOf(index, tables.message(), ""));
+                }
+            }
+        } catch (DataAccessException | SQLException e) {
+            LOGGER.debug("Cannot complete the indexes of the table '{}'", tables.message(), e);
+        }
+    }
+
+    private boolean hasFewMessages() {
+        String sql = "SELECT id FROM " + tables.message() + dialect.limit(FEW_MESSAGES);
+        return new JdbcTemplate(dataSource).queryForList(sql, Long.class).size() < FEW_MESSAGES;
+    }
+
+    /** Those that the scripts create apart from the table, or that the table of an earlier release lacks. */
+    private List<Index> ofMessages() {
+        String due = "supervised_message_due";
+        String awaited = "supervised_message_awaited";
+        return switch (dialect) {
+            case POSTGRESQL ->
+                List.of(
+                        Index.needed(due, "due_at = 0", "cluster_name", "supervisor_name", "receiver", "id"),
+                        Index.needed(
+                                "supervised_message_delayed",
+                                "due_at > 0",
+                                "cluster_name",
+                                "supervisor_name",
+                                "due_at"),
+                        Index.needed(
+                                "supervised_message_failed",
+                                "failure IS NOT NULL",
+                                "cluster_name",
+                                "supervisor_name",
+                                "retry_at"),
+                        Index.needed(awaited, "due_at > 0", "receiver"),
+                        IndexHints.UNTRIED);
+            case MYSQL -> List.of(IndexHints.READY);
+            case H2 -> List.of(IndexHints.DUE, Index.needed(awaited, "", "receiver", "due_at"));
+        };
+    }
+
+    /** Those of the children's table in the scripts. */
     private List<Index> needed() {
         String due = tables.childWithoutSchema() + "_due";
         if (dialect != Dialect.POSTGRESQL) {
@@ -80,7 +132,7 @@ public final class Indexes {
         }
     }
 
-    private void checkIndex(Index needed, boolean create) {
+    private void checkIndex(Index needed) {
         List<Index> present = indexesOf(tables.child());
         if (anyServes(present, needed)) {
             return;
@@ -89,13 +141,15 @@ public final class Indexes {
         // an administrator has made or switched off any other; only a failed build on PostgreSQL leaves rubbish
         boolean replaceable = namesake.isEmpty()
                 || (dialect == Dialect.POSTGRESQL && !namesake.get().usable());
-        if (!create || !replaceable) {
+        if (!replaceable || !mayCreate.getAsBoolean()) {
             warn(needed, namesake, "");
             return;
         }
         LOGGER.info("Creating the missing index {} of the table '{}'", needed.name(), tables.child());
         try {
-            run(statementsFor(needed, namesake.isPresent(), ""));
+            for (String statement : statementsFor(needed, namesake.isPresent(), "")) {
+                Ddl.run(dataSource, dialect, statement);
+            }
         } catch (SQLException e) {
             List<Index> now = indexesOf(tables.child()); // another node may have been faster
             if (!anyServes(now, needed)) {
@@ -129,47 +183,23 @@ public final class Indexes {
                                 needed, namesake.isPresent(), dialect == Dialect.POSTGRESQL ? "CONCURRENTLY " : "")));
     }
 
-    /** On MySQL, {@code CREATE INDEX} needs another right than the script does. */
     private List<String> statementsFor(Index needed, boolean dropFirst, String manner) {
-        String alter = "ALTER TABLE " + tables.child();
         List<String> all = new ArrayList<>();
         if (dropFirst) {
             all.add(
                     dialect == Dialect.MYSQL
-                            ? alter + " DROP INDEX " + needed.name()
+                            ? "ALTER TABLE " + tables.child() + " DROP INDEX " + needed.name()
                             : "DROP INDEX " + manner + tables.prefix() + needed.name());
         }
-        all.add((dialect == Dialect.MYSQL
-                        ? alter + " ADD INDEX " + needed.name()
-                        : "CREATE INDEX " + manner + needed.name() + " ON " + tables.child())
-                + needed.definition());
+        all.add(creationOf(needed, tables.child(), manner));
         return all;
     }
 
-    /** Waits only briefly for locks, because the saves of all nodes would queue behind the statement. */
-    private void run(List<String> statements) throws SQLException {
-        Link link = new Link(dataSource.getConnection(), true, dialect);
-        try {
-            link.limitAnswers(0);
-            for (String statement : statements) {
-                if (dialect == Dialect.POSTGRESQL) {
-                    runOnPostgres(link, statement);
-                } else {
-                    link.execute(statement);
-                }
-            }
-        } finally {
-            link.close();
-        }
-    }
-
-    private static void runOnPostgres(Link link, String statement) throws SQLException {
-        try {
-            link.execute(
-                    "BEGIN; SET LOCAL lock_timeout = '" + Statements.LOCK_SECONDS + "s'; " + statement + "; COMMIT");
-        } catch (SQLException e) {
-            link.execute("ROLLBACK");
-            throw e;
-        }
+    /** On MySQL, {@code CREATE INDEX} needs another right than the script does. */
+    private String creationOf(Index index, String table, String manner) {
+        return (dialect == Dialect.MYSQL
+                        ? "ALTER TABLE " + table + " ADD INDEX " + index.name()
+                        : "CREATE INDEX " + manner + index.name() + " ON " + table)
+                + index.definition();
     }
 }

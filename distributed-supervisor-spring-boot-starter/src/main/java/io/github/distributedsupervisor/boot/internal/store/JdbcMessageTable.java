@@ -210,9 +210,9 @@ public final class JdbcMessageTable implements MessageTable {
                 : names(purpose, sql + "= 0", values);
         if (alsoDelayed && StoreConnections.millisSince(began) > SLOW_LOOKUP_MILLIS && !advisedIndex.getAndSet(true)) {
             LOGGER.info(
-                    "It was slow to look for delayed messages to children that expire. If the table '{}' lacks the index for that, create it{}",
+                    "It was slow to look for delayed messages to children that expire. If the table '{}' lacks the index for that, copy supervised_message_awaited from the script {} in the starter's jar",
                     table,
-                    ClusterSchema.howToRun(dialect.awaitedIndexScript(), true));
+                    SchemaScript.of(dialect).path());
         }
         return found;
     }

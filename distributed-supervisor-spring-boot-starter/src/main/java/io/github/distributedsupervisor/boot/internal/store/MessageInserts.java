@@ -148,7 +148,7 @@ public final class MessageInserts {
         return isDenied(cause)
                 ? new SupervisorException(
                         nothingSent(message) + ", because the table '" + table + "' is missing, or may not be written. "
-                                + ClusterSchema.howToCreateMessages(dialect, false),
+                                + SchemaScript.of(dialect).howToRun(),
                         cause)
                 : otherwise;
     }

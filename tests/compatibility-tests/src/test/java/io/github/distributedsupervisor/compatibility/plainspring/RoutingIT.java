@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.aspectj.lang.ProceedingJoinPoint;
 import org.aspectj.lang.annotation.Around;
@@ -86,11 +85,9 @@ class RoutingIT {
         replica.sql.execute(
                 "create table item (id varchar(99), code varchar(99), tenant varchar(99), version bigint, points int)");
         copy = main.twin();
-        Stream.of("schema", "records", "messages")
-                .forEach(part -> new ResourceDatabasePopulator(
-                                new ClassPathResource("io/github/distributedsupervisor/boot/store/" + part + "-"
-                                        + Database.platform() + ".sql"))
-                        .execute(copy.sql.getDataSource()));
+        new ResourceDatabasePopulator(new ClassPathResource(
+                        "io/github/distributedsupervisor/boot/store/schema-" + Database.platform() + ".sql"))
+                .execute(copy.sql.getDataSource());
         office = new Office(main, context -> {
             context.registerBean("dataSource", DataSource.class, () -> routing(main));
             context.registerBean("billing", Billing.class);
