@@ -2,7 +2,6 @@ package io.github.distributedsupervisor;
 
 import io.github.distributedsupervisor.exception.MessageTooLargeException;
 import io.github.distributedsupervisor.exception.SupervisorException;
-import io.github.distributedsupervisor.spi.ChildStore;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -134,7 +133,7 @@ public interface ChildContext {
 
     /**
      * Runs {@link Child#onSchedule} once, after some time. Unlike a {@linkplain #schedule timer}, a reminder belongs to
-     * the name of this child: it survives restarts and moves and, with a {@link ChildStore}, a stop of all nodes. It
+     * the name of this child: it survives restarts and moves and, with a database, a stop of all nodes. It
      * also wakes a sleeping child.
      *
      * <p>Call this only from the child's own methods and timers. It blocks until the cluster has saved the reminder, at
@@ -185,8 +184,8 @@ public interface ChildContext {
      * Captures the state now and saves it in the cluster, so that it survives a crash of this child or of its node.
      * Call this only from the child's own methods and timers.
      *
-     * <p>It blocks until the members that keep backups have the state, at most 30 seconds. With a {@link ChildStore} it
-     * also waits for the store, but only for a short time: if the store is slow or does not answer, the state is saved
+     * <p>It blocks until the members that keep backups have the state, at most 30 seconds. With a database it
+     * also waits for the row, but only for a short time: if the database is slow or does not answer, the state is saved
      * there later.
      *
      * @return where the state is saved now
@@ -241,12 +240,12 @@ public interface ChildContext {
     /** Where a state was saved by {@link #checkpoint}. */
     enum Checkpoint {
         /**
-         * In the memory of several nodes, but not in the {@link ChildStore}, because there is none or it does not
-         * answer. The state survives the death of a node, but is lost when all nodes stop. When the store answers
+         * In the memory of several nodes, but not in the database, because there is none or it does not
+         * answer. The state survives the death of a node, but is lost when all nodes stop. When the database answers
          * again, the state is saved there automatically.
          */
         IN_CLUSTER,
-        /** In the store as well. The state survives even when all nodes stop. */
+        /** In the database as well. The state survives even when all nodes stop. */
         STORED;
 
         /**

@@ -12,11 +12,11 @@ import io.github.distributedsupervisor.internal.codec.DefaultCodec;
 import io.github.distributedsupervisor.internal.node.NodePlan;
 import io.github.distributedsupervisor.internal.node.SupervisorAssembly;
 import io.github.distributedsupervisor.internal.store.ClusterDatabase;
+import io.github.distributedsupervisor.internal.store.DatabaseOfBuilder;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.transactions.ChildClass;
 import io.github.distributedsupervisor.spi.ChildFactory;
-import io.github.distributedsupervisor.spi.ChildStore;
 import io.github.distributedsupervisor.spi.ContextPropagator;
 import io.github.distributedsupervisor.spi.ExceptionForm;
 import io.github.distributedsupervisor.spi.MessageCodec;
@@ -48,6 +48,10 @@ public final class DistributedSupervisorBuilder extends SupervisorTuning<Distrib
     /** The default name of a supervisor. */
     public static final String DEFAULT_NAME = "default";
 
+    static {
+        DatabaseOfBuilder.setWith((builder, database) -> builder.database = database);
+    }
+
     private final HazelcastInstance hazelcast;
     private String name = DEFAULT_NAME;
     private @Nullable String nodeName;
@@ -64,7 +68,7 @@ public final class DistributedSupervisorBuilder extends SupervisorTuning<Distrib
     private @Nullable Supplier<Optional<String>> bottleneck;
     private ClassLoader classLoader = DistributedSupervisorBuilder.class.getClassLoader();
     private NodeMonitoring nodeMonitoring = NodeMonitoring.EVERY_NODE;
-    private @Nullable ChildStore store;
+    private @Nullable ClusterDatabase database;
     private boolean joinLater;
 
     DistributedSupervisorBuilder(HazelcastInstance hazelcast) {
@@ -297,18 +301,6 @@ public final class DistributedSupervisorBuilder extends SupervisorTuning<Distrib
     }
 
     /**
-     * Sets a store for the records of the children and their states, so that they survive when all nodes stop. When
-     * nodes start again, they restore the children from it. All nodes must use the same store.
-     *
-     * @param newStore the store; null, the default, for none
-     * @return this
-     */
-    public DistributedSupervisorBuilder store(@Nullable ChildStore newStore) {
-        this.store = newStore;
-        return this;
-    }
-
-    /**
      * Lets this node accept children only after a call of {@link DistributedSupervisor#join}. Until then the supervisor
      * can only use children on other nodes.
      *
@@ -330,14 +322,14 @@ public final class DistributedSupervisorBuilder extends SupervisorTuning<Distrib
      */
     public DistributedSupervisor build() {
         MessageCodec messageCodec = codec != null ? codec : new DefaultCodec(classLoader, messagePackages);
-        Settings settings = store instanceof ClusterDatabase database ? settingsWith(database) : settings();
+        Settings settings = database != null ? settingsWith(database) : settings();
         CallRules calls = CallRules.of(
                 answers,
                 DerivedContext.combine(propagators, derived),
                 new ExceptionClasses(classLoader, messagePackages, exceptionForms),
                 messageCodec,
                 settings.sizeLimits(),
-                OnceRules.of(maxReceiptsSize, settings, store != null));
+                OnceRules.of(maxReceiptsSize, settings, database != null));
         DistributedSupervisor supervisor = SupervisorAssembly.assemble(new NodePlan(
                 hazelcast,
                 name,
@@ -349,7 +341,7 @@ public final class DistributedSupervisorBuilder extends SupervisorTuning<Distrib
                 observer,
                 messageCodec,
                 classLoader,
-                store,
+                database,
                 settings,
                 calls,
                 bottleneck));

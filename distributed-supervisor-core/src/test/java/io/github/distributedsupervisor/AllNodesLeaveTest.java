@@ -25,8 +25,8 @@ class AllNodesLeaveTest {
 
     private static final int FEW = 10;
 
-    private final MemoryStore store = new MemoryStore();
-    private final TestCluster cluster = TestCluster.of(3, builder -> builder.store(store));
+    private final TestDatabase database = new TestDatabase();
+    private final TestCluster cluster = TestCluster.of(3, database::serve);
     private final Queue<String> warnings = new ConcurrentLinkedQueue<>();
     private final Logger root = (Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME);
     private final AppenderBase<ILoggingEvent> appender = new AppenderBase<>() {
@@ -67,6 +67,6 @@ class AllNodesLeaveTest {
 
         assertThat(warnings).hasSizeLessThan(FEW);
         assertThat(took).hasSize(3).allMatch(each -> each.compareTo(LONGEST) < 0);
-        assertThat(store.children).hasSize(30);
+        assertThat(database.children).hasSize(30);
     }
 }

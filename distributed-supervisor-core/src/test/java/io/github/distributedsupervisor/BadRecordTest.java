@@ -31,7 +31,7 @@ class BadRecordTest {
     private static final String BAD = "counter-3";
     private static final int CHILDREN = 12;
 
-    private final MemoryStore store = new MemoryStore();
+    private final TestDatabase database = new TestDatabase();
     private StoredChild intact;
     private TestCluster cluster;
 
@@ -82,14 +82,14 @@ class BadRecordTest {
     }
 
     private void startWithUnreadableRow() {
-        cluster = TestCluster.of(2, builder -> builder.store(store));
+        cluster = TestCluster.of(2, database::serve);
         cluster.startCounters(CHILDREN);
         cluster.nodes.forEach(node -> node.hazelcast().getLifecycleService().terminate());
         cluster.close();
-        intact = store.children.get(BAD);
-        store.children.put(BAD, damaged(intact));
+        intact = database.children.get(BAD);
+        database.children.put(BAD, damaged(intact));
 
-        cluster = TestCluster.of(2, builder -> builder.store(store));
+        cluster = TestCluster.of(2, database::serve);
     }
 
     private static StoredChild damaged(StoredChild row) {
@@ -142,7 +142,7 @@ class BadRecordTest {
 
         assertOthersWork();
         assertShownAndRefused();
-        assertThat(store.children.get(BAD).content()).containsExactly(1, 0, 0);
+        assertThat(database.children.get(BAD).content()).containsExactly(1, 0, 0);
     }
 
     @Test
@@ -150,7 +150,7 @@ class BadRecordTest {
         startWithUnreadableRow();
         assertOthersWork();
 
-        store.children.put(BAD, intact);
+        database.children.put(BAD, intact);
 
         await().until(() -> cluster.children().get(BAD).status() == ChildStatus.RUNNING);
     }
@@ -160,7 +160,7 @@ class BadRecordTest {
         startWithUnreadableRow();
         assertOthersWork();
 
-        store.children.remove(BAD);
+        database.children.remove(BAD);
 
         await().until(() -> cluster.first().whereis(BAD).isEmpty());
         cluster.first().startChild(ChildSpec.of(CounterChild.class).name(BAD));
@@ -168,7 +168,7 @@ class BadRecordTest {
 
     @Test
     void otherChildrenStartWhenOneRowCannotLoad() {
-        store.unloadable = BAD;
+        database.unloadable = BAD;
         startWithUnreadableRow();
 
         assertOthersWork();
@@ -177,12 +177,12 @@ class BadRecordTest {
 
     @Test
     void otherChildStartsWhenLoadingOneRowHangs() {
-        cluster = TestCluster.of(1, builder -> builder.store(store));
+        cluster = TestCluster.of(1, database::serve);
         cluster.startCounters(2);
         cluster.killAll();
-        store.locked = "counter-0";
+        database.locked = "counter-0";
 
-        cluster = TestCluster.of(1, builder -> builder.store(store));
+        cluster = TestCluster.of(1, database::serve);
 
         await().untilAsserted(() -> assertThat(cluster.children().values())
                 .extracting(ChildInfo::status)

@@ -18,6 +18,8 @@ class CanaryTest {
     private final AtomicInteger nextVersion = new AtomicInteger(2);
     private final AtomicInteger startsOnOldNode = new AtomicInteger();
 
+    private final TestDatabase database = new TestDatabase();
+
     @SupervisedEntity(value = "canary", transactional = false)
     static final class Counter extends EntityChild<Integer> {
 
@@ -43,7 +45,7 @@ class CanaryTest {
     private DistributedSupervisorBuilder configure(DistributedSupervisorBuilder builder) {
         int version = nextVersion.getAndDecrement();
         Duration soon = Duration.ofMillis(5);
-        return builder.store(new MemoryStore())
+        return database.serve(builder)
                 .restartBackOff(new RestartBackOff(soon, 1, soon, 0, Duration.ofMinutes(1)))
                 .childType("canary", arguments -> {
                     startsOnOldNode.addAndGet(version == 1 ? 1 : 0);

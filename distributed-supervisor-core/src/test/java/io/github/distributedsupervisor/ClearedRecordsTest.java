@@ -49,7 +49,7 @@ class ClearedRecordsTest {
     @Test
     void idleChildrenComeBackFromTheStore() {
         cluster.close();
-        cluster = TestCluster.of(2, builder -> builder.store(new MemoryStore()));
+        cluster = SetUp.DATABASE.start(2);
         DistributedSupervisor first = cluster.first();
         ChildSpec spec = ChildSpec.of(LedgerChild.class);
         NAMES.forEach(name -> first.startChild(spec.name(name).passivateAfter(Duration.ofMillis(300))));

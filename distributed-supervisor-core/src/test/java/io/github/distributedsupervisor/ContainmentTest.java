@@ -40,12 +40,14 @@ class ContainmentTest {
                 "a row of the store that cannot be read",
                 "its name is refused and shown with the reason",
                 Setting::addUnloadableRow),
-        STORE_FAILS(
-                "a store that refuses", "its records are saved later; new starts fail", on -> on.store.failing = true),
-        STORE_HANGS(
+        DATABASE_FAILS(
+                "a store that refuses",
+                "its records are saved later; new starts fail",
+                on -> on.database.failing = true),
+        DATABASE_HANGS(
                 "a store that does not return",
                 "its records are saved later; new starts fail",
-                on -> on.store.gate = new CountDownLatch(1)),
+                on -> on.database.gate = new CountDownLatch(1)),
         LISTENER("a listener that does not return", "it misses events", on -> {}),
         START("an `onStart` that does not return", "that child waits", on -> on.hang(MischievousChild.HANGING_STARTS)),
         MESSAGE("a message that is handled for ever", "its callers time out", on -> on.cast("block")),
@@ -69,7 +71,7 @@ class ContainmentTest {
         }
 
         boolean keepsNewChildrenOut() {
-            return this == STORE_FAILS || this == STORE_HANGS;
+            return this == DATABASE_FAILS || this == DATABASE_HANGS;
         }
 
         @Override
@@ -81,7 +83,7 @@ class ContainmentTest {
     /** A cluster with one of these faults. */
     private static final class Setting implements AutoCloseable {
 
-        final MemoryStore store = new MemoryStore();
+        final TestDatabase database = new TestDatabase();
         private final CountDownLatch end = new CountDownLatch(1);
         private AutoCloseable foreign = () -> {};
         private final ExecutorService threads = Executors.newCachedThreadPool();
@@ -101,7 +103,9 @@ class ContainmentTest {
                         }
                     });
                 }
-                return neighbour == Neighbour.ROW || neighbour.keepsNewChildrenOut() ? builder.store(store) : builder;
+                return neighbour == Neighbour.ROW || neighbour.keepsNewChildrenOut()
+                        ? database.serve(builder)
+                        : builder;
             });
             long wrong = neighbour == Neighbour.CLOCK ? Duration.ofHours(5).toMillis() : 0;
             for (int i = 0; i < 4; i++) {
@@ -163,8 +167,8 @@ class ContainmentTest {
 
         /** A node finds this row when it takes over partitions and looks for rows without a record. */
         void addUnloadableRow() {
-            store.unloadable = BAD;
-            store.children.put(BAD, new StoredChild(BAD, "counter", "RUNNING", false, 1, 1, new byte[0]));
+            database.unloadable = BAD;
+            database.children.put(BAD, new StoredChild(BAD, "counter", "RUNNING", false, 1, 1, new byte[0]));
         }
 
         void joinForeign() {
@@ -179,7 +183,7 @@ class ContainmentTest {
         public void close() throws Exception {
             end.countDown();
             threads.shutdown();
-            store.gate.countDown();
+            database.gate.countDown();
             MischievousChild.forget();
             foreign.close();
             cluster.close();

@@ -26,6 +26,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.slf4j.LoggerFactory;
 
 @Tag("slow")
@@ -33,9 +35,10 @@ class CrashedNodeTest {
 
     private static final int COUNT = 60;
 
-    @Test
-    void childrenRestartElsewhereWithHigherIncarnation() {
-        try (TestCluster cluster = TestCluster.of(3)) {
+    @ParameterizedTest
+    @EnumSource
+    void childrenRestartElsewhereWithHigherIncarnation(SetUp setUp) {
+        try (TestCluster cluster = setUp.start(3)) {
             cluster.startCounters(COUNT);
             await().until(cluster::settledWherePlaced);
             TestCluster.Node crashed = cluster.nodes.remove(1);
@@ -51,9 +54,10 @@ class CrashedNodeTest {
         }
     }
 
-    @Test
-    void whereisFindsChildrenBeforeCrashIsDetected() {
-        try (TestCluster cluster = TestCluster.of(3)) {
+    @ParameterizedTest
+    @EnumSource
+    void whereisFindsChildrenBeforeCrashIsDetected(SetUp setUp) {
+        try (TestCluster cluster = setUp.start(3)) {
             cluster.startCounters(COUNT);
             await().until(cluster::settledWherePlaced);
             cluster.nodes.remove(1).crash();
@@ -177,9 +181,10 @@ class CrashedNodeTest {
         }
     }
 
-    @Test
-    void temporaryChildrenAreNotRestarted() {
-        try (TestCluster cluster = TestCluster.of(2)) {
+    @ParameterizedTest
+    @EnumSource
+    void temporaryChildrenAreNotRestarted(SetUp setUp) {
+        try (TestCluster cluster = setUp.start(2)) {
             for (int i = 0; i < COUNT; i++) {
                 cluster.first()
                         .startChild(ChildSpec.of(CounterChild.class)
@@ -224,9 +229,10 @@ class CrashedNodeTest {
         }
     }
 
-    @Test
-    void openCallsFailWithOutcomeUnknown() {
-        try (TestCluster cluster = TestCluster.of(2)) {
+    @ParameterizedTest
+    @EnumSource
+    void openCallsFailWithOutcomeUnknown(SetUp setUp) {
+        try (TestCluster cluster = setUp.start(2)) {
             TestCluster.Node other = cluster.nodes.get(1);
             String name = TestCluster.nameWhere("sleeper-", other.supervisor()::isMine);
             SleepingChild.entered = new CountDownLatch(1);
@@ -239,9 +245,10 @@ class CrashedNodeTest {
         }
     }
 
-    @Test
-    void childrenRestartWhileMigrationsArePaused() {
-        try (TestCluster cluster = TestCluster.of(3)) {
+    @ParameterizedTest
+    @EnumSource
+    void childrenRestartWhileMigrationsArePaused(SetUp setUp) {
+        try (TestCluster cluster = setUp.start(3)) {
             cluster.startCounters(COUNT);
             await().until(cluster::settledWherePlaced);
             // Hazelcast does this itself when a member dies during a migration

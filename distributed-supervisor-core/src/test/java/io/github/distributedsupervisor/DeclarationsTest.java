@@ -24,10 +24,10 @@ class DeclarationsTest {
     private static final String JOB = "once-per-cluster:report";
 
     private final AtomicInteger runs = new AtomicInteger();
-    private final MemoryStore store = new MemoryStore();
+    private final TestDatabase database = new TestDatabase();
     private final LogLines log = new LogLines();
     private ChildSpec template = ChildSpec.of(MailerChild.class).args("one");
-    private final TestCluster cluster = new TestCluster(builder -> builder.store(store)
+    private final TestCluster cluster = new TestCluster(builder -> database.serve(builder)
             .childType(MailerChild.class)
             .childType(JOB, arguments -> new Job())
             .onDemand(template)

@@ -26,9 +26,9 @@ class DurableTest {
 
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 
-    private final MemoryStore store = new MemoryStore();
+    private final TestDatabase database = new TestDatabase();
     private final AtomicInteger handled = new AtomicInteger();
-    private final TestCluster cluster = new TestCluster(builder -> builder.store(store)
+    private final TestCluster cluster = new TestCluster(builder -> database.serve(builder)
             .callTimeout(PATIENCE)
             .childType("account", arguments -> new Account())
             .childType(Stateless.class));
@@ -71,7 +71,7 @@ class DurableTest {
 
         @Override
         public void onSchedule(Due due) {
-            store.gate = new CountDownLatch(1);
+            database.gate = new CountDownLatch(1);
             balance += 100;
         }
 
@@ -112,12 +112,12 @@ class DurableTest {
 
     @AfterEach
     void stop() {
-        store.gate.countDown();
+        database.gate.countDown();
         cluster.close();
     }
 
     private long revision() {
-        return store.children.get("account").revision();
+        return database.children.get("account").revision();
     }
 
     private long balanceAfterAllWereKilled() {
@@ -142,19 +142,19 @@ class DurableTest {
     @Test
     void stateOfARunIsSavedBeforeItsEnd() throws Exception {
         account.call("remind");
-        byte[] before =
-                RecordFormat.fromBytes(store.children.get("account").content()).state();
-        CountDownLatch open = store.gate;
+        byte[] before = RecordFormat.fromBytes(database.children.get("account").content())
+                .state();
+        CountDownLatch open = database.gate;
         cluster.first().operations().runNow("account", "interest");
-        await().until(() -> !open.equals(store.gate) && store.blocked.get() > 0);
+        await().until(() -> !open.equals(database.gate) && database.blocked.get() > 0);
         long revision = revision();
 
-        CountDownLatch firstSave = store.gate;
-        store.gate = new CountDownLatch(1);
+        CountDownLatch firstSave = database.gate;
+        database.gate = new CountDownLatch(1);
         firstSave.countDown();
         await().until(() -> revision() > revision);
 
-        assertThat(RecordFormat.fromBytes(store.children.get("account").content())
+        assertThat(RecordFormat.fromBytes(database.children.get("account").content())
                         .state())
                 .isNotEqualTo(before);
     }
@@ -174,11 +174,11 @@ class DurableTest {
     private List<CompletableFuture<Long>> callWhileTheStoreWaits(List<String> messages) {
         account.call("read");
         handled.set(0);
-        store.gate = new CountDownLatch(1);
+        database.gate = new CountDownLatch(1);
         List<CompletableFuture<Long>> answers = messages.stream()
                 .map(message -> account.<Long>callAsync(message))
                 .toList();
-        await().until(() -> handled.get() == messages.size() && store.blocked.get() > 0);
+        await().until(() -> handled.get() == messages.size() && database.blocked.get() > 0);
         return answers;
     }
 
@@ -190,7 +190,7 @@ class DurableTest {
         long before = revision();
         assertThat(answers).noneMatch(CompletableFuture::isDone);
 
-        store.gate.countDown();
+        database.gate.countDown();
 
         assertThat(answers.stream().map(CompletableFuture::join)).isSorted().endsWith(20L, 20L);
         assertThat(revision()).isEqualTo(before + 2);
@@ -200,7 +200,7 @@ class DurableTest {
     void crashTakesBackOnlyItsOwnChange() {
         List<CompletableFuture<Long>> answers = callWhileTheStoreWaits(List.of("add", "add", "crash"));
 
-        store.gate.countDown();
+        database.gate.countDown();
 
         assertThat(answers.get(1).join()).isEqualTo(2);
         assertThatThrownBy(answers.get(2)::join).hasMessageContaining("told to");
@@ -210,11 +210,11 @@ class DurableTest {
     @Test
     void answersWaitUntilTheStoreIsBack() {
         account.call("add");
-        store.failing = true;
+        database.failing = true;
 
         List<CompletableFuture<Long>> answers = List.of(account.callAsync("add"), account.callAsync("read"));
         await().during(Duration.ofSeconds(2)).until(() -> answers.stream().noneMatch(CompletableFuture::isDone));
-        store.failing = false;
+        database.failing = false;
 
         assertThat(answers.stream().map(CompletableFuture::join)).containsExactly(2L, 2L);
         assertThat(balanceAfterAllWereKilled()).isEqualTo(2);
@@ -255,12 +255,12 @@ class DurableTest {
     void slowSaveIsAwaitedAndNotRepeated() {
         account.call("add");
         long before = revision();
-        store.saveTime = Duration.ofSeconds(2);
+        database.saveTime = Duration.ofSeconds(2);
 
         assertThat(account.<Long>call("add")).isEqualTo(2);
 
         assertThat(revision()).isEqualTo(before + 1);
-        store.saveTime = Duration.ZERO;
+        database.saveTime = Duration.ZERO;
     }
 
     @ParameterizedTest
@@ -272,13 +272,13 @@ class DurableTest {
                         .passivateAfter(Duration.ofSeconds(1))
                         .shutdown(Shutdown.timeout(Duration.ofMillis(100))));
         sleepy.call("read");
-        store.gate = new CountDownLatch(1);
+        database.gate = new CountDownLatch(1);
         CompletableFuture<Long> answer = sleepy.callAsync(message);
 
         await().during(Duration.ofSeconds(4)).until(() -> !answer.isDone());
-        store.gate.countDown();
+        database.gate.countDown();
 
         assertThat(answer.join()).isOne();
-        await().until(() -> store.children.get("sleepy").phase().equals("PASSIVE"));
+        await().until(() -> database.children.get("sleepy").phase().equals("PASSIVE"));
     }
 }

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.github.distributedsupervisor.TestCluster.Node;
 import io.github.distributedsupervisor.exception.ChildAlreadyStartedException;
 import io.github.distributedsupervisor.exception.ChildStartException;
+import io.github.distributedsupervisor.exception.NodeUnavailableException;
 import io.github.distributedsupervisor.exception.SupervisorException;
 import java.time.Duration;
 import java.util.List;
@@ -18,22 +19,22 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** With a store, children survive a restart of all nodes. */
+/** With a database, children survive a restart of all nodes. */
 @Tag("slow")
 class FullRestartTest {
 
-    private final MemoryStore store = new MemoryStore();
+    private final TestDatabase database = new TestDatabase();
     private TestCluster cluster;
 
     private void start(int nodes) {
         // waits until the partitions are spread, because a child that moves later would save its state
-        cluster = TestCluster.of(nodes, builder -> builder.store(store));
+        cluster = TestCluster.of(nodes, database::serve);
     }
 
     @AfterEach
     void close() {
-        store.failing = false;
-        store.gate.countDown();
+        database.failing = false;
+        database.gate.countDown();
         if (cluster != null) {
             cluster.close();
         }
@@ -67,32 +68,13 @@ class FullRestartTest {
         assertThat(CounterChild.EVER_TWO).doesNotContainAnyElementsOf(before.keySet());
     }
 
-    /** It stops its children when the others have left, and cannot write their records any more. */
-    @Test
-    void lastNodeWithoutQuorumSavesStates() {
-        cluster = TestCluster.of(
-                3, builder -> builder.store(store).quorum(Quorum.atLeast(2)).lease(Duration.ofSeconds(1)));
-        cluster.startCounters(9);
-        cluster.children().keySet().forEach(name -> cluster.first().call(name, "increment"));
-        cluster.nodes.remove(2).leave();
-        cluster.nodes.remove(1).leave();
-        Node last = cluster.nodes.get(0);
-        await().until(() -> CounterChild.LIVE.values().stream().allMatch(live -> live.get() == 0));
-        last.leave();
-
-        start(3);
-
-        await().until(() -> cluster.allRunning() && cluster.children().size() == 9);
-        assertThat(cluster.children().keySet()).allMatch(name -> cluster.first().<Long>call(name, "increment") == 2);
-    }
-
     @Test
     void childrenResumeFromLastCheckpoint() {
         start(2);
         cluster.first().startChild(ChildSpec.of(LedgerChild.class).name("book"));
         cluster.first().call("book", "add and keep");
         cluster.first().call("book", "add");
-        await().until(() -> store.children.get("book").revision() >= 3);
+        await().until(() -> database.children.get("book").revision() >= 3);
         cluster.killAll();
 
         start(2);
@@ -118,7 +100,7 @@ class FullRestartTest {
         await().untilAsserted(() ->
                 assertThat(cluster.first().<Long>call("book", "total")).isEqualTo(1L));
         assertThat(cluster.children()).containsOnlyKeys("book");
-        assertThat(store.children.get("brief").removed()).isTrue();
+        assertThat(database.children.get("brief").removed()).isTrue();
     }
 
     @Test
@@ -131,8 +113,8 @@ class FullRestartTest {
         assertThatThrownBy(() -> first.call("patient", "crash")).isInstanceOf(SupervisorException.class);
         await().until(() -> first.whereis("patient").orElseThrow().status() == ChildStatus.QUARANTINED);
         await().until(() -> first.whereis("dozer").orElseThrow().status() == ChildStatus.PASSIVE);
-        await().until(() -> store.children.get("patient").phase().equals("QUARANTINED")
-                && store.children.get("dozer").phase().equals("PASSIVE"));
+        await().until(() -> database.children.get("patient").phase().equals("QUARANTINED")
+                && database.children.get("dozer").phase().equals("PASSIVE"));
         cluster.killAll();
 
         start(2);
@@ -160,24 +142,24 @@ class FullRestartTest {
     void startFailsWhileStoreCannotBeRead() {
         start(1);
         cluster.first().startChild(ChildSpec.of(CounterChild.class).name("ann"));
-        long before = store.children.get("ann").incarnation();
+        long before = database.children.get("ann").incarnation();
         cluster.killAll();
-        store.unreadable = true;
+        database.failing = true;
 
         start(1);
 
         assertThatThrownBy(() -> cluster.first()
                         .startChild(ChildSpec.of(CounterChild.class).name("ann")))
-                .isInstanceOf(ChildStartException.class)
-                .hasMessageContaining("cannot be read");
-        assertThat(store.children.get("ann").incarnation()).isEqualTo(before);
-        store.unreadable = false;
+                .isInstanceOf(NodeUnavailableException.class)
+                .hasMessageContaining("disk full");
+        assertThat(database.children.get("ann").incarnation()).isEqualTo(before);
+        database.failing = false;
         await().until(() -> cluster.children().containsKey("ann"));
     }
 
     @Test
     void childrenReturnFromStoreWhenRecordsAreLost() {
-        cluster = TestCluster.of(2, builder -> builder.store(store).backupCount(0));
+        cluster = TestCluster.of(2, builder -> database.serve(builder).backupCount(0));
         cluster.startCounters(40);
         Node lost = cluster.nodes.remove(1);
         assertThat(lost.supervisor().localChildren()).isNotEmpty();
@@ -194,7 +176,7 @@ class FullRestartTest {
     @Test
     void startFailsOnlyWhileStoreFails() {
         start(2);
-        store.failing = true;
+        database.failing = true;
 
         assertThatThrownBy(() -> cluster.first()
                         .startChild(ChildSpec.of(CounterChild.class).name("zoe")))
@@ -205,7 +187,7 @@ class FullRestartTest {
         assertThat(cluster.children()).isEmpty();
         assertThat(CounterChild.LIVE).doesNotContainKey("zoe");
 
-        store.failing = false;
+        database.failing = false;
         cluster.first().startChild(ChildSpec.of(CounterChild.class).name("zoe"));
         assertThat(cluster.first().<Long>call("zoe", "increment")).isEqualTo(1L);
     }
@@ -214,59 +196,35 @@ class FullRestartTest {
     void childrenWorkAndEndWhileTheStoreFails() {
         start(2);
         cluster.first().startChild(ChildSpec.of(CounterChild.class).name("ann"));
-        store.failing = true;
+        database.failing = true;
 
         assertThat(cluster.first().<Long>call("ann", "increment")).isEqualTo(1L);
         assertThat(cluster.first().terminateChild("ann")).isTrue();
-        assertThat(store.children.get("ann").removed()).isFalse();
-        store.failing = false;
+        assertThat(database.children.get("ann").removed()).isFalse();
+        database.failing = false;
 
-        await().until(() -> store.children.get("ann").removed());
+        await().until(() -> database.children.get("ann").removed());
     }
 
     @Test
     void slowStoreDelaysOnlyStarts() {
         start(1);
         cluster.first().startChild(ChildSpec.of(CounterChild.class).name("ann"));
-        store.gate = new CountDownLatch(1);
+        database.gate = new CountDownLatch(1);
         List<CompletableFuture<ChildRef>> starts = List.of(
                 cluster.first().startChildAsync(ChildSpec.of(CounterChild.class).name("bob")),
                 cluster.first().startChildAsync(ChildSpec.of(CounterChild.class).name("cid")),
                 cluster.first().startChildAsync(ChildSpec.of(CounterChild.class).name("dan")));
-        await().until(() -> store.blocked.get() >= 3);
+        await().until(() -> database.blocked.get() >= 3);
 
         Map<String, String> other = cluster.nodes.get(0).hazelcast().getMap("of-the-application");
         List.of("ann", "bob", "cid", "dan").forEach(name -> other.put(name, name));
         assertThat(cluster.first().<Long>call("ann", "increment")).isEqualTo(1L);
         assertThat(starts).noneMatch(CompletableFuture::isDone);
 
-        store.gate.countDown();
+        database.gate.countDown();
         await().until(() -> starts.stream().allMatch(CompletableFuture::isDone));
         assertThat(cluster.children()).hasSize(4);
-    }
-
-    @Test
-    void slowStoreCausesNoSecondClaim() {
-        start(2);
-        cluster.startCounters(16); // with only a few, all might already run on the survivor
-        Map<String, Long> before = incarnations();
-        cluster.letChildrenRunWell();
-        String survivor = cluster.nodes.get(0).id();
-        store.gate = new CountDownLatch(1);
-        cluster.nodes.get(1).crash();
-        cluster.nodes.remove(1);
-        await().until(() -> cluster.allRunning()
-                && cluster.children().values().stream()
-                        .allMatch(child -> child.node().id().equals(survivor)));
-        Map<String, Long> claimed = incarnations();
-        assertThat(claimed).isNotEqualTo(before);
-
-        Duration sweeps = TestCluster.SWEEP.multipliedBy(3);
-        await().during(sweeps).until(() -> incarnations().equals(claimed));
-        store.gate.countDown();
-        await().until(() ->
-                store.children.values().stream().allMatch(child -> child.incarnation() == claimed.get(child.name())));
-        assertThat(incarnations()).isEqualTo(claimed);
     }
 
     @Test
@@ -278,18 +236,17 @@ class FullRestartTest {
                         .childType(CounterChild.class)
                         .build())
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessageContaining("has no store");
+                .hasMessageContaining("this node has none");
     }
 
     @Test
     void refusesNodeWithStoreWhenOthersHaveNone() {
         cluster = TestCluster.of(1);
 
-        assertThatThrownBy(
-                        () -> DistributedSupervisor.builder(cluster.nodes.get(0).hazelcast())
-                                .store(store)
-                                .build())
+        assertThatThrownBy(() -> database.serve(DistributedSupervisor.builder(
+                                cluster.nodes.get(0).hazelcast()))
+                        .build())
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessageContaining("without a store");
+                .hasMessageContaining("without a database");
     }
 }

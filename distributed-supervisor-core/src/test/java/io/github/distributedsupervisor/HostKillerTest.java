@@ -18,9 +18,14 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** A child that kills its nodes is quarantined after it has killed two. */
 @Tag("slow")
+@ParameterizedClass
+@EnumSource
 class HostKillerTest {
 
     private static final int COUNT = 40;
@@ -28,6 +33,9 @@ class HostKillerTest {
     private final Queue<String> killed = new ConcurrentLinkedQueue<>();
     private final Queue<String> quarantined = new ConcurrentLinkedQueue<>();
     private TestCluster cluster;
+
+    @Parameter
+    private SetUp setUp;
 
     @AfterEach
     void stop() {
@@ -40,14 +48,14 @@ class HostKillerTest {
     }
 
     private void startNodesAndCounters(int nodes, int backups, int counters) {
-        cluster = new TestCluster(builder -> builder.childType(HostKillerChild.class)
+        cluster = new TestCluster(setUp.with(builder -> builder.childType(HostKillerChild.class)
                 .backupCount(backups)
                 .listener(new SupervisorListener() {
                     @Override
                     public void childQuarantined(ChildId id, String type, List<ChildFailure> failures) {
                         quarantined.add(id.name());
                     }
-                }));
+                })));
         for (int i = 0; i < nodes; i++) {
             cluster.add();
         }

@@ -14,24 +14,24 @@ import org.junit.jupiter.api.Test;
 /** All nodes have stopped while children were on their way from one to another. */
 class InterruptedHandOffTest {
 
-    private final MemoryStore store = new MemoryStore();
+    private final TestDatabase database = new TestDatabase();
 
     @Test
     void onlyTheTemporaryChildStaysAway() throws IOException {
-        try (TestCluster cluster = new TestCluster(builder -> builder.store(store))) {
+        try (TestCluster cluster = new TestCluster(database::serve)) {
             cluster.add();
             cluster.first().startChild(ChildSpec.of(CounterChild.class).name("permanent"));
             cluster.first()
                     .startChild(
                             ChildSpec.of(CounterChild.class).name("temporary").restart(Restart.TEMPORARY));
-            List<StoredChild> rows = List.copyOf(store.all());
+            List<StoredChild> rows = List.copyOf(database.children.values());
             cluster.killAll();
             cluster.nodes.clear();
             for (StoredChild row : rows) {
                 ChildRecord moving = RecordFormat.fromBytes(row.content())
                         .running(0)
                         .released(UUID.randomUUID().toString(), null, 0);
-                store.children.put(
+                database.children.put(
                         row.name(),
                         new StoredChild(
                                 row.name(),

@@ -27,7 +27,7 @@ class KeyedDeploymentTest {
             }
             """;
 
-    private final MemoryStore store = new MemoryStore();
+    private final TestDatabase database = new TestDatabase();
 
     @Test
     void repetitionGetsTheFirstAnswer(@TempDir Path folder) {
@@ -41,8 +41,7 @@ class KeyedDeploymentTest {
             BiFunction<ChildRef, Integer, Long> client = version.get("client");
             try (TestCluster cluster = TestCluster.of(
                     1,
-                    builder -> builder.store(store)
-                            .quorum(Quorum.majority())
+                    builder -> database.serve(builder)
                             .classLoader(version.loader())
                             .messagePackage("shop")
                             .childType("account", arguments -> version.get("child"))

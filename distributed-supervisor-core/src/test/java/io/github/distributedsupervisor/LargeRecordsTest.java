@@ -3,17 +3,11 @@ package io.github.distributedsupervisor;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.github.distributedsupervisor.spi.ChildStore;
 import io.github.distributedsupervisor.spi.StoredChild;
-import java.time.Duration;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -25,11 +19,10 @@ class LargeRecordsTest {
     private static final List<String> NAMES =
             IntStream.range(0, 40).mapToObj(i -> "hoarder-" + i).toList();
 
-    private final MemoryStore store = new MemoryStore();
+    private final TestDatabase database = new TestDatabase();
 
-    private static TestCluster stored(int nodes, ChildStore store) {
-        return TestCluster.of(
-                nodes, builder -> builder.childType(HoarderChild.class).store(store));
+    private static TestCluster stored(int nodes, TestDatabase database) {
+        return TestCluster.of(nodes, builder -> database.serve(builder).childType(HoarderChild.class));
     }
 
     private static void hoard(TestCluster cluster, ChildSpec spec) {
@@ -63,79 +56,29 @@ class LargeRecordsTest {
         }
     }
 
-    @Test
-    void othersSaveSleepingChildrenOfCrashedNode() {
-        try (TestCluster cluster = stored(2, store)) {
-            hoard(cluster, ChildSpec.of(HoarderChild.class).passivateAfter(Duration.ofSeconds(2)));
-            store.failing = true;
-            NAMES.forEach(name -> cluster.first().call(name, "hoard " + (SIZE + 1)));
-            await().until(() ->
-                    cluster.children().values().stream().allMatch(child -> child.status() == ChildStatus.PASSIVE));
-
-            cluster.nodes.remove(1).crash();
-            store.failing = false;
-
-            await().until(() -> store.children.values().stream()
-                            .allMatch(child -> child.phase().equals("PASSIVE"))
-                    && cluster.first().operations().local().store().unsaved() == 0);
-            cluster.killAll();
-        }
-        try (TestCluster again = stored(1, store)) {
-            await().until(() -> again.children().size() == NAMES.size());
-            NAMES.forEach(name ->
-                    assertThat(again.first().<Integer>call(name, "size")).isEqualTo(SIZE + 1));
-        }
-    }
-
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void storeIsReadInPortions(boolean repairedLater) {
-        try (TestCluster cluster = stored(1, store)) {
+        try (TestCluster cluster = stored(1, database)) {
             hoard(cluster, ChildSpec.of(HoarderChild.class));
             cluster.killAll();
         }
-        Map<String, StoredChild> saved = Map.copyOf(store.children);
+        Map<String, StoredChild> saved = Map.copyOf(database.children);
         if (repairedLater) {
-            store.children.replaceAll(
+            database.children.replaceAll(
                     (name, child) -> new StoredChild(name, child.type(), child.phase(), false, 1, 1, new byte[1]));
         }
-        Measured measured = new Measured(store, new AtomicLong());
+        database.largestRead.set(0);
 
-        try (TestCluster again = stored(1, measured)) {
+        try (TestCluster again = stored(1, database)) {
             await().until(() -> again.children().size() == NAMES.size());
             if (repairedLater) {
-                store.children.putAll(saved);
+                database.children.putAll(saved);
             }
             await().until(again::allRunning);
             assertHoards(again);
         }
 
-        assertThat(measured.largestRead()).hasValueBetween(SIZE, 4 << 20);
-    }
-
-    private record Measured(ChildStore store, AtomicLong largestRead) implements ChildStore {
-
-        @Override
-        public Map<String, byte[]> load(Collection<String> names) {
-            Map<String, byte[]> found = store.load(names);
-            largestRead.accumulateAndGet(
-                    found.values().stream().mapToLong(bytes -> bytes.length).sum(), Math::max);
-            return found;
-        }
-
-        @Override
-        public Set<String> names() {
-            return store.names();
-        }
-
-        @Override
-        public void save(StoredChild child) {
-            store.save(child);
-        }
-
-        @Override
-        public void forget(String name) {
-            store.forget(name);
-        }
+        assertThat(database.largestRead).hasValueBetween(SIZE, 4 << 20);
     }
 }

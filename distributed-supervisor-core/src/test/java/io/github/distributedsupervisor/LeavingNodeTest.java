@@ -24,10 +24,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A child of a leaving node starts elsewhere only when it no longer runs there. */
 class LeavingNodeTest {
 
-    private final MemoryStore store = new MemoryStore();
+    private final TestDatabase database = new TestDatabase();
     private final TestCluster cluster = TestCluster.of(
             3,
-            builder -> builder.store(store)
+            builder -> database.serve(builder)
                     .childType(StubbornChild.class)
                     .childType(JobChild.class)
                     .childType(SlowStopChild.class));
@@ -35,7 +35,7 @@ class LeavingNodeTest {
 
     @AfterEach
     void stop() {
-        store.gate.countDown();
+        database.gate.countDown();
         StubbornChild.released.countDown();
         cluster.close();
         StubbornChild.forget();
@@ -47,16 +47,16 @@ class LeavingNodeTest {
         DistributedSupervisor coordinator = cluster.first();
         String name = TestCluster.nameWhere("slow-", coordinator::isMine);
         SupervisorNode node = coordinator.nodes().get(2);
-        store.gate = new CountDownLatch(1);
+        database.gate = new CountDownLatch(1);
         CompletableFuture<ChildRef> start = coordinator.startChildAsync(
                 ChildSpec.of(CounterChild.class).name(name).preferredNode(node.name()));
-        await().until(() -> store.blocked.get() > 0);
+        await().until(() -> database.blocked.get() > 0);
 
         assertThat(leaving.supervisor().drain(Duration.ofSeconds(10))).isTrue();
         if (closed) {
             leaving.supervisor().close();
         }
-        store.gate.countDown();
+        database.gate.countDown();
 
         start.join();
         assertThat(hostOf(name)).isNotEqualTo(leaving.id());

@@ -27,13 +27,13 @@ class LongOutageTest {
 
     private Duration delay = SOON;
 
-    private final TestCluster cluster =
-            new TestCluster(builder -> builder.childType("poller", arguments -> new Poller())
-                    .store(new MemoryStore())
-                    .onDemand(ChildSpec.of("poller").passivateAfter(Duration.ofHours(1)))
-                    .childType(Account.class)
-                    .childType("session", arguments -> new Session())
-                    .restartBackOff(new RestartBackOff(delay, 1, delay, 0, Duration.ofMinutes(1))));
+    private final TestDatabase database = new TestDatabase();
+    private final TestCluster cluster = new TestCluster(builder -> database.serve(builder)
+            .childType("poller", arguments -> new Poller())
+            .onDemand(ChildSpec.of("poller").passivateAfter(Duration.ofHours(1)))
+            .childType(Account.class)
+            .childType("session", arguments -> new Session())
+            .restartBackOff(new RestartBackOff(delay, 1, delay, 0, Duration.ofMinutes(1))));
 
     private static void askProvider() {
         if (down) {

@@ -100,16 +100,16 @@ class ManyRemindersTest {
     @Test
     void missedRemindersRunOnceSoonAfterRestart() {
         int count = 200;
-        MemoryStore store = new MemoryStore();
+        TestDatabase database = new TestDatabase();
         UnaryOperator<DistributedSupervisorBuilder> settings =
-                builder -> builder.childType(Punctual.class).store(store);
+                builder -> database.serve(builder).childType(Punctual.class);
         try (TestCluster before = TestCluster.of(3, settings)) {
             List<ChildSpec> specs = specs(count);
             specs.replaceAll(spec -> specs.indexOf(spec) % 2 == 0 ? spec : spec.passivateAfter(Duration.ofSeconds(5)));
             before.first().startChildren(specs);
             long due = System.currentTimeMillis() + Duration.ofMinutes(30).toMillis();
             remind(before, count, i -> due);
-            await().until(() -> store.children.values().stream()
+            await().until(() -> database.children.values().stream()
                             .filter(child -> child.phase().equals("PASSIVE"))
                             .count()
                     == count / 2);

@@ -17,20 +17,28 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.AfterParameterizedClassInvocation;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** A child that crashes too often or cannot start does not affect other children. */
+@ParameterizedClass
+@EnumSource
 class QuarantineTest {
 
     private static final Queue<String> QUARANTINED = new ConcurrentLinkedQueue<>();
     private static TestCluster cluster;
     private static DistributedSupervisor supervisor;
 
-    @BeforeAll
-    static void startTwoNodes() {
-        cluster = TestCluster.of(
+    @Parameter
+    private SetUp setUp;
+
+    @BeforeParameterizedClassInvocation
+    static void startTwoNodes(SetUp setUp) {
+        cluster = setUp.start(
                 2,
                 builder -> builder.listener(new SupervisorListener() {
                     @Override
@@ -41,7 +49,7 @@ class QuarantineTest {
         supervisor = cluster.first();
     }
 
-    @AfterAll
+    @AfterParameterizedClassInvocation
     static void stop() {
         cluster.close();
     }

@@ -20,7 +20,7 @@ class RecordConversionTest {
 
     private static volatile boolean strict;
 
-    private final MemoryStore store = new MemoryStore();
+    private final TestDatabase database = new TestDatabase();
 
     public enum Status {
         NEW,
@@ -56,11 +56,11 @@ class RecordConversionTest {
     }
 
     private TestCluster start(MessageCodec codec) {
-        return TestCluster.of(1, builder -> builder.store(store).codec(codec).childType(Clerk.class));
+        return TestCluster.of(1, builder -> database.serve(builder).codec(codec).childType(Clerk.class));
     }
 
     private boolean namesItsConstant(String child) {
-        return new String(store.children.get(child).content(), StandardCharsets.ISO_8859_1).contains("PAID");
+        return new String(database.children.get(child).content(), StandardCharsets.ISO_8859_1).contains("PAID");
     }
 
     @Test
@@ -86,18 +86,18 @@ class RecordConversionTest {
                         .startChild(ChildSpec.of(Clerk.class).name("clerk-" + i).passivateAfter(Duration.ofMillis(1)))
                         .call(new Bill(Status.PAID, texts.get(i)));
             }
-            await().until(() ->
-                    store.children.values().stream().allMatch(row -> row.phase().equals("PASSIVE")));
+            await().until(() -> database.children.values().stream()
+                    .allMatch(row -> row.phase().equals("PASSIVE")));
         }
         assertThat(namesItsConstant("clerk-0")).isFalse();
-        byte[] odd = store.children.get("clerk-2").content();
+        byte[] odd = database.children.get("clerk-2").content();
         strict = true;
 
         try (TestCluster cluster = start(null)) {
             await().until(() -> namesItsConstant("clerk-0") && namesItsConstant("clerk-1"));
 
             await().until(() -> cluster.first().operations().unconvertedRecords() == 1);
-            assertThat(store.children.get("clerk-2").content()).isEqualTo(odd);
+            assertThat(database.children.get("clerk-2").content()).isEqualTo(odd);
             assertThat(cluster.children().values()).allMatch(child -> child.status() == ChildStatus.PASSIVE);
             assertThat(cluster.first().<Bill>call("clerk-1", "show")).isEqualTo(new Bill(Status.PAID, texts.get(1)));
         }

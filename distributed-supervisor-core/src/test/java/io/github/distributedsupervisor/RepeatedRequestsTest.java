@@ -36,7 +36,7 @@ class RepeatedRequestsTest {
     private static final byte[] NO_ARGUMENTS =
             new ForyMessageCodec(RepeatedRequestsTest.class.getClassLoader(), Set.of()).encode(new Object[0]);
 
-    private static final MemoryStore STORE = new MemoryStore();
+    private static final TestDatabase DATABASE = new TestDatabase();
 
     private static TestCluster cluster;
     private static DistributedSupervisor supervisor;
@@ -44,7 +44,7 @@ class RepeatedRequestsTest {
 
     @BeforeAll
     static void startTwoNodes() {
-        cluster = TestCluster.of(2, builder -> builder.store(STORE).childType(HesitantChild.class));
+        cluster = TestCluster.of(2, builder -> DATABASE.serve(builder).childType(HesitantChild.class));
         supervisor = cluster.first();
         asker = new HazelcastTransport(
                 cluster.nodes.get(1).hazelcast(), "default", new PlainCodec(), SizeLimits.NONE, null);
@@ -52,7 +52,7 @@ class RepeatedRequestsTest {
 
     @AfterAll
     static void stop() {
-        STORE.gate.countDown();
+        DATABASE.gate.countDown();
         cluster.close();
     }
 
@@ -172,18 +172,19 @@ class RepeatedRequestsTest {
         supervisor.startChild(ChildSpec.of(CounterChild.class).name(name));
         long incarnation = supervisor.whereis(name).orElseThrow().incarnation();
         CountDownLatch saving = new CountDownLatch(1);
-        STORE.gate = saving;
+        DATABASE.gate = saving;
         supervisor.callAsync(name, "crash");
-        // the store may also be busy with a child of another test
-        await().until(() -> supervisor.whereis(name).orElseThrow().incarnation() > incarnation);
-        await().until(() -> STORE.blocked.get() > 0); // the store is saving its record
+        await().until(() -> CounterChild.LIVE.get(name).get() == 0);
+        await().until(() -> DATABASE.blocked.get() > 0); // the store is saving its record
 
         CompletableFuture<NodeReply> stopped = send(new ChildRequest.Stop(name, null, incarnation));
-        assertThat(supervisor.terminateChild(new ChildId(name, incarnation))).isFalse();
+        CompletableFuture<Boolean> terminated =
+                CompletableFuture.supplyAsync(() -> supervisor.terminateChild(new ChildId(name, incarnation)));
         await().during(Duration.ofMillis(300)).until(() -> !stopped.isDone());
         saving.countDown();
 
         assertThat(stopped.get(10, TimeUnit.SECONDS).status()).isEqualTo(NodeReply.Status.NONE);
+        assertThat(terminated.get(10, TimeUnit.SECONDS)).isFalse();
         assertThat(supervisor.<Long>call(name, "incarnation")).isGreaterThan(incarnation);
     }
 
@@ -196,7 +197,7 @@ class RepeatedRequestsTest {
         operations.move(name, other);
         await().until(() -> cluster.runsOn(name, other));
         CountDownLatch saving = new CountDownLatch(1);
-        STORE.gate = saving;
+        DATABASE.gate = saving;
         CompletableFuture<Boolean> first = CompletableFuture.supplyAsync(() -> operations.restart(name));
         await().until(() -> supervisor.whereis(name).orElseThrow().status() == ChildStatus.MOVING);
 

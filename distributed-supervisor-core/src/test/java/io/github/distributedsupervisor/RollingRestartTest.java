@@ -10,17 +10,25 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
 
 @Tag("slow")
+@ParameterizedClass
+@EnumSource
 class RollingRestartTest {
 
     private static final int COUNT = 60;
 
     private final ConcurrentMap<String, Integer> moves = new ConcurrentHashMap<>();
 
+    @Parameter
+    private SetUp setUp;
+
     @Test
     void movedChildMovesAgainOnlyWhenNodeRestarts() {
-        try (TestCluster cluster = TestCluster.of(
+        try (TestCluster cluster = setUp.start(
                 3,
                 builder -> builder.minResidency(Duration.ofMinutes(5)).listener(new SupervisorListener() {
                     @Override

@@ -20,12 +20,11 @@ class SchedulesTest {
     private static final Duration SECOND = Duration.ofSeconds(1);
     private static final Duration HOUR = Duration.ofHours(1);
 
-    private final MemoryStore store = new MemoryStore();
+    private final TestDatabase database = new TestDatabase();
     private TestCluster cluster;
 
     private void start(int nodes) {
-        cluster = TestCluster.of(
-                nodes, builder -> builder.childType(ReminderChild.class).store(store));
+        cluster = TestCluster.of(nodes, builder -> database.serve(builder).childType(ReminderChild.class));
     }
 
     @AfterEach
@@ -228,12 +227,11 @@ class SchedulesTest {
         awake.call(HOUR);
         asleep.call(HOUR);
         await().until(() ->
-                isAsleep(asleep) && store.children.get("asleep").phase().equals("PASSIVE"));
+                isAsleep(asleep) && database.children.get("asleep").phase().equals("PASSIVE"));
         cluster.close();
         assertThat(ReminderChild.RUNS).isEmpty();
 
-        cluster = new TestCluster(
-                builder -> builder.childType(ReminderChild.class).store(store));
+        cluster = new TestCluster(builder -> database.serve(builder).childType(ReminderChild.class));
         cluster.add(cluster.clock(() -> 2 * HOUR.toMillis()));
 
         awaitRuns("awake", 1);
@@ -251,11 +249,10 @@ class SchedulesTest {
         awaitRuns("held", 1);
         assertThat(cluster.first().operations().pauseSchedules("held")).isTrue();
         int before = ReminderChild.runsOf("held").size();
-        await().until(() -> store.children.containsKey("held"));
+        await().until(() -> database.children.containsKey("held"));
         cluster.close();
 
-        cluster = new TestCluster(
-                builder -> builder.childType(ReminderChild.class).store(store));
+        cluster = new TestCluster(builder -> database.serve(builder).childType(ReminderChild.class));
         cluster.add(cluster.clock(() -> HOUR.toMillis()));
         await().until(() -> cluster.first()
                 .whereis("held")

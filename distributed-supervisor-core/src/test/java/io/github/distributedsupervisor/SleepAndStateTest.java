@@ -11,23 +11,31 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.AfterParameterizedClassInvocation;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Children start at their first message, sleep when they are idle, and keep their state. */
+@ParameterizedClass
+@EnumSource
 class SleepAndStateTest {
 
     private static TestCluster cluster;
     private static DistributedSupervisor supervisor;
 
-    @BeforeAll
-    static void startTwoNodes() {
-        cluster = TestCluster.of(2, builder -> builder.sweepInterval(Duration.ofMillis(200)));
+    @Parameter
+    private SetUp setUp;
+
+    @BeforeParameterizedClassInvocation
+    static void startTwoNodes(SetUp setUp) {
+        cluster = setUp.start(2, builder -> builder.sweepInterval(Duration.ofMillis(200)));
         supervisor = cluster.first();
     }
 
-    @AfterAll
+    @AfterParameterizedClassInvocation
     static void stop() {
         cluster.close();
     }

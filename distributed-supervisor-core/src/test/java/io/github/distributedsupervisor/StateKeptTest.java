@@ -23,13 +23,13 @@ import org.junit.jupiter.api.Test;
 /** A state is saved so that it comes back, or the developer hears why not. */
 class StateKeptTest {
 
-    private final MemoryStore store = new MemoryStore();
+    private final TestDatabase database = new TestDatabase();
     private final Queue<String> notCaptured = new ConcurrentLinkedQueue<>();
 
     private TestCluster start() {
         return TestCluster.of(
                 1,
-                builder -> builder.store(store)
+                builder -> database.serve(builder)
                         .childType(Keeper.class)
                         .childType(SlowToStop.class)
                         .childType(Pooled.class)

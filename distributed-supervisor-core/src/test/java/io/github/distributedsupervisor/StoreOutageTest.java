@@ -27,21 +27,21 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Children keep running while the store hangs or fails. Their records are saved when it works again. */
+/** Children keep running while the database hangs or fails. Their records are saved when it works again. */
 @Tag("slow")
 class StoreOutageTest {
 
     /** The minimum length. The outage always lasts until each child has a checkpoint and each node has noticed. */
     private static final Duration OUTAGE = Duration.ofSeconds(Long.getLong("outage.seconds", 0));
 
-    private final MemoryStore store = new MemoryStore();
+    private final TestDatabase database = new TestDatabase();
     private final Queue<String> crashes = new ConcurrentLinkedQueue<>();
     private TestCluster cluster;
 
     private void start(int nodes) {
         cluster = TestCluster.of(
                 nodes,
-                builder -> builder.store(store).listener(new SupervisorListener() {
+                builder -> database.serve(builder).listener(new SupervisorListener() {
                     @Override
                     public void childStopped(ChildId id, String type, StopReason reason, @Nullable Throwable failure) {
                         if (failure != null) {
@@ -53,8 +53,8 @@ class StoreOutageTest {
 
     @AfterEach
     void close() {
-        store.hanging = false;
-        store.failing = false;
+        database.hanging = false;
+        database.failing = false;
         if (cluster != null) {
             cluster.close();
         }
@@ -104,7 +104,7 @@ class StoreOutageTest {
         Instant begin = Instant.now();
         Instant end = begin.plus(OUTAGE);
         Duration reported = null;
-        store.hanging = true;
+        database.hanging = true;
         for (int client = 0; client < 8; client++) {
             int own = client;
             clients.execute(() -> {
@@ -127,7 +127,7 @@ class StoreOutageTest {
         await().until(() -> reports().stream().allMatch(report -> report.behindSince() != null));
         assertThat(cluster.first().<Boolean>call("book-0", "keep")).isFalse();
         assertThat(reports()).anyMatch(report -> report.unsaved() > 0);
-        store.hanging = false;
+        database.hanging = false;
 
         Instant back = Instant.now();
         await().until(this::allSaved);
@@ -152,9 +152,9 @@ class StoreOutageTest {
         start(3);
         startLedgers(60);
         cluster.letChildrenRunWell();
-        store.hanging = true;
+        database.hanging = true;
         addAndKeep(60);
-        store.hanging = false;
+        database.hanging = false;
 
         cluster.nodes.remove(2).crash();
 
@@ -169,7 +169,7 @@ class StoreOutageTest {
         start(3);
         startLedgers(30);
         cluster.letChildrenRunWell();
-        store.hanging = true;
+        database.hanging = true;
         addAndKeep(30);
 
         cluster.nodes.remove(2).crash();
@@ -181,8 +181,8 @@ class StoreOutageTest {
         assertThatThrownBy(() -> cluster.first().call("book-1", "crash")).isInstanceOf(SupervisorException.class);
         assertThat(cluster.first().<Long>call("book-1", "total")).isEqualTo(1L);
         assertThat(cluster.first().terminateChild("book-2")).isTrue();
-        store.hanging = false;
-        await().until(() -> store.children.get("book-2").removed());
+        database.hanging = false;
+        await().until(() -> database.children.get("book-2").removed());
         await().until(this::allSaved);
     }
 
@@ -192,21 +192,21 @@ class StoreOutageTest {
         startLedgers(30);
         cluster.letChildrenRunWell();
         assertThat(cluster.nodes.get(2).supervisor().localChildren()).isNotEmpty();
-        store.hanging = true;
+        database.hanging = true;
         for (int i = 0; i < 30; i++) {
             assertThat(cluster.first().terminateChild("book-" + i)).isTrue();
         }
 
         cluster.nodes.remove(2).crash();
-        store.hanging = false;
+        database.hanging = false;
 
-        await().until(() -> store.children.values().stream().allMatch(StoredChild::removed));
+        await().until(() -> database.children.values().stream().allMatch(StoredChild::removed));
     }
 
     @Test
     void startFailsSoonWhileStoreHangs() {
         start(2);
-        store.hanging = true;
+        database.hanging = true;
 
         assertThatThrownBy(() -> cluster.first()
                         .startChildAsync(ChildSpec.of(CounterChild.class).name("ann"))
@@ -214,7 +214,7 @@ class StoreOutageTest {
                         .join())
                 .hasCauseInstanceOf(ChildStartException.class)
                 .hasMessageContaining("did not save the record of child 'ann'");
-        store.hanging = false;
+        database.hanging = false;
 
         awaitStart("ann");
     }
@@ -223,7 +223,7 @@ class StoreOutageTest {
     void refusedRecordDoesNotBlockOthers() {
         start(2);
         startLedgers(10);
-        store.refused = "book-3";
+        database.refused = "book-3";
 
         assertThat(cluster.first().<Boolean>call("book-3", "keep")).isFalse();
         for (int i = 0; i < 10; i++) {
@@ -233,7 +233,7 @@ class StoreOutageTest {
                 .isEqualTo(1);
         await().untilAsserted(() -> assertThat(reports())
                 .anySatisfy(report -> assertThat(report.problem()).contains("'book-3'", "too long for its column")));
-        store.refused = null;
+        database.refused = null;
 
         await().until(this::allSaved);
         assertThat(crashes).isEmpty();
@@ -242,7 +242,7 @@ class StoreOutageTest {
     @Test
     void startRefusedByStoreLeavesNothingBehind() {
         start(2);
-        store.refused = "ann";
+        database.refused = "ann";
 
         assertThatThrownBy(() -> cluster.first()
                         .startChild(ChildSpec.of(CounterChild.class).name("ann")))
@@ -256,14 +256,14 @@ class StoreOutageTest {
     @Test
     void secondCallerLearnsThatStoreRefusedStart() {
         start(2);
-        store.gate = new CountDownLatch(1);
+        database.gate = new CountDownLatch(1);
         cluster.first().startChildAsync(ChildSpec.of(CounterChild.class).name("ann"));
-        await().until(() -> store.blocked.get() == 1);
+        await().until(() -> database.blocked.get() == 1);
 
         CompletableFuture<ChildRef> second = cluster.first().getOrStartAsync("ann", ChildSpec.of(CounterChild.class));
-        store.refused = "ann";
+        database.refused = "ann";
         await().during(Duration.ofMillis(100)).until(() -> !second.isDone());
-        store.gate.countDown();
+        database.gate.countDown();
 
         assertThatThrownBy(second::join).hasCauseInstanceOf(ChildStartException.class);
     }
@@ -273,7 +273,7 @@ class StoreOutageTest {
         start(2);
         startLedgers(20);
         cluster.letChildrenRunWell();
-        store.hanging = true;
+        database.hanging = true;
         cluster.add();
         await().until(() -> cluster.partitionsSpread() && cluster.allRunning());
 
@@ -290,7 +290,7 @@ class StoreOutageTest {
         ChildSpec spec = ChildSpec.of(CounterChild.class);
         cluster.first().getOrStart(name, spec);
 
-        store.failing = true;
+        database.failing = true;
         cluster.nodes.remove(2).crash();
         await().until(() -> cluster.nodes.stream()
                 .allMatch(node -> node.supervisor().nodes().size() == 2));
@@ -305,7 +305,7 @@ class StoreOutageTest {
         start(1);
         cluster.startCounters(1);
         cluster.killAll();
-        store.failing = true;
+        database.failing = true;
         start(1);
 
         assertThatThrownBy(() -> cluster.first().terminateChild("counter-0")).hasMessageContaining("disk full");
@@ -316,7 +316,8 @@ class StoreOutageTest {
 
     @Test
     void savedRecordsOfEndedChildrenFreeTheirMemory() {
-        cluster = TestCluster.of(1, builder -> builder.store(store).childType("job", arguments -> new FragileChild()));
+        cluster =
+                TestCluster.of(1, builder -> database.serve(builder).childType("job", arguments -> new FragileChild()));
         int jobs = 200;
         byte[] argument = new byte[900_000];
         long before = usedHeap();

@@ -83,21 +83,21 @@ class WrongClocksTest {
 
     @Test
     void survivorSavesTerminationDespiteDifferentClocks() {
-        MemoryStore store = new MemoryStore();
-        cluster = new TestCluster(builder -> builder.store(store));
+        TestDatabase database = new TestDatabase();
+        cluster = new TestCluster(database::serve);
         cluster.add(cluster.clock(() -> -HOUR));
         TestCluster.Node dying = cluster.add();
         await().until(cluster::partitionsSpread);
         String name = TestCluster.nameWhere("ended-", dying.supervisor()::isMine);
         cluster.first().startChild(ChildSpec.of(CounterChild.class).name(name));
-        store.refused = name;
+        database.refused = name;
         cluster.first().terminateChild(name);
 
         dying.crash();
         dying.supervisor().close();
-        store.refused = null;
+        database.refused = null;
 
-        await().until(() -> store.children.get(name).removed());
+        await().until(() -> database.children.get(name).removed());
     }
 
     private static long incarnationOf(ChildRef child) {

@@ -2,7 +2,6 @@ package io.github.distributedsupervisor.operations;
 
 import io.github.distributedsupervisor.Quorum;
 import io.github.distributedsupervisor.SupervisorNode;
-import io.github.distributedsupervisor.spi.ChildStore;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Set;
@@ -40,7 +39,7 @@ public record NodeReport(
     public record Lease(boolean held, int needed, int electorate) {}
 
     /**
-     * Whether the {@link ChildStore} has all changes of the records.
+     * Whether the database has all changes of the records.
      *
      * @param unsaved how many records this node still has to save; a few are normal
      * @param behindSince since when records have been waiting for longer than usual; null when there are none, or no

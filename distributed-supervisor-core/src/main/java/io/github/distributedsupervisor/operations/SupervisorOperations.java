@@ -14,7 +14,6 @@ import io.github.distributedsupervisor.exception.ChildUnavailableException;
 import io.github.distributedsupervisor.exception.NodeUnavailableException;
 import io.github.distributedsupervisor.exception.StateNotReplacedException;
 import io.github.distributedsupervisor.exception.SupervisorException;
-import io.github.distributedsupervisor.spi.ChildStore;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -194,8 +193,8 @@ public interface SupervisorOperations {
 
     /**
      * Pauses all schedules and reminders of a child. No node begins another run until {@link #resumeSchedules} is
-     * called; a run that has begun is finished. The pause is kept when the child restarts or moves and, with a {@link
-     * ChildStore}, when all nodes stop.
+     * called; a run that has begun is finished. The pause is kept when the child restarts or moves and, with a
+     * database, when all nodes stop.
      *
      * <p>A new job plans its schedules in the background, so a call from an {@code ApplicationRunner} can come too early.
      * This method then returns false, and logs a warning if this node declares the job. Repeat the call for a few seconds

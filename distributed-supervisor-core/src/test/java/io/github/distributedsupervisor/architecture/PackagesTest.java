@@ -47,9 +47,7 @@ class PackagesTest {
         QUORUM(SUPPORT, DECISIONS, PROTOCOL, TRANSPORT, CLUSTER),
         DATABASE(SUPPORT, GROUP, STORE, RECORDS, DECISIONS, PROTOCOL, TRANSPORT, CLUSTER),
         RECORDS_ROWS(SUPPORT, TRANSACTIONS, GROUP, RECORDS, STORE, DECISIONS, CLUSTER),
-        RECORDS_MEMORY(SUPPORT, GROUP, RECORDS, STORE),
-        RECORDS_MIGRATION(
-                SUPPORT, TRANSACTIONS, GROUP, RECORDS, STORE, CLUSTER, DATABASE, RECORDS_ROWS, RECORDS_MEMORY),
+        RECORDS_MEMORY(SUPPORT, RECORDS),
         HOST(SUPPORT, TRANSACTIONS, RECORDS, DECISIONS, STATE, PROTOCOL, CHILD, TRANSPORT, CLUSTER),
         COORDINATOR(SUPPORT, RECORDS, DECISIONS, PROTOCOL, CHILD, TRANSPORT, CLUSTER, HOST),
         DECLARATIONS(SUPPORT, RECORDS, DECISIONS, PROTOCOL, TRANSPORT, CLUSTER, CODEC, HOST),
@@ -94,7 +92,6 @@ class PackagesTest {
                 DATABASE,
                 RECORDS_ROWS,
                 RECORDS_MEMORY,
-                RECORDS_MIGRATION,
                 HOST,
                 COORDINATOR,
                 DECLARATIONS,
@@ -147,11 +144,11 @@ class PackagesTest {
                         .toArray(String[]::new));
     }
 
-    /** Only the assembly chooses a mode, so a reader of the recommended set-up can skip the others. */
+    /** Only the assembly chooses a mode, so a reader of the database set-up can skip the others. */
     @ParameterizedTest
-    @EnumSource(names = {"QUORUM", "RECORDS_MEMORY", "RECORDS_MIGRATION"})
+    @EnumSource(names = {"QUORUM", "RECORDS_MEMORY"})
     void recommendedSetUpDoesNotUse(InternalPackage other) {
-        assertThat(usersOf(other)).isSubsetOf(InternalPackage.NODE, InternalPackage.RECORDS_MIGRATION);
+        assertThat(usersOf(other)).isSubsetOf(InternalPackage.NODE);
     }
 
     @ParameterizedTest

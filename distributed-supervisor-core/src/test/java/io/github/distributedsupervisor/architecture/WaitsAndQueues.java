@@ -21,22 +21,20 @@ final class WaitsAndQueues {
             "MapWrites", // a write into the map: 60 s
             "GuardedPlacement", // the application's placement strategy: 500 ms
             "HazelcastTransport", // other nodes to fetch their last replies, on close: 1 s
-            "HostsOfCluster", // the answer of each node, on a thread for the store: 5 s
             "ManyRecords", // a query or a large record: Hazelcast's call timeout for a silent member
             "Messenger", // an answer: the timeout of the call
-            // joining: 2 s for the nodes, 2 s for the lease, 10 s for the store; leaving: 1 s for the nodes,
+            // joining: 2 s for the nodes, 2 s for the lease; leaving: 1 s for the nodes,
             // drain-timeout (twice on a node that decides nothing), 5 s for the store, 2 s for unsent casts;
             // another drain: as long as that
             "NodeRuntime",
-            "Registry", // clearing or measuring the map, on a thread for the store or for reads: Hazelcast's call
-            // timeout
+            "Registry", // measuring the map, on a thread for reads: Hazelcast's call timeout
             "ServiceTransactions", // a minute for a permit, and then for one transaction at a time
             "EventDelivery", // a minute for a permit
             "EventQueue", // in onStop, whose limit interrupts the methods and then abandons the child
             "TransactionQueue", // a permit for the transaction after a method: 2 s
             "TransactionOfTurn", // a change of the host, before the row is written: 2 s
             "SplitMerge", // children to stop before a merge: 5 s
-            "StoreReader"); // all names: 30 s; up to 100 records: 10 s, then each half of them
+            "StoreReader"); //  up to 100 records: 10 s, then each half of them
 
     /** These wait without a timeout, for something that always ends. */
     static final DescribedPredicate<JavaClass> UNTIMED_WAITS = listed(

@@ -58,10 +58,8 @@ class ArchitectureTest {
             "SuspendingFunctions"); // the work of a job, until the node ends
 
     private static final Set<String> STORE_TYPES = Set.of(
-            "BatchStore",
-            "FencedStore",
+            "DatabaseOfBuilder",
             "ClusterDatabase",
-            "WriteResult",
             "StoreBusyException",
             "RecordColumns",
             "RowTable",

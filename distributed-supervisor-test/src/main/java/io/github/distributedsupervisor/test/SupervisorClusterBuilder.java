@@ -26,7 +26,6 @@ public final class SupervisorClusterBuilder {
     private ClusterConfigurer configurer = new ClusterConfigurer() {};
     private boolean overlapAllowed = true;
     private @Nullable Duration outageTolerance;
-    private boolean recordsInDatabase;
 
     SupervisorClusterBuilder() {}
 
@@ -127,26 +126,13 @@ public final class SupervisorClusterBuilder {
     }
 
     /**
-     * Like {@link #database}, and the rows own the children.
-     *
-     * @return this
-     * @see SupervisorClusterTest#recordsInDatabase
-     */
-    public SupervisorClusterBuilder recordsInDatabase() {
-        this.recordsInDatabase = true;
-        return outageTolerance == null ? database(Duration.ofSeconds(30)) : this;
-    }
-
-    /**
      * Starts the nodes, one after the other.
      *
      * @return the cluster, which has settled
      */
     public SupervisorCluster start() {
         SupervisorCluster cluster = new SupervisorCluster(launcher(), configurer, overlapAllowed, outageTolerance);
-        if (recordsInDatabase) {
-            cluster.database.letRowsOwn();
-        }
+
         try {
             for (int i = 0; i < nodes; i++) {
                 cluster.start();

@@ -84,10 +84,8 @@ final class SupervisorClusterExtension implements BeforeEachCallback, AfterEachC
                 .classes(wanted.classes())
                 .properties(wanted.properties())
                 .allowOverlapWhilePartitioned(wanted.allowOverlapWhilePartitioned());
-        if (wanted.recordsInDatabase()) {
-            builder.recordsInDatabase();
-        }
-        if (wanted.database() || wanted.recordsInDatabase()) {
+
+        if (wanted.database()) {
             builder.database(Duration.ofSeconds(wanted.outageToleranceSeconds()));
         }
         if (wanted.configurer() != ClusterConfigurer.class) {

@@ -38,8 +38,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
  *
  * <p>A test cluster has no quorum unless the application or the test asks for the database mode. One instance of a
  * child on each side of a partition is then allowed. With a quorum, set {@code allowOverlapWhilePartitioned = false}.
- * With earlier defaults, {@code database = true} keeps the records in memory, unless you add
- * {@code recordsInDatabase = true} or the application has {@code cluster.records: database}.
  */
 @Documented
 @Inherited
@@ -104,14 +102,6 @@ public @interface SupervisorClusterTest {
      * @return false by default
      */
     boolean database() default false;
-
-    /**
-     * Like {@link #database}, and the rows own the children, as with {@code cluster.records=database}. An application with that
-     * setting gets it without asking.
-     *
-     * @return false by default
-     */
-    boolean recordsInDatabase() default false;
 
     /**
      * With {@link #database}: how long children run on without the database. After the loss of all active nodes, a

@@ -235,7 +235,7 @@ class FastFailoverTest {
         };
         cluster = SupervisorCluster.builder()
                 .nodes(1)
-                .recordsInDatabase()
+                .database(Duration.ofSeconds(30))
                 .childTypes(List.of(CartChild.class, ReentrantCart.class, TransactionalCart.class))
                 .configurer(new ClusterConfigurer() {
                     @Override
@@ -520,7 +520,6 @@ class FastFailoverTest {
         try (SupervisorCluster two = SupervisorCluster.builder()
                 .nodes(2)
                 .database(Duration.ofSeconds(30))
-                .recordsInDatabase()
                 .allowOverlapWhilePartitioned(false)
                 .childTypes(List.of(CartChild.class))
                 .start()) {

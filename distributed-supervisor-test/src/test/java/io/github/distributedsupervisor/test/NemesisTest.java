@@ -45,7 +45,6 @@ class NemesisTest {
 
     private final long seed = Long.getLong("nemesis.seed", System.nanoTime());
     private final Random random = new Random(seed);
-    private final MoodyStore store = new MoodyStore();
     private final List<String> diary = new ArrayList<>();
     /** The clients let their children crash often, and wait for an answer afterwards. */
     private static final RestartBackOff SHORT_BACK_OFF =
@@ -66,7 +65,6 @@ class NemesisTest {
         public void supervisor(DistributedSupervisorBuilder builder, int node) {
             builder.quorum(Quorum.majority())
                     .lease(LEASE)
-                    .store(store)
                     .restartIntensity(new RestartIntensity(1_000, Duration.ofSeconds(1)))
                     .restartBackOff(SHORT_BACK_OFF);
         }
@@ -83,7 +81,6 @@ class NemesisTest {
                 NemesisClients clients = new NemesisClients(cluster, seed)) {
             try {
                 for (int round = 1; round <= ROUNDS; round++) {
-                    store.mood(random.nextInt(3) == 0 ? MoodyStore.Mood.any(random) : MoodyStore.Mood.WELL);
                     beginOrEndTrouble(cluster, clients);
                     clients.seeNodes();
                     TimeUnit.MILLISECONDS.sleep(100 + random.nextInt(900));
@@ -206,7 +203,6 @@ class NemesisTest {
 
     private void makePeace(SupervisorCluster cluster, NemesisClients clients) throws InterruptedException {
         note("peace");
-        store.mood(MoodyStore.Mood.WELL);
         while (!troubles.isEmpty()) {
             end(troubles.get(0), cluster);
         }

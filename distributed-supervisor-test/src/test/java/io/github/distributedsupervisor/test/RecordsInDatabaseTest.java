@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 
 /** Children whose rows own them, on real members. */
 @Tag("slow")
-@SupervisorClusterTest(nodes = 2, childTypes = RecordsInDatabaseTest.Cart.class, recordsInDatabase = true)
+@SupervisorClusterTest(nodes = 2, childTypes = RecordsInDatabaseTest.Cart.class, database = true)
 class RecordsInDatabaseTest {
 
     private static final Duration PATIENCE = Duration.ofSeconds(45);

@@ -18,7 +18,7 @@ import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 
 /** A child wakes by one change of its row, which says at once that it runs. */
-@SupervisorClusterTest(nodes = 2, childTypes = WakingTest.Visits.class, recordsInDatabase = true)
+@SupervisorClusterTest(nodes = 2, childTypes = WakingTest.Visits.class, database = true)
 class WakingTest {
 
     private static volatile CountDownLatch mayStart = new CountDownLatch(0);

@@ -43,11 +43,6 @@ public abstract class LeasePolicy {
     /** Called when there is a lease again. */
     protected void recovered() {}
 
-    /** Called before this node joins another cluster, which waits a moment for the result. Any thread. */
-    public CompletableFuture<?> beforeMerge() {
-        return CompletableFuture.completedFuture(true);
-    }
-
     /** Called when this node has joined another cluster. Any thread. */
     protected abstract void moved();
 

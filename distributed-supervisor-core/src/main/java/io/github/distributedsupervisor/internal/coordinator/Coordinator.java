@@ -43,7 +43,6 @@ public final class Coordinator {
     private final NodeContext context;
     private final ChildTypes types;
     private final CoordinatedRecords records;
-    private final RestoredPartitions restored;
     private final ChildHost host;
     private final NodeDirectory directory;
     private final Claims claims;
@@ -76,7 +75,6 @@ public final class Coordinator {
             NodeContext context,
             ChildTypes types,
             CoordinatedRecords records,
-            RestoredPartitions restored,
             ChildHost host,
             Claims claims,
             TakenNames taken,
@@ -86,7 +84,7 @@ public final class Coordinator {
         this.context = context;
         this.types = types;
         this.records = records;
-        this.restored = restored;
+
         this.host = host;
         this.directory = context.directory();
         this.claims = claims;
@@ -98,14 +96,11 @@ public final class Coordinator {
     }
 
     /**
-     * Reads the record for a request. Continues with null only when the child is neither in the store nor on a node.
+     * Reads the record for a request. Continues with null only when the child has neither a record nor an instance.
      */
     void read(String name, Consumer<NodeReply> replyTo, Consumer<@Nullable ChildRecord> then) {
-        NodeReply notYet = restored.whyNotYet(name); // must be first: the record may be restored after the read
         records.read(name, replyTo, record -> {
-            if ((record == null || !record.live()) && notYet != null) {
-                replyTo.accept(notYet);
-            } else if (record == null && (host.find(name) != null || taken.isTaken(name, time.millis()))) {
+            if (record == null && (host.find(name) != null || taken.isTaken(name, time.millis()))) {
                 checks.all(); // the record was removed from the map
                 replyTo.accept(NodeReply.RETRY);
             } else {

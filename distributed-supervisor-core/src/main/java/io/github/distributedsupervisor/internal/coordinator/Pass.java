@@ -110,7 +110,7 @@ final class Pass {
         checks.queue.checked(names, slice); // before the next names, which are not read if another node has them now
         slice.partitions().forEach(partition -> names.addAll(parts.taken().in(partition)));
         seeMissing(byName);
-        parts.restored().see(names, coordinated, checks::look);
+        parts.unreadable().see(names, coordinated);
         listener.see(names, coordinated, hosted);
         parts.assignments().see(coordinated, view);
         parts.host()
@@ -128,7 +128,7 @@ final class Pass {
         boolean known = parts.taken().anyMissing();
         Set<String> missing =
                 parts.taken().see(names, records, layout.mine()::contains, beganMillis, directory.epochMillis());
-        parts.restored().compareAgain(missing);
+
         checks.names(missing, sweepMillis);
         // an audit tells their hosts to write them again
         checks.partitions(

@@ -81,7 +81,7 @@ public final class ReconcileLoop {
     public record Parts(
             Checks checks,
             ChildHost host,
-            RestoredPartitions restored,
+            UnreadableRecords unreadable,
             LostNodes lost,
             TakenNames taken,
             Auditor auditor,
@@ -225,7 +225,6 @@ public final class ReconcileLoop {
             checks.partitions(now.notOwned(), 0, WorkQueue.Urgency.ROUTINE);
             advanceCursor(view);
         }
-        parts.restored().check(now.mine(), view.members(), sweeps, checks);
     }
 
     private void advanceCursor(ClusterView view) {

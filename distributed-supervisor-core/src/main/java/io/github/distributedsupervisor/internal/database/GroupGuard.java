@@ -40,11 +40,11 @@ public class GroupGuard extends Authority {
     private static final Duration STEADY = Duration.ofHours(1);
     private static final Duration WORST_CLOCK = Duration.ofDays(2);
 
-    public final GroupRules rules;
+    final GroupRules rules;
     final ListChanges changes;
     final GroupSetup setup;
     final Roles roles;
-    public final MapTrust trust = new MapTrust(this);
+    final MapTrust trust = new MapTrust(this);
     /** Lasts for the outage tolerance from the last successful beat. */
     private final Lease beaten;
     /** The last announcement of each other member. */
@@ -53,8 +53,6 @@ public class GroupGuard extends Authority {
     private volatile Group row = Group.NONE;
     private @Nullable Set<String> proposal;
     private long waitUntilMillis;
-    private long resignations;
-    private long readyTerm = Long.MIN_VALUE;
 
     /** When this node was last outside the list, or joined another cluster. */
     private long outsideMillis = Long.MIN_VALUE;
@@ -105,28 +103,17 @@ public class GroupGuard extends Authority {
                 setup.id(),
                 row,
                 proposal,
-                wantsToBeListed && !row.lists(setup.id()) && leases().childrenAreStopped(),
+                row.marked() && seeksPlace(), // so no node can put this one into a list without the mark
                 takesChildren && !resting,
                 !beaten.isOver(),
                 lease().length().toMillis(),
                 setup.toleranceMillis(),
-                aboutRows());
+                Standing.Rows.WANTED);
     }
 
-    private Standing.Rows aboutRows() {
-        if (setup.mark() == null) {
-            return Standing.Rows.UNWANTED;
-        }
-        return readyTerm == row.term() ? Standing.Rows.READY : Standing.Rows.WANTED;
-    }
-
-    public synchronized void readyIn(Group list) {
-        readyTerm = list.term();
-    }
-
-    /** Runs a step unless a later list is known. */
-    public synchronized boolean inTermOf(Group list, BooleanSupplier step) {
-        return row.isSameChange(list) && step.getAsBoolean();
+    /** Whether this node wants to be listed, is not, and runs no children. */
+    synchronized boolean seeksPlace() {
+        return wantsToBeListed && !row.lists(setup.id()) && leases().childrenAreStopped();
     }
 
     synchronized void wants(boolean listed, boolean children) {
@@ -147,14 +134,15 @@ public class GroupGuard extends Authority {
             }
             if (newer.waitMillis() > 0
                     || !newer.nodes().containsAll(row.nodes())
-                    || !standing().isListed()
-                    || newer.marked() != row.marked()) {
+                    || !standing().isListed()) {
                 trust.invalidate();
             }
             if (newer.isRewritten() && row.lists(setup.id())) {
-                setup.records().wentBack(newer, "it had an earlier list of active nodes");
+                setup.records().wentBack("it had an earlier list of active nodes");
             }
-            setup.records().follow(newer, setup.id());
+            if (newer.lists(setup.id())) {
+                setup.records().listed();
+            }
             row = newer;
             proposal = null;
             waitUntilMillis = time.millis() + newer.waitMillis(); // an author that still waits has passed that on
@@ -176,15 +164,10 @@ public class GroupGuard extends Authority {
     private void resignIfUnlisted() {
         if (!standing().isListed()) {
             trust.excluded();
-            resignations++;
+
             outsideMillis = time.millis();
             lease().revoke();
         }
-    }
-
-    /** Grows whenever this node finds itself outside the list. */
-    synchronized long resignations() {
-        return resignations;
     }
 
     /** Notes a beat that the database has had, so that a lower one shows that it went back. */
@@ -297,7 +280,7 @@ public class GroupGuard extends Authority {
         trust.sees(members);
     }
 
-    public synchronized ListChanges.Members members() {
+    synchronized ListChanges.Members members() {
         return new ListChanges.Members(
                 peers.values().stream()
                         .map(Announcement::standing)
@@ -382,9 +365,7 @@ public class GroupGuard extends Authority {
 
     @Override
     public long giveUp(Set<String> members) {
-        return Math.max(
-                waitMillis(),
-                leases().holdsRecordsAside() ? marginOf(lease().length()).toMillis() : 0);
+        return waitMillis();
     }
 
     @Override
@@ -404,10 +385,10 @@ public class GroupGuard extends Authority {
         return super.isClear(members) && trust.holds(members);
     }
 
-    /** With rows, only a node that has been outside can lose what it has taken. */
+    /** Only a node that has been outside can lose what it has taken. */
     @Override
     public synchronized boolean mayBeOvertaken(long sinceMillis, Set<String> earlier, Set<String> members) {
-        return row.marked() ? outsideMillis >= sinceMillis : super.mayBeOvertaken(sinceMillis, earlier, members);
+        return outsideMillis >= sinceMillis;
     }
 
     // ---- operators

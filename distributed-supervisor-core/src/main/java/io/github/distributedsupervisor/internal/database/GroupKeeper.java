@@ -34,13 +34,12 @@ final class GroupKeeper {
     private static final Logger LOG = LogText.logger(GroupKeeper.class);
 
     final long periodMillis;
-    final RecordCheck records;
+    private final RecordCheck records;
     private final NodeContext context;
     private final LeasePolicy.Parts parts;
     private final GroupGuard guard;
     private final GroupStore store;
     private final LoneOutage outage;
-    private final ListMark mark;
     private final Standby standby;
     private final Timer thread;
     private final Executor database;
@@ -71,8 +70,6 @@ final class GroupKeeper {
         this.thread = context.threads().ownThread("group");
         this.database = context.threads().ownThread("database");
         this.standby = new Standby(this, parts, guard);
-        ListMark.Factory wanted = guard.setup.mark();
-        this.mark = wanted == null ? ListMark.UNWANTED : wanted.create(context, guard, this::wake);
         this.records = new RecordCheck(context, guard, () -> {
             wake();
             parts.children().reconcile();
@@ -138,7 +135,6 @@ final class GroupKeeper {
                 announce();
                 checkOutage();
                 records.check(!parts.keeper().isSuspended());
-                mark.turn();
             }
             guard.roles.report();
             again = busy;
@@ -173,9 +169,6 @@ final class GroupKeeper {
         Standing self = guard.standing();
         Announced before = announced;
         announced = new Announced(self.row().term(), self.isListed(), guard.isAdmitted());
-        if (announced.listed() != before.listed()) {
-            guard.setup.records().dropUnsaved(announced.listed()); // a standby saves nothing, also not later
-        }
         if (announced.admitted() != before.admitted()) {
             context.directory().announceAnew();
         } else if (!announced.equals(before) || self.asks()) {
@@ -265,12 +258,10 @@ final class GroupKeeper {
     /** A long wait that is over leaves the row, or the next process would wait again. */
     private boolean needsNewTerm(Standing self) {
         Group row = self.row();
-        if (row.marked() && guard.takeAcceptedLosses()) {
+        if (guard.takeAcceptedLosses()) {
             guard.shortenWait(row.holdMillis());
         }
-        return mark.isComplete(self)
-                || mark.isOverdue()
-                || (row.marked() && row.waitMillis() > row.holdMillis() && guard.waitMillis() == 0);
+        return row.waitMillis() > row.holdMillis() && guard.waitMillis() == 0;
     }
 
     private boolean mayLeave() {
@@ -290,8 +281,7 @@ final class GroupKeeper {
 
     private void propose(Standing self, Set<String> nodes) {
         if (guard.propose(self.row(), nodes)) {
-            Group changed = next(self.row(), nodes, self, guard.waitMillis() > 0, 0);
-            Group next = nodes.equals(self.row().nodes()) && mark.isComplete(self) ? changed.withMark() : changed;
+            Group next = next(self.row(), nodes, self, guard.waitMillis() > 0, 0);
             call(() -> store.replace(self.row(), next), replaced -> {
                 if (replaced) {
                     guard.learn(next);
@@ -327,10 +317,8 @@ final class GroupKeeper {
     private void writeAgain(Standing self, Group outdated) {
         guard.setup
                 .records()
-                .wentBack(
-                        self.row(),
-                        "it has lost or changed the list of active nodes of term "
-                                + self.row().term());
+                .wentBack("it has lost or changed the list of active nodes of term "
+                        + self.row().term());
         Set<String> nodes =
                 Objects.requireNonNullElse(self.proposal(), self.row().nodes());
         Group next = next(self.row(), nodes, self, true, 0).rewritten();

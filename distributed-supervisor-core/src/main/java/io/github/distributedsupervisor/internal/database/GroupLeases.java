@@ -38,11 +38,6 @@ final class GroupLeases extends LeasePolicy {
         return children.areStopped();
     }
 
-    /** No child may be claimed then, because its last checkpoint may be among them. Any thread. */
-    boolean holdsRecordsAside() {
-        return group.records.anyAside();
-    }
-
     /** Called when the guard has learned something. Any thread. */
     void changed() {
         group.wake();
@@ -101,11 +96,6 @@ final class GroupLeases extends LeasePolicy {
     @Override
     protected boolean hasResigned() {
         return group.hasResigned();
-    }
-
-    @Override
-    public CompletableFuture<?> beforeMerge() {
-        return group.records.beforeMerge();
     }
 
     @Override

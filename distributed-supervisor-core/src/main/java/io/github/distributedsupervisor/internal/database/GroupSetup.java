@@ -6,20 +6,18 @@ import io.github.distributedsupervisor.internal.store.GroupRecords;
 import io.github.distributedsupervisor.operations.NodeRole;
 import java.security.SecureRandom;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * What a {@link GroupGuard} needs from outside.
  *
  * @param id the id of this node in the list
- * @param mark null when this node keeps all records in memory
  * @param onRole gets each new kind of role; must not block
  */
 public record GroupSetup(
         String id,
         GroupStore store,
         GroupRecords records,
-        ListMark.@Nullable Factory mark,
+
         Successors successors,
         long toleranceMillis,
         Consumer<NodeRole> onRole) {

@@ -8,11 +8,11 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Knows whether the map was compared with the store since it last may have become outdated: by the loss of a member, a
+ * Knows whether the map was compared with the rows since it last may have become outdated: by the loss of a member, a
  * merge, or a time in which other nodes ran the children. A listed node is admitted with its first comparison. Any thread.
  * It uses the lock of the guard, so that no read is trusted between a new list and the invalidation that it causes.
  */
-public final class MapTrust {
+final class MapTrust {
 
     private final GroupGuard guard;
     private final Set<String> seen = new HashSet<>();
@@ -30,13 +30,6 @@ public final class MapTrust {
     void invalidate() {
         synchronized (guard) {
             invalidations++;
-        }
-    }
-
-    /** Grows with each reason to compare again. */
-    public long invalidations() {
-        synchronized (guard) {
-            return invalidations;
         }
     }
 
@@ -68,7 +61,7 @@ public final class MapTrust {
         }
     }
 
-    /** Begins a comparison with the store if one is needed and possible. The result ends it. */
+    /** Begins a comparison with the rows if one is needed and possible. The result ends it. */
     @Nullable
     Consumer<Set<String>> beginComparison(Set<String> members) {
         synchronized (guard) {

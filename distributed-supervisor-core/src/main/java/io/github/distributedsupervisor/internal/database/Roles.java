@@ -33,9 +33,9 @@ final class Roles {
 
     /**
      * @param neededMillis for how long the row must stand still
-     * @param unknown whether children are stored, but there is no row
+     * @param foreign whether children are stored, but there is no list with the mark
      */
-    private record Watched(long term, long stillSinceMillis, long neededMillis, boolean unknown) {}
+    private record Watched(long term, long stillSinceMillis, long neededMillis, boolean foreign) {}
 
     Roles(GroupGuard guard, Time time) {
         this.guard = guard;
@@ -55,8 +55,8 @@ final class Roles {
      *
      * @param seemsAbandoned whether nobody has beaten so far, and the wait is for the whole tolerance
      */
-    void watches(long stillMillis, long neededMillis, boolean unknown, boolean seemsAbandoned) {
-        watched = new Watched(guard.term(), time.millis() - stillMillis, neededMillis, unknown);
+    void watches(long stillMillis, long neededMillis, boolean foreign, boolean seemsAbandoned) {
+        watched = new Watched(guard.term(), time.millis() - stillMillis, neededMillis, foreign);
         Standing self = guard.standing();
         long awaited = seemsAbandoned && guard.startAwaitsTakeover()
                 ? guard.setup.toleranceMillis()
@@ -100,7 +100,7 @@ final class Roles {
         boolean changed = before == null || before.kind() != role.kind();
         Standing self = guard.standing();
         boolean alarming = role.kind() == NodeRole.Kind.CUT_OFF
-                || (role.kind() == NodeRole.Kind.STANDBY && self.asks() && !guard.isWithActiveNode());
+                || (role.kind() == NodeRole.Kind.STANDBY && guard.seeksPlace() && !guard.isWithActiveNode());
         boolean reminds = alarming && before != null && time.millis() - before.loggedMillis() >= REMINDER_MILLIS;
         if (isSettled() && (changed || reminds)) {
             reported = new Reported(role.kind(), role.since(), time.millis());
@@ -137,11 +137,8 @@ final class Roles {
                     NodeRole.Kind.WAITING,
                     self,
                     wait,
-                    self.row().marked()
-                            ? "starts sleeping and new children, and in " + seconds(wait)
-                                    + " also those that a lost node was running, when they have certainly stopped"
-                            : "starts no children for " + seconds(wait)
-                                    + ", until those of a lost node have certainly stopped");
+                    "starts sleeping and new children, and in " + seconds(wait)
+                            + " also those that a lost node was running, when they have certainly stopped");
         }
         return role(
                 NodeRole.Kind.ACTIVE,
@@ -171,25 +168,19 @@ final class Roles {
                     "it is listed, and becomes active when it has read the stored records"
                             + (problem == null ? "" : ". That fails: " + problem));
         }
-        if (!guard.rules.mayBeListed(self, self.row())) {
-            return standby(
-                    self,
-                    null,
-                    "the rows in the database own the children of this cluster. Set distributed-supervisor.cluster.records=database on this node too");
-        }
         if (!self.takesChildren()) {
             return standby(self, null, "it takes no children, or has not started yet");
         }
         if (databaseProblem != null) {
             return standby(self, null, "it cannot read the list of active nodes: " + databaseProblem);
         }
-        if (watch != null && watch.unknown()) {
+        if (watch != null && watch.foreign()) {
             return standby(
                     self,
                     null,
-                    "the database has children of this supervisor, but no list of active nodes, so nodes without"
-                            + " cluster.type=database may still run them. When all of those have stopped, accept the"
-                            + " lost nodes (acceptLostNodes, also in the console)");
+                    "the database has children of this supervisor, but no list of active nodes that this node may join."
+                            + " The list was deleted, or nodes with other settings run the children. Stop all nodes,"
+                            + " and start them again");
         }
         if (self.row().nodes().isEmpty() || !guard.missing().equals(self.row().nodes())) {
             return standby(

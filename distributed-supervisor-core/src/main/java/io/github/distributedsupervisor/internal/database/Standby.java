@@ -3,18 +3,18 @@ package io.github.distributedsupervisor.internal.database;
 import io.github.distributedsupervisor.internal.cluster.LeasePolicy;
 import io.github.distributedsupervisor.internal.group.Group;
 import io.github.distributedsupervisor.internal.group.GroupStore;
-import io.github.distributedsupervisor.internal.group.ListChanges;
 import io.github.distributedsupervisor.internal.group.StandbyWatch;
 import io.github.distributedsupervisor.internal.group.Standing;
-import io.github.distributedsupervisor.internal.support.LogText;
 import java.util.Set;
 import java.util.TreeSet;
-import org.slf4j.Logger;
 
-/** Watches the list while it does not name this node, and takes it when it is abandoned. On the thread of the keeper. */
+/**
+ * Watches the list while it does not name this node, and takes it when it is abandoned. On the thread of the keeper.
+ *
+ * <p>Without a list that has the mark, the rows of children are not ready to own them, and nodes that keep the valid records
+ * in their memory may run them. So such a list, or a missing one, is replaced only while there is no child.
+ */
 final class Standby {
-
-    private static final Logger LOG = LogText.logger(Standby.class);
 
     private final GroupKeeper keeper;
     private final LeasePolicy.Parts parts;
@@ -26,9 +26,9 @@ final class Standby {
     /**
      * What a standby finds.
      *
-     * @param isNew whether this node wants the mark, and neither the database nor the map has anything
+     * @param isNew whether the database has neither a list with the mark nor children
      */
-    private record Reading(Group row, boolean oneIsDead, boolean hasChildren, boolean isNew) {}
+    private record Reading(Group row, boolean oneIsDead, boolean isNew) {}
 
     Standby(GroupKeeper keeper, LeasePolicy.Parts parts, GroupGuard guard) {
         this.keeper = keeper;
@@ -59,23 +59,8 @@ final class Standby {
 
     private Reading find() {
         Group row = store.read();
-        boolean first = row.equals(Group.NONE);
         boolean oneIsDead = guard.setup.successors().cannotAgree(row.nodes());
-        boolean hasChildren = first && store.hasChildren();
-        return new Reading(
-                row, oneIsDead, hasChildren, first && !hasChildren && guard.setup.mark() != null && isMapEmpty());
-    }
-
-    /** An earlier supervisor on the same members may have left records there. Only the switch gives them rows. */
-    private boolean isMapEmpty() {
-        try {
-            return guard.setup
-                    .records()
-                    .isMapEmpty(parts.context().directory().partitions().keysWhere((partition, owner) -> true));
-        } catch (RuntimeException e) {
-            LOG.debug("cannot read the map, so the first list gets no mark", e);
-            return false;
-        }
+        return new Reading(row, oneIsDead, !row.marked() && !store.hasChildren());
     }
 
     /** @param known the row that this node knew before the read. The database may have lost it */
@@ -94,32 +79,25 @@ final class Standby {
             return;
         }
         boolean accepted = watch.areLossesAccepted(row);
-        // nodes of another mode, or of a row that was deleted, may run the stored children
-        boolean unknown = newest.equals(Group.NONE) && reading.hasChildren();
-        long needed = unknown && !accepted
-                ? Group.FOREVER
-                : guard.rules.stillMillis(newest, accepted || (reading.oneIsDead() && !lost));
+        boolean foreign = !newest.marked() && !reading.isNew();
+        long needed =
+                foreign ? Group.FOREVER : guard.rules.stillMillis(newest, accepted || (reading.oneIsDead() && !lost));
         long least = lost ? needed : Math.min(needed, guard.rules.leastStillMillis(newest));
-        guard.roles.watches(still, least, unknown, needed == least && !watch.sawBeat());
+        guard.roles.watches(still, least, foreign, needed == least && !watch.sawBeat());
         if (still >= least && mayTake(self)) {
-            ListChanges.Members members = guard.members(); // once, so that the mark and the applicants fit together
-            Set<String> nodes = new TreeSet<>(guard.rules.applicants(newest, members.peers()));
+            Set<String> nodes =
+                    new TreeSet<>(guard.rules.applicants(newest, guard.members().peers()));
             nodes.add(self.id());
-            Group changed = keeper.next(
-                    newest, nodes, self, lost || unknown || guard.waitMillis() > 0, Math.max(0, needed - still));
-            boolean marks = reading.isNew() && newest.equals(Group.NONE) && guard.rules.beginsWithMark(self, members);
-            Group next = marks ? changed.withMark() : changed;
+            Group next = keeper.next(newest, nodes, self, lost || guard.waitMillis() > 0, Math.max(0, needed - still));
             taking = true;
             keeper.write(next, () -> row.equals(Group.NONE) ? store.insert(next) : store.replaceIfStill(row, next));
         }
     }
 
     private boolean mayTake(Standing self) {
-        return self.asks()
-                && guard.rules.mayBeListed(self, self.row())
+        return guard.seeksPlace()
                 && self.takesChildren()
                 && guard.memberRuns()
-                && !parts.keeper().isSuspended()
-                && !keeper.records.isTooOld();
+                && !parts.keeper().isSuspended();
     }
 }

@@ -14,7 +14,7 @@ import java.util.TreeSet;
  * @param waitMillis how long a node that learns this row must wait before it starts children
  * @param leaseMillis the longest lease of the listed nodes
  * @param toleranceMillis the longest outage tolerance of the listed nodes, or {@link #FOREVER}
- * @param marked whether the rows own the children
+ * @param marked whether the text of the list begins with {@link #MARK}, as each list does that a node writes
  */
 public record Group(
         long term,
@@ -34,14 +34,14 @@ public record Group(
     /** The first beat of a list that replaces one which the database has lost. No term counts so far by itself. */
     private static final long REWRITTEN = 1L << 40;
 
-    /** Begins a marked list. Earlier releases cannot read such a list, because it is not in the order of its words. */
+    /** Says that the rows own the children. A list without it belongs to nodes that keep the valid records in their memory. */
     public static final String MARK = "~rows ";
 
     public Group {
         nodes = Collections.unmodifiableSet(new TreeSet<>(nodes));
     }
 
-    /** Reads the text of {@link #list}. An earlier release passes the mark on as if it were a node. */
+    /** Reads the text of {@link #list}.  */
     public static Group of(long term, long beat, String list, long waitMillis, long leaseMillis, long toleranceMillis) {
         Set<String> nodes = new TreeSet<>(Arrays.asList(list.trim().split(" +", -1)));
         nodes.remove("");
@@ -71,16 +71,12 @@ public record Group(
         return new Group(term, beat, nodes, newWaitMillis, leaseMillis, toleranceMillis, marked);
     }
 
-    public Group withMark() {
-        return new Group(term, beat, nodes, waitMillis, leaseMillis, toleranceMillis, true);
-    }
-
     /** How long a dropped node may still run children after its lease was last renewed. */
     public long holdMillis() {
         return leaseMillis + leaseMillis / 3;
     }
 
-    /** The same change, marked so that all its nodes learn that the database went back. Earlier releases ignore the mark. */
+    /** The same change, marked so that all its nodes learn that the database went back.  */
     public Group rewritten() {
         return withBeat(REWRITTEN);
     }

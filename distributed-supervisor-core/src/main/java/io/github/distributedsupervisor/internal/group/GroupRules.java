@@ -7,8 +7,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.ToLongFunction;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The safety rules of the database mode, as pure functions. {@code docs/design/database-cluster.md} says why they
@@ -63,7 +61,7 @@ public class GroupRules {
     public Set<String> applicants(Group row, Collection<Standing> peers) {
         Set<String> applicants = new TreeSet<>();
         for (Standing peer : peers) {
-            if (peer.asks() && peer.row().isSameChange(row) && mayBeListed(peer, row)) {
+            if (peer.asks() && peer.row().isSameChange(row) && peer.rows() != Standing.Rows.UNWANTED) {
                 applicants.add(peer.id());
             }
         }
@@ -90,45 +88,17 @@ public class GroupRules {
     }
 
     /**
-     * A marked row has a wait that may be as long as the tolerance, so only its remainder is passed on.
+     * The wait of a row may be as long as the tolerance, so only its remainder is passed on.
      *
      * @param waitsMillis how long its author still waits
      * @param earlyMillis how long the nodes that it drops can still agree on leases
      */
     public Group withRemainingWait(Group next, long waitsMillis, long earlyMillis) {
-        return next.marked() && next.waitMillis() > 0
-                ? next.withWait(Math.max(waitsMillis, earlyMillis + next.holdMillis()))
-                : next;
-    }
-
-    public boolean mayBeListed(Standing node, Group row) {
-        return !row.marked() || node.rows() != Standing.Rows.UNWANTED;
-    }
-
-    /** Whether each listed node has said at least this in the term of the row. */
-    public boolean allSay(Standing.Rows least, Standing self, Collection<Standing> peers) {
-        return Stream.concat(Stream.of(self), peers.stream())
-                .filter(node ->
-                        node.row().isSameChange(self.row()) && node.rows().compareTo(least) >= 0)
-                .map(Standing::id)
-                .collect(Collectors.toSet())
-                .containsAll(self.row().nodes());
-    }
-
-    /** Whether the first list of a cluster without records gets the mark, so that no switch is needed. */
-    public boolean beginsWithMark(Standing self, ListChanges.Members members) {
-        return members.allHeard()
-                && Stream.concat(Stream.of(self), members.peers().stream())
-                        .noneMatch(node -> node.rows() == Standing.Rows.UNWANTED);
-    }
-
-    /** Whether a node may prepare for the mark. A dropped node may still take children through its map. */
-    public boolean mayPrepareMark(Standing self, Collection<Standing> peers, long waitMillis) {
-        return waitMillis == 0 && allSay(Standing.Rows.WANTED, self, peers);
+        return next.waitMillis() > 0 ? next.withWait(Math.max(waitsMillis, earlyMillis + next.holdMillis())) : next;
     }
 
     /**
-     * The row that follows another one.
+     * The row that follows another one. It always has the mark.
      *
      * @param author the node that writes it
      * @param peers the other nodes that it knows
@@ -152,7 +122,7 @@ public class GroupRules {
         long wait = Math.max(drops || waiting ? lease + lease / 3 : 0, waiting ? old.waitMillis() : 0);
         // the clock only helps after a backup of the database was restored
         long term = Math.max(Math.max(old.term(), author.row().term()) + 1, epochMillis / 1_000);
-        return new Group(term, 0, nodes, wait, lease, tolerance, old.marked());
+        return new Group(term, 0, nodes, wait, lease, tolerance, true);
     }
 
     private static long largest(

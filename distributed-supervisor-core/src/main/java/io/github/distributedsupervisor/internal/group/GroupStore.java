@@ -25,6 +25,6 @@ public interface GroupStore {
     /** Inserts the row. Returns false when there is one. */
     boolean insert(Group first);
 
-    /** Whether the store has a record of any child of this supervisor. */
+    /** Whether the table has the row of any child of this supervisor. */
     boolean hasChildren();
 }

@@ -505,17 +505,12 @@ final class ChildLife {
     private void letGo(HostedChild child, Departure departure, byte @Nullable [] state, Consumer<NodeReply> replyTo) {
         UnaryOperator<ChildRecord> change = departure.change().with(state);
         switch (departure.kind()) {
-            case SLEEP -> write(child, change, () -> forget(child, null));
+            case SLEEP, SHUTDOWN -> write(child, change, () -> forget(child, null));
             case HAND_OFF -> {
-                child.last = change.apply(child.writer.afterWrites());
+
                 // without a reply, the coordinator would never move it again
                 Runnable notWritten = () -> replyTo.accept(NodeReply.RETRY);
                 write(child, change, () -> handOver(child, departure.target(), replyTo), notWritten);
-            }
-            case SHUTDOWN -> {
-                child.last = change.apply(child.writer.afterWrites());
-                saveLast(child);
-                write(child, change, () -> forget(child, null));
             }
             case REMOVAL -> {
                 NodeReply removed = ok(child);
@@ -550,16 +545,6 @@ final class ChildLife {
                     .apply(target, claim)
                     .whenCompleteAsync((reply, failure) -> handOffs.ended(child.name), Runnable::run);
         }
-    }
-
-    /** Saves the last record of a child directly in the store, because the map may no longer answer. */
-    void saveLast(HostedChild child) {
-        ChildRecord last = child.last;
-        if (last == null) {
-            return; // it has not stopped yet, or its record is being saved
-        }
-        child.last = null;
-        var unused = parts.records().saveLast(last).thenRunAsync(() -> forget(child, null), control);
     }
 
     /**

@@ -183,8 +183,9 @@ public final class ChildStops {
     /** Stops a child when all nodes shut down, so that no node can take it. */
     public void stopForShutdown(HostedChild child) {
         if (child.leaving()) {
-            life.saveLast(child);
-        } else if (child.settled()) {
+            return;
+        }
+        if (child.settled()) {
             life.leave(child, departures.shutdown(child), NO_REPLY);
         } else {
             child.whenSettled(() -> stopForShutdown(child));

@@ -169,15 +169,6 @@ final class ChildWriter {
         return record;
     }
 
-    /** The record as it will be when the changes of the child so far are written. Any thread. */
-    synchronized ChildRecord afterWrites() {
-        ChildRecord after = record;
-        for (ChildChange change : unwritten()) {
-            after = applied(change, after);
-        }
-        return after;
-    }
-
     /** Only its spec, which has the reminders. Any thread. */
     synchronized StoredSpec plannedSpec() {
         StoredSpec planned = record.spec();

@@ -65,9 +65,6 @@ public final class HostedChild {
 
     /** When it began to handle messages; {@link #NOT_OPEN} when it does not. */
     private long openedAtMillis = NOT_OPEN;
-    /** The final record of a child that leaves. Saved directly in the store if the grid ends before it is written. */
-    @Nullable
-    ChildRecord last;
 
     /** See {@link io.github.distributedsupervisor.internal.child.Reception#failedOverAt}. */
     volatile long failedOverAt;

@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.internal.host;
 
-import io.github.distributedsupervisor.Restart;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.protocol.NodeReply;
 import io.github.distributedsupervisor.internal.protocol.NodeRequest.ChildRequest;
@@ -28,8 +27,6 @@ public final class UnsavedStates implements Fencing.Keeper {
 
     private static final Logger LOG = LogText.logger(UnsavedStates.class);
     private static final long KEPT_MILLIS = 120_000;
-    /** Shorter than the time for which the store keeps what was terminated. */
-    private static final long SAVED_MILLIS = 2_700_000;
 
     private static final long AGAIN_MILLIS = 500;
     private static final long MOST_BYTES = Runtime.getRuntime().maxMemory() / 4;
@@ -114,19 +111,6 @@ public final class UnsavedStates implements Fencing.Keeper {
         }
     }
 
-    /**
-     * Saves the states in the store, because this node leaves. If it is the last one, nobody else has them. The store
-     * ignores those of children that have run elsewhere since, or were terminated.
-     */
-    public void save() {
-        long now = context.time().millis();
-        kept.values().stream()
-                .filter(each -> each.record().spec().restart() != Restart.TEMPORARY)
-                .filter(each -> now - each.sinceMillis() < SAVED_MILLIS)
-                .forEach(each -> context.saves()
-                        .saveState(each.record(), each.state(), context.time().epochMillis()));
-    }
-
     /** Sends the states to the newer instances of these children. Repeats this until all have arrived or expired. */
     public void settle() {
         settleAgain();
@@ -135,7 +119,7 @@ public final class UnsavedStates implements Fencing.Keeper {
         boolean possible = !fencing.isOn() && current.getAsBoolean();
         settlingTime.possible(possible, now);
         if (!possible) {
-            return; // during a split, or before the comparison with the store, records may be outdated or missing
+            return; // during a split, or before the comparison with the rows, records may be outdated or missing
         }
         for (Map.Entry<String, Kept> each : List.copyOf(kept.entrySet())) {
             String name = each.getKey();

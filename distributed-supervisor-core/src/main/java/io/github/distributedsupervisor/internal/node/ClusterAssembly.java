@@ -63,7 +63,7 @@ record ClusterAssembly(
                         to -> base.links().context().directory().readsBatches(to), threads.timer()));
         MapAccess maps = new MapOperations(threads.control(), threads::isControl);
         Registry registry = new Registry(
-                new Registry.Place(hazelcast, maps, plan.name(), settings.backupCount(), plan.store() != null),
+                new Registry.Place(hazelcast, maps, plan.name(), settings.backupCount(), plan.database() != null),
                 threads.control(),
                 threads.timer(),
                 base.closed()::get);

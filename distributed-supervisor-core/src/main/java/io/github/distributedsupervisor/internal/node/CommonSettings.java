@@ -3,7 +3,6 @@ package io.github.distributedsupervisor.internal.node;
 import io.github.distributedsupervisor.internal.codec.DefaultCodec;
 import io.github.distributedsupervisor.internal.decisions.LeastLoadedPlacement;
 import io.github.distributedsupervisor.internal.decisions.PartitionOwnerPlacement;
-import io.github.distributedsupervisor.internal.store.ClusterDatabase;
 import java.lang.reflect.Proxy;
 import java.util.Map;
 import java.util.TreeMap;
@@ -26,7 +25,7 @@ final class CommonSettings {
     static Map<String, String> of(NodePlan plan) {
         Map<String, String> settings = new TreeMap<>();
         settings.put("backup-count", Integer.toString(plan.settings().backupCount()));
-        if (plan.store() instanceof ClusterDatabase) { // only then, because earlier versions would see a difference
+        if (plan.database() != null) { // only then, because earlier versions would see a difference
             settings.put("cluster.type", "database");
         }
         settings.put("codec", kindOf(plan.codec()));

@@ -23,8 +23,8 @@ import io.github.distributedsupervisor.internal.coordinator.OperatorRequests;
 import io.github.distributedsupervisor.internal.coordinator.PoisonRecords;
 import io.github.distributedsupervisor.internal.coordinator.ReconcileLoop;
 import io.github.distributedsupervisor.internal.coordinator.RequestHandler;
-import io.github.distributedsupervisor.internal.coordinator.RestoredPartitions;
 import io.github.distributedsupervisor.internal.coordinator.TakenNames;
+import io.github.distributedsupervisor.internal.coordinator.UnreadableRecords;
 import io.github.distributedsupervisor.internal.declarations.DeclarationWatch;
 import io.github.distributedsupervisor.internal.declarations.SameArguments;
 import io.github.distributedsupervisor.internal.host.ChildHost;
@@ -82,7 +82,6 @@ public final class CoordinatorAssembly {
                 ? Optional.of(new RecordConversion(context, host, codec))
                 : Optional.empty();
 
-        RestoredPartitions restored = new RestoredPartitions(context);
         CoordinatedRecords records = new CoordinatedRecords(context);
         UnsavedStates unsaved = host.newUnsavedStates(context);
         Checks checks = new Checks(
@@ -93,8 +92,7 @@ public final class CoordinatorAssembly {
         Claims claims = new Claims(context, types, records, host, unsaved, arrivals, links::hasMessages);
         Assignments assignments = new Assignments(context, host, claims, checks, arrivals);
         Moves moves = new Moves(context, host, checks, arrivals);
-        Coordinator coordinator =
-                new Coordinator(context, types, records, restored, host, claims, taken, assignments, checks);
+        Coordinator coordinator = new Coordinator(context, types, records, host, claims, taken, assignments, checks);
         ChildDifferences differences = new ChildDifferences(host, directory);
         Auditor auditor = new Auditor(context, differences, checks);
         LostNodes lost = new LostNodes(time, guard);
@@ -117,7 +115,7 @@ public final class CoordinatorAssembly {
                 new ReconcileLoop.Parts(
                         checks,
                         host,
-                        restored,
+                        new UnreadableRecords(context.upkeep()),
                         lost,
                         taken,
                         auditor,
@@ -129,8 +127,7 @@ public final class CoordinatorAssembly {
                         atEachSweep));
 
         Timer leaseThread = threads.ownThread("lease");
-        LeaseKeeper keeper =
-                new LeaseKeeper(context, new LeasedChildren(context, host, unsaved, checks, restored), leaseThread);
+        LeaseKeeper keeper = new LeaseKeeper(context, new LeasedChildren(context, host, unsaved, checks), leaseThread);
         OperatorRequests operators = new OperatorRequests(context, directory, host, records, coordinator);
         ChildQueries queries = new ChildQueries(context, host, types, differences, declarations::answer);
         RequestHandler requests = new RequestHandler(
@@ -152,12 +149,11 @@ public final class CoordinatorAssembly {
                 keeper.policy,
                 assignments,
                 checks);
-        Drain drain = new Drain(context, host, unsaved, checks::all);
+        Drain drain = new Drain(context, host, checks::all);
         SplitMerge merge = new SplitMerge(context, host, unsaved, keeper);
         return links.parts.set(new NodeParts(
                 context,
                 host,
-                restored,
                 checks,
                 claims,
                 assignments,
@@ -178,6 +174,6 @@ public final class CoordinatorAssembly {
         return new TakenNames(
                 SWEEPS_WITHOUT_RECORD * context.settings().sweepInterval().toMillis(),
                 context.directory().partitions()::partitionOf,
-                () -> !context.records().evictsEntries());
+                () -> !context.records().isStored());
     }
 }

@@ -5,7 +5,6 @@ import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
 import io.github.distributedsupervisor.internal.decisions.NodeState;
 import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.host.DrainTime;
-import io.github.distributedsupervisor.internal.host.UnsavedStates;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.Threads;
 import io.github.distributedsupervisor.internal.support.Time;
@@ -31,7 +30,6 @@ public final class Drain {
     private final NodeContext context;
     private final NodeDirectory directory;
     private final ChildHost host;
-    private final UnsavedStates unsaved;
     private final Threads threads;
     private final Time time;
     private final Runnable wake;
@@ -43,11 +41,11 @@ public final class Drain {
     /** When the children must have left. */
     private volatile long deadline;
 
-    Drain(NodeContext context, ChildHost host, UnsavedStates unsaved, Runnable wake) {
+    Drain(NodeContext context, ChildHost host, Runnable wake) {
         this.context = context;
         this.directory = context.directory();
         this.host = host;
-        this.unsaved = unsaved;
+
         this.threads = context.threads();
         this.time = context.time();
         this.wake = wake;
@@ -248,7 +246,7 @@ public final class Drain {
      */
     CompletableFuture<Boolean> leave() {
         return stopped(time.millis() + ANNOUNCE_MILLIS)
-                .whenCompleteAsync((gone, failure) -> threads.control().execute(unsaved::save), thread)
+
                 // if a child may still run here, the others must wait until this node is gone
                 .thenComposeAsync(
                         gone -> refused && gone ? announce(NodeState.ABSENT) : CompletableFuture.completedFuture(false),

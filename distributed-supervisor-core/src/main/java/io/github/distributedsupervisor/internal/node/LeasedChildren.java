@@ -3,14 +3,12 @@ package io.github.distributedsupervisor.internal.node;
 import io.github.distributedsupervisor.internal.cluster.LeaseKeeper;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.coordinator.Checks;
-import io.github.distributedsupervisor.internal.coordinator.RestoredPartitions;
 import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.host.UnsavedStates;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 
 /** Stops the children of this node when its lease ends, and lets them run when it has one. */
-record LeasedChildren(
-        NodeContext context, ChildHost host, UnsavedStates unsaved, Checks checks, RestoredPartitions restored)
+record LeasedChildren(NodeContext context, ChildHost host, UnsavedStates unsaved, Checks checks)
         implements LeaseKeeper.Children {
 
     @Override
@@ -19,7 +17,6 @@ record LeasedChildren(
             checks.names(host.records().stream().map(ChildRecord::name).toList(), 0);
             var unused = host.stops().fence(unsaved);
         });
-        restored.checkAgain();
     }
 
     @Override

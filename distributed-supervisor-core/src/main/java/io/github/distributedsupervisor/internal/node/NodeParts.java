@@ -10,7 +10,6 @@ import io.github.distributedsupervisor.internal.coordinator.ChildQueries;
 import io.github.distributedsupervisor.internal.coordinator.Claims;
 import io.github.distributedsupervisor.internal.coordinator.ReconcileLoop;
 import io.github.distributedsupervisor.internal.coordinator.RequestHandler;
-import io.github.distributedsupervisor.internal.coordinator.RestoredPartitions;
 import io.github.distributedsupervisor.internal.decisions.NodeState;
 import io.github.distributedsupervisor.internal.declarations.DeclarationWatch;
 import io.github.distributedsupervisor.internal.host.ChildHost;
@@ -27,7 +26,7 @@ import java.util.concurrent.CompletableFuture;
 public record NodeParts(
         NodeContext context,
         ChildHost host,
-        RestoredPartitions restored,
+
         Checks checks,
         Claims claims,
         Assignments assignments,

@@ -14,7 +14,6 @@ import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.transactions.MessageTable;
 import io.github.distributedsupervisor.spi.ChildFactory;
-import io.github.distributedsupervisor.spi.ChildStore;
 import io.github.distributedsupervisor.spi.MessageCodec;
 import io.github.distributedsupervisor.spi.MessageObserver;
 import java.util.List;
@@ -35,7 +34,7 @@ public record NodePlan(
         @Nullable MessageObserver observer,
         MessageCodec codec,
         ClassLoader classLoader,
-        @Nullable ChildStore store,
+        @Nullable ClusterDatabase database,
         Settings settings,
         CallRules calls,
         @Nullable Supplier<Optional<String>> bottleneck) {
@@ -59,7 +58,7 @@ public record NodePlan(
                 observer,
                 codec,
                 classLoader,
-                store,
+                database,
                 settings,
                 calls,
                 bottleneck);
@@ -69,9 +68,10 @@ public record NodePlan(
         return new ChildTypes(factories, onDemand, codec, settings.sizeLimits(), settings.restartIntensity());
     }
 
-    /** Asks the store for its time. */
+    /** Asks the database for its time. */
     ClusterTime time(Time clock, String node) {
-        return new ClusterTime(clock, store == null ? 0 : StoreClock.correctionMillis(store, clock, node));
+        return new ClusterTime(
+                clock, database == null ? 0 : StoreClock.correctionMillis(database::readClock, clock, node));
     }
 
     @Nullable
@@ -80,6 +80,6 @@ public record NodePlan(
     }
 
     Optional<MessageTable> messages() {
-        return Optional.ofNullable(store instanceof ClusterDatabase database ? database.messages() : null);
+        return Optional.ofNullable(database).map(ClusterDatabase::messages);
     }
 }

@@ -40,8 +40,7 @@ final class NodeRuntime implements LocalNode {
     private static final long JOIN_MILLIS = 5_000;
 
     private static final int LEASES_TO_JOIN = 5;
-    // join waits for the store, so that its children can be found right after the start of all nodes
-    private static final long RESTORE_MILLIS = 10_000;
+
     private static final long TERMINATION_MILLIS = 1_000;
 
     private static final long LAST_SAVES_MILLIS = 5_000;
@@ -124,14 +123,14 @@ final class NodeRuntime implements LocalNode {
                     node.join(takesChildren),
                     JOIN_MILLIS + LEASES_TO_JOIN * settings.lease().toMillis());
             if (!context.leases().isAdmitted()) {
-                return; // a standby restores nothing, and has said why
+                return; // a standby has said why it runs no children
             }
             if (!context.leases().holds()) {
                 LOG.info(
                         "this node runs no children yet: {}",
                         Objects.requireNonNullElse(directory.shortage(), "no other node has confirmed it"));
             }
-            await(node.restored().first(), RESTORE_MILLIS);
+
             awaitTakeover();
         }
     }

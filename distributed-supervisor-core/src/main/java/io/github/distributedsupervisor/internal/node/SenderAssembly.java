@@ -31,6 +31,7 @@ record SenderAssembly(
     static SenderAssembly of(Foundation base, ClusterAssembly cluster, HostAssembly children) {
         NodePlan plan = base.plan();
         Settings settings = plan.settings();
+        ClusterDatabase database = plan.database();
         ThreadPools threads = base.threads();
         NodeContext context = cluster.context();
         NodeDirectory directory = context.directory();
@@ -54,15 +55,12 @@ record SenderAssembly(
                         threads.timer(),
                         new Channels.Capacity(settings.mailboxCapacity(), settings.maxInFlight(), children.space()),
                         new RequestLimit(
-                                plan.store() instanceof ClusterDatabase database
-                                        ? database.requestThreads()
-                                        : RequestThreads.NONE,
+                                database != null ? database.requestThreads() : RequestThreads.NONE,
                                 base.types()::isSequential)));
         HostList hostList = new HostList(settings.nodes(), directory);
         Bottlenecks bottlenecks = new Bottlenecks(directory, base.time());
         CallerTransactions callers = new CallerTransactions(
-                plan.store() instanceof ClusterDatabase database ? database::writingTransaction : () -> null,
-                base.types()::isTransactionalEntity);
+                database != null ? database::writingTransaction : () -> null, base.types()::isTransactionalEntity);
         TimeoutCauses causes = new TimeoutCauses(
                 host,
                 settings.childThreads(),

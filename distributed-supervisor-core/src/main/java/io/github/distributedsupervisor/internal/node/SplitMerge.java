@@ -68,7 +68,7 @@ public final class SplitMerge implements LifecycleListener {
         switch (event.getState()) {
             case MERGING -> {
                 suspend();
-                await(CompletableFuture.allOf(stopChildren(), keeper.policy.beforeMerge()));
+                await(stopChildren());
             }
             case MERGED, MERGE_FAILED -> goOn();
             default -> {}

@@ -9,7 +9,6 @@ import io.github.distributedsupervisor.internal.facade.DefaultSupervisor;
 import io.github.distributedsupervisor.internal.facade.LocalNode;
 import io.github.distributedsupervisor.internal.group.ClientMember;
 import io.github.distributedsupervisor.internal.store.ClusterDatabase;
-import io.github.distributedsupervisor.internal.store.Refusing;
 import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.support.ThreadPools;
 import io.github.distributedsupervisor.internal.transport.DisconnectedMembers;
@@ -52,6 +51,7 @@ public final class SupervisorAssembly {
         HostAssembly children = HostAssembly.of(base, cluster);
         SenderAssembly senders = SenderAssembly.of(base, cluster, children);
         Settings settings = plan.settings();
+        ClusterDatabase database = plan.database();
         ThreadPools threads = base.threads();
         NodeContext context = cluster.context();
         NodeDirectory directory = context.directory();
@@ -92,7 +92,7 @@ public final class SupervisorAssembly {
                                 () -> parts.conversion()
                                         .map(RecordConversion::left)
                                         .orElse(0),
-                                plan.store() == null ? Set::of : plan.store()::names,
+                                database == null ? Set::of : database::names,
                                 senders.messenger(),
                                 base.channels().get(),
                                 senders.messages(),
@@ -109,27 +109,27 @@ public final class SupervisorAssembly {
         if (node instanceof ClientRuntime client) {
             client.beginSweeps(senders.messenger().droppedCasts::summarize);
         }
-        if (plan.store() instanceof ClusterDatabase database) {
+        if (database != null) {
             database.watchStillMembers(new DisconnectedMembers(plan.hazelcast())::removeAmong);
         }
-        if (plan.bottleneck() != null || plan.store() != null) {
+        if (plan.bottleneck() != null || database != null) {
             senders.bottlenecks().watch(() -> bottleneck(plan, context), threads.ownThread("bottleneck"));
         }
-        if (plan.store() != null) {
+        if (database != null) {
             new ClockWatch(
                             base.time(),
-                            plan.store()::readClock,
+                            database::readClock,
                             () -> threads.control().execute(directory::announceAnew))
                     .start(threads.ownThread("clock"), settings.sweepInterval().toMillis());
         }
         return base.supervisor().get();
     }
 
-    /** The store comes first, because what waits for it soon exhausts pools and threads too. */
+    /** The database comes first, because what waits for it soon exhausts pools and threads too. */
     private static Optional<String> bottleneck(NodePlan plan, NodeContext context) {
         return Optional.ofNullable(context.saves().outage())
                 .map(cause -> "the database does not answer: " + cause)
-                .or(() -> plan.store() instanceof Refusing store ? store.refusal() : Optional.empty())
+                .or(() -> Optional.ofNullable(plan.database()).flatMap(ClusterDatabase::refusal))
                 .or(Objects.requireNonNullElse(plan.bottleneck(), Optional::empty));
     }
 }

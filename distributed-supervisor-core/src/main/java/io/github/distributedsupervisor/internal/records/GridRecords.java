@@ -143,11 +143,7 @@ public class GridRecords {
     }
 
     /** Removes an expired tombstone from the grid, unless the name was started again. Then runs an action. */
-    public void purge(ChildRecord tombstone, Runnable then) {
-        calls.change(tombstone.name(), new CompareAndSet(tombstone, null), 0, (outcome, failure) -> {
-            if (failure == null) {
-                then.run();
-            }
-        });
+    public void purge(ChildRecord tombstone) {
+        calls.change(tombstone.name(), new CompareAndSet(tombstone, null), 0, (outcome, failure) -> {});
     }
 }

@@ -9,13 +9,12 @@ public interface RecordClaims {
 
     /**
      * Creates the record of a new child. The future fails with a {@link RecordStoreException} when the member that should
-     * keep the record does not have this library, or when the store does not save it. The name is free again then.
+     * keep the record does not have this library, or when the database has not confirmed the row.
      */
     CompletableFuture<Outcome> create(@Nullable ChildRecord previous, ChildRecord created, Condition condition);
 
     /**
-     * Changes a record if it still has the expected revision and the condition holds. Waits for the store only for a
-     * short time: see {@link Outcome#stored}.
+     * Changes a record if it still has the expected revision and the condition holds.
      */
     CompletableFuture<Outcome> compareAndSet(@Nullable ChildRecord expected, ChildRecord update, Condition condition);
 

@@ -39,7 +39,7 @@ public interface RecordLookup {
         return read(name);
     }
 
-    /** Only a coordinator knows whether a record is still in the store, or was removed from the map. */
+    /** Only a coordinator knows whether a record was removed from the map. */
     default Search searchWithoutHint(boolean hasCoordinator) {
         return hasCoordinator ? Search.IN_WHOLE_CLUSTER : Search.NOWHERE;
     }

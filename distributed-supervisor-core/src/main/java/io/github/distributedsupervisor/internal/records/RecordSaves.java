@@ -43,17 +43,6 @@ public interface RecordSaves {
     }
 
     /**
-     * Saves a record only in the store. Used when the last node shuts down, because the map is then lost. Fails when
-     * the store does not save the record, or when there is no store.
-     */
-    default CompletableFuture<Boolean> saveLast(ChildRecord last) {
-        return CompletableFuture.failedFuture(new IllegalStateException("no store takes a record beside its changes"));
-    }
-
-    /** Saves the last state of a child in the store only, unless the store has a later change of its record. */
-    default void saveState(ChildRecord record, byte[] state, long now) {}
-
-    /**
      * Saves the last change of a child that was stopped because this node has lost its lease. The other nodes then get its
      * state, and need not wait. Completes with whether the next instance has that state.
      *
@@ -85,8 +74,9 @@ public interface RecordSaves {
 
     /** Why a child with {@code fastFailover} may not run; null when it may. */
     default @Nullable String whyNoFastFailover() {
-        return "its row in the database must own it. Set distributed-supervisor.cluster.type=database and"
-                + " distributed-supervisor.cluster.records=database on all nodes, or remove fastFailover";
+        return "it needs the database set-up. Give the application a DataSource and remove"
+                + " distributed-supervisor.cluster.type=network, cluster.members and cluster.kubernetes.service-dns,"
+                + " or remove fastFailover";
     }
 
     /** The record of such a child of this node: with the promise of {@link FastFailover}, if others can rely on it. */
@@ -110,7 +100,7 @@ public interface RecordSaves {
         return outage == null ? null : "no child can wake or move while the database does not answer: " + outage;
     }
 
-    /** Whether there is a store. */
+    /** Whether rows own the children. Entries then leave the map on purpose, so a missing one means nothing. */
     default boolean isStored() {
         return false;
     }
@@ -125,8 +115,8 @@ public interface RecordSaves {
     /** Called before such a child starts. Throws an exception when it may not. */
     default Transactions transactions() {
         throw new NotCommittedException(
-                "a transactional child needs rows that own the children. Set"
-                        + " distributed-supervisor.cluster.type=database and distributed-supervisor.cluster.records=database on all nodes");
+                "a transactional child needs the database set-up. Give the application a DataSource and remove"
+                        + " distributed-supervisor.cluster.type=network, cluster.members and cluster.kubernetes.service-dns");
     }
 
     /** Tells the other nodes of a change that a transaction has committed. */

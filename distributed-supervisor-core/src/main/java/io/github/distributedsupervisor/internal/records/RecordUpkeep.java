@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** What the sweep does to keep the map and the store in step. Methods that throw an exception block. */
+/** What the sweep does for the records. The defaults are those of the memory set-up.  */
 public interface RecordUpkeep {
 
     /** How long the record of a removed child is kept. */
@@ -25,13 +25,8 @@ public interface RecordUpkeep {
     /** Whether the records of a partition are lost when it loses its owner and so many backups at once. */
     boolean losesRecordsWith(int lostBackups);
 
-    /** Whether entries leave the map on purpose, so that a missing one means nothing. */
-    default boolean evictsEntries() {
-        return false;
-    }
-
     /** Checks that the store answers, and still has what it has confirmed. Called at each sweep. */
-    void checkStore();
+    default void checkStore() {}
 
     /** Warns if the records fill the heap. Blocks. */
     default void checkHeap() {}
@@ -40,19 +35,12 @@ public interface RecordUpkeep {
     default void giveUpStatusWrites() {}
 
     /** Whether the store has all changes. */
-    NodeReport.Store storeReport();
+    default NodeReport.Store storeReport() {
+        return NodeReport.Store.IN_STEP;
+    }
 
-    /** Brings back the records of these partitions that only the store has, and returns their number. */
-    int restore(Set<Object> partitionKeys, Hosts hosts) throws Exception;
-
-    /** Loads the records behind these placeholders again, because someone may have repaired or deleted their rows. */
-    void reloadUnreadable(List<ChildRecord> placeholders) throws Exception;
-
-    /** Whether the store has lost confirmed changes since the last {@link #writeBack} began. */
-    boolean needsWriteBack();
-
-    /** Saves each record of these partitions that is ahead of its row. */
-    void writeBack(Set<Object> partitionKeys) throws Exception;
+    /** Has the records behind these placeholders loaded again soon, because someone may have repaired or deleted their rows. */
+    default void reloadUnreadable(List<ChildRecord> placeholders) {}
 
     /**
      * Tries to put a purged tombstone in the place of an unreadable record. Returns false if that is never possible here.

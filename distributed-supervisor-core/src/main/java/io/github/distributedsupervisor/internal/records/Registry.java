@@ -13,7 +13,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -32,10 +31,6 @@ public final class Registry extends GridRecords {
     private final MapAccess access;
     private final ManyRecords all;
     private final int backups;
-    private final String supervisor;
-
-    /** Hazelcast does not hand it out any more when the member has ended. */
-    private final ConcurrentMap<String, Object> userContext;
 
     private final RegistryMap.Changes changes;
     private long changesTaken;
@@ -57,8 +52,6 @@ public final class Registry extends GridRecords {
     public Registry(Place place, Executor executor, Timer timer, BooleanSupplier stopped) {
         super(place.open(), place.access(), executor, timer, stopped);
         this.hazelcast = place.hazelcast();
-        this.userContext = hazelcast.getUserContext();
-        this.supervisor = place.supervisor();
 
         this.backups = RegistryMap.backups(hazelcast, place.supervisor());
         this.partitions = hazelcast.getPartitionService();
@@ -137,9 +130,9 @@ public final class Registry extends GridRecords {
         return RegistrySerialization.isOfForeignMember(failure);
     }
 
-    /** Sets whether the entries are only hints in the next merge of a split cluster. */
-    public void mergesHints(boolean hints) {
-        userContext.compute(RecordMergePolicy.HINTS + supervisor, (key, before) -> hints ? key : null);
+    /** Declares that the entries are only hints when a split cluster merges. */
+    public void mergesHints() {
+        hazelcast.getUserContext().put(RecordMergePolicy.HINTS, true);
     }
 
     /** About how many bytes of this member's heap the records and their backups take. May block. */
@@ -167,11 +160,6 @@ public final class Registry extends GridRecords {
     /** Removes an entry that no compare-and-set can change, because it is unreadable. The future may fail although it is gone. */
     public CompletableFuture<?> removeUnreadable(String name) {
         return map.removeAsync(name).toCompletableFuture();
-    }
-
-    /** Removes all records from the map. Blocks. */
-    public void clear() {
-        map.clear();
     }
 
     /**

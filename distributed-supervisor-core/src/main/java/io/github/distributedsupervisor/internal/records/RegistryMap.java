@@ -96,7 +96,7 @@ public final class RegistryMap {
         }
     }
 
-    /** Marks the map as stored, so that other nodes can check it. Hazelcast itself does not use the store. */
+    /** Marks the map of the database set-up, so that other nodes can check it. Hazelcast itself uses no store. */
     private static MapStoreConfig mark() {
         return new MapStoreConfig().setEnabled(false).setProperty(STORED, "true");
     }
@@ -132,15 +132,15 @@ public final class RegistryMap {
         if (stored && !wanted) {
             throw new UnfitHazelcastException(
                     Reason.OTHER_STORE,
-                    "the other nodes store the records of '" + map.getName()
-                            + "' and this node has no store: give all nodes the same store");
+                    "the other nodes keep the records of '" + map.getName()
+                            + "' in a database and this node has none: give all nodes the same set-up");
         }
         if (wanted && !stored) {
             throw new UnfitHazelcastException(
                     Reason.OTHER_STORE,
                     "the Hazelcast map '" + map.getName()
-                            + "' is in use without a store, or configured by the application: remove it from the configuration"
-                            + " of Hazelcast, and stop all nodes before you add a store");
+                            + "' is in use without a database, or configured by the application: remove it from the configuration"
+                            + " of Hazelcast, and stop all nodes before you add a database");
         }
     }
 }

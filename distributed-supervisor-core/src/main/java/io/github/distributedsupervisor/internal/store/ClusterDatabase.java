@@ -4,24 +4,40 @@ import io.github.distributedsupervisor.internal.group.Group;
 import io.github.distributedsupervisor.internal.group.GroupStore;
 import io.github.distributedsupervisor.internal.transactions.MessageTable;
 import io.github.distributedsupervisor.internal.transactions.RequestThreads;
-import io.github.distributedsupervisor.spi.ChildStore;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A store whose database also decides which nodes run children. A supervisor that is built with such a store is in the
- * database mode. It writes records only through {@link #fencedFor}.
+ * The database of one supervisor in the database set-up. It decides which nodes run children, and its rows own them. {@link
+ * DatabaseOfBuilder} gives it to a builder.
  */
-public interface ClusterDatabase extends ChildStore, Refusing {
+public interface ClusterDatabase {
 
     /** Opens the row with the list of nodes. Called once for each supervisor. Does not block. */
     GroupStore openGroup();
 
-    /** The store for the node with this id in the list. */
-    FencedStore fencedFor(String node);
+    /** The rows of the children, for the node with this id in the list. */
+    RowTable rowsFor(String node);
+
+    /** The names of all rows, also those of removed children. Only the reset of a test asks for them. Blocks. */
+    Set<String> names();
+
+    /**
+     * Reads the clock of the database; empty if it has none of its own. A node that finds no cluster begins with this time, so
+     * that a wrong clock on its machine lets no receipt or child expire early. Blocks.
+     */
+    default Optional<Instant> readClock() {
+        return Optional.empty();
+    }
+
+    /** What the database has answered to a change that it did not take in the last seconds. Does not block. */
+    default Optional<String> refusal() {
+        return Optional.empty();
+    }
 
     /** How long children run on while no node reaches the database, or {@link Group#FOREVER}. */
     long toleranceMillis();
@@ -29,9 +45,6 @@ public interface ClusterDatabase extends ChildStore, Refusing {
     /** Where a node locks the file that tells a later process of this machine that it has died; null for nowhere. */
     @Nullable
     Path lockDirectory();
-
-    /** The rows as the owners of the children, for the node with this id; empty when all records are to stay in memory. */
-    Optional<RowTable> rowsFor(String node);
 
     /** The name of the application's transaction on this thread, which can be empty. Null if there is none, or it only reads. */
     default @Nullable String writingTransaction() {

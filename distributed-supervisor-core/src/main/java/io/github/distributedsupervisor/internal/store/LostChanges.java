@@ -1,7 +1,7 @@
 package io.github.distributedsupervisor.internal.store;
 
 import io.github.distributedsupervisor.internal.records.ChildRecord;
-import io.github.distributedsupervisor.internal.store.BatchStore.Version;
+import io.github.distributedsupervisor.internal.store.RowTable.Version;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.operations.NodeReport;
@@ -38,7 +38,6 @@ public final class LostChanges {
 
     private final String node;
     private final Time time;
-    private final boolean holdsAll;
     private final Consumer<String> listener;
 
     /** By name, in the order of their last saves. */
@@ -59,9 +58,8 @@ public final class LostChanges {
 
     private record Loss(String problem, long millis) {}
 
-    /** @param holdsAll whether the nodes have the records of all children in memory */
-    public LostChanges(String node, Time time, Consumer<String> listener, boolean holdsAll) {
-        this.holdsAll = holdsAll;
+    LostChanges(String node, Time time, Consumer<String> listener) {
+
         this.node = node;
         this.time = time;
         this.listener = listener;
@@ -69,17 +67,13 @@ public final class LostChanges {
 
     public synchronized void saved(ChildRecord record) {
         confirmed.remove(record.name());
-        if (!record.established() && !holdsAll) {
+        if (!record.established()) {
             return; // its row may be deleted at once
         }
         confirmed.put(record.name(), new Confirmed(record.name(), Version.of(record), checks, time.epochMillis()));
         if (confirmed.size() > REMEMBERED) {
             confirmed.remove(confirmed.keySet().iterator().next());
         }
-    }
-
-    synchronized void forgetRows() {
-        confirmed.clear();
     }
 
     /**
@@ -126,9 +120,7 @@ public final class LostChanges {
         String problem = "the database went back in time, as node " + node + " noticed at "
                 + Instant.ofEpochMilli(time.epochMillis()) + ": " + evidence
                 + ". The nodes write back the records that they hold. "
-                + (holdsAll
-                        ? ""
-                        : "Children that are transactional, or were asleep or terminated, are now as the database has them. ")
+                + "Children that are transactional, or were asleep or terminated, are now as the database has them. "
                 + "To return to a backup, stop all nodes before you"
                 + " restore it. If the database has failed over, use synchronous replication";
         last = new Loss(problem, time.millis());

@@ -2,25 +2,30 @@ package io.github.distributedsupervisor.internal.store;
 
 import io.github.distributedsupervisor.ChildStatus;
 import io.github.distributedsupervisor.internal.group.Group;
+import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.RecordFormat;
 import io.github.distributedsupervisor.internal.records.SleepingChildren;
 import io.github.distributedsupervisor.internal.transactions.Transactions;
 import io.github.distributedsupervisor.spi.StoredChild;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The statements of one node when the rows own the children. Each commits by itself. An exception leaves all its results
+ * The statements of one node on the rows of the children. Each commits by itself. An exception leaves all its results
  * unknown. Results are in the order of the arguments, whose names differ. Any thread; the methods block.
  */
 public interface RowTable {
 
+    /** How many threads write at once, unless the database has a lower limit. */
+    int CONCURRENT_WRITES = 8;
+
     /** Stands for a take that does not depend on the term. */
     long ANY_TERM = -1;
 
-    /** The due time of a sleeping child that is due, but that no node can run. To version 0.3, it is simply overdue. */
+    /** The due time of a sleeping child that is due, but that no node can run.  */
     long WAITING = 1;
 
     /** The due time of a sleeping child whose row cannot be read. */
@@ -34,6 +39,22 @@ public interface RowTable {
         return dueAt == WAITING
                 ? ChildStatus.WAITING
                 : dueAt == UNREADABLE ? ChildStatus.UNREADABLE : ChildStatus.PASSIVE;
+    }
+
+    /** Which change of a record a row has. */
+    record Version(long incarnation, long revision, boolean removed) {
+
+        public static Version of(StoredChild child) {
+            return new Version(child.incarnation(), child.revision(), child.removed());
+        }
+
+        public static Version of(ChildRecord record) {
+            return new Version(record.incarnation(), record.revision(), !record.live());
+        }
+
+        public boolean isAfter(Version other) {
+            return incarnation == other.incarnation ? revision > other.revision : incarnation > other.incarnation;
+        }
     }
 
     /**
@@ -55,7 +76,7 @@ public interface RowTable {
      * @param read the version that the row must have; null when there must be no row
      * @param term the term that the list must have
      */
-    record Take(Row row, BatchStore.@Nullable Version read, long term) {}
+    record Take(Row row, @Nullable Version read, long term) {}
 
     /** A row without its content. */
     record Head(String name, long incarnation, long revision, long dueAt) {
@@ -82,11 +103,25 @@ public interface RowTable {
         }
     }
 
+    /** The contents of the rows, by name. Names without a row are missing. */
+    Map<String, byte[]> load(Collection<String> names);
+
+    /** The versions of the rows, by name. Names without a row are missing. */
+    Map<String, Version> versions(Collection<String> names);
+
     /**
      * Replaces the rows whose incarnations and revisions are not higher, nor below {@link Row#lowestRevision}. Inserts none,
      * and ignores the list of nodes.
      */
     List<Boolean> save(List<Row> rows);
+
+    /** Whether several saves cost less than a call for each. Does not block. */
+    boolean savesTogether();
+
+    /** How many writes can be under way without waiting for each other. Does not block. */
+    default int concurrentWrites() {
+        return CONCURRENT_WRITES;
+    }
 
     /** What has become of a take that does not wait for the lock of its row. */
     enum Taken {

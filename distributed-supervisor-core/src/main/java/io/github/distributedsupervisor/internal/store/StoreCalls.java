@@ -1,7 +1,6 @@
 package io.github.distributedsupervisor.internal.store;
 
 import io.github.distributedsupervisor.internal.support.Timer;
-import io.github.distributedsupervisor.spi.ChildStore;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.FutureTask;
@@ -10,11 +9,11 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
-import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Calls a {@link ChildStore} with a time limit. After the limit the caller gets a failure, and only the thread of the
+ * Calls the database with a time limit. After the limit the caller gets a failure, and only the thread of the
  * call still waits.
  */
 public final class StoreCalls {
@@ -25,7 +24,6 @@ public final class StoreCalls {
      */
     private static final long INTERRUPT_MILLIS = 30_000;
 
-    private final ChildStore store;
     private final Executor threads;
     private final Timer timer;
     private final AtomicInteger underWay = new AtomicInteger();
@@ -39,8 +37,8 @@ public final class StoreCalls {
      * @param threads run the calls; when all of them are busy, further calls fail at once
      * @param timer ends the wait for calls that hang, and interrupts them
      */
-    public StoreCalls(ChildStore store, Executor threads, Timer timer) {
-        this.store = store;
+    public StoreCalls(Executor threads, Timer timer) {
+
         this.threads = threads;
         this.timer = timer;
     }
@@ -49,14 +47,12 @@ public final class StoreCalls {
      * @param then receives the result or the failure, exactly once, on any thread
      */
     public <T> void call(
-            long limitMillis,
-            Function<ChildStore, @Nullable T> action,
-            BiConsumer<@Nullable T, @Nullable Throwable> then) {
+            long limitMillis, Supplier<@Nullable T> action, BiConsumer<@Nullable T, @Nullable Throwable> then) {
         CompletableFuture<@Nullable T> result = new CompletableFuture<>();
         FutureTask<?> task = new FutureTask<>(
                 () -> {
                     try {
-                        result.complete(action.apply(store));
+                        result.complete(action.get());
                     } catch (Throwable e) {
                         result.completeExceptionally(e);
                     } finally {

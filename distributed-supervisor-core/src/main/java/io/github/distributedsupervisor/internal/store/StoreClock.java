@@ -3,15 +3,15 @@ package io.github.distributedsupervisor.internal.store;
 import io.github.distributedsupervisor.exception.SupervisorException;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.Time;
-import io.github.distributedsupervisor.spi.ChildStore;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 
-/** Compares the clock of a starting node with that of its store. Blocks. */
+/** Compares the clock of a starting node with that of its database. Blocks. */
 public final class StoreClock {
 
     private static final Logger LOG = LogText.logger(StoreClock.class);
@@ -21,7 +21,7 @@ public final class StoreClock {
     private StoreClock() {}
 
     /** What must be added to the node's clock. That is 0 if the store has none, or if both may show the same time. */
-    public static long correctionMillis(ChildStore store, Time own, String node) {
+    public static long correctionMillis(Supplier<Optional<Instant>> store, Time own, String node) {
         for (int attempt = 1; ; attempt++) {
             try {
                 return compare(store, own, node);
@@ -37,9 +37,9 @@ public final class StoreClock {
         }
     }
 
-    private static long compare(ChildStore store, Time own, String node) {
+    private static long compare(Supplier<Optional<Instant>> store, Time own, String node) {
         long before = own.epochMillis();
-        Optional<Instant> read = store.readClock();
+        Optional<Instant> read = store.get();
         long after = own.epochMillis();
         long theirs = read.map(Instant::toEpochMilli).orElse(before);
         // the store has read its clock at some moment between the two

@@ -23,13 +23,12 @@ public final class StoreProbe {
     private static final long ASK_AGAIN_MILLIS = 500;
     /** The time between two checks doubles with so many calls that hang. */
     private static final int CALLS_FOR_DOUBLING = 8;
-    /** Longer than the longest time between two checks of a store that does not answer. */
-    private static final long RECENTLY_MILLIS = 150_000;
     /** A name that no child has. Loading it is the small request that checks whether the store answers. */
     private static final List<String> NO_CHILD = List.of("distributed-supervisor-nobody");
 
     private final String node;
     private final Time time;
+    private final RowTable table;
     private final StoreCalls calls;
     private final Listener listener;
     private final List<CompletableFuture<@Nullable Throwable>> questions = new ArrayList<>();
@@ -40,8 +39,6 @@ public final class StoreProbe {
     private long heardMillis;
     /** When the last check ended. */
     private long checkedMillis;
-    /** When the store last began to answer again. */
-    private long backMillis;
 
     /** Why the store does not answer, and since when. */
     public record Outage(Throwable cause, long sinceMillis) {}
@@ -57,14 +54,14 @@ public final class StoreProbe {
     }
 
     /** @param node this node, for the log */
-    public StoreProbe(String node, StoreCalls calls, Time time, Listener listener) {
+    StoreProbe(String node, RowTable table, StoreCalls calls, Time time, Listener listener) {
         this.node = node;
+        this.table = table;
         this.calls = calls;
         this.time = time;
         this.listener = listener;
         this.heardMillis = time.millis();
         this.checkedMillis = heardMillis;
-        this.backMillis = heardMillis - RECENTLY_MILLIS;
     }
 
     /**
@@ -84,7 +81,7 @@ public final class StoreProbe {
                 return answer;
             }
         }
-        calls.call(ANSWER_MILLIS, store -> store.load(NO_CHILD), (found, failure) -> answered(failure));
+        calls.call(ANSWER_MILLIS, () -> table.load(NO_CHILD), (found, failure) -> answered(failure));
         return answer;
     }
 
@@ -150,7 +147,6 @@ public final class StoreProbe {
         if (outage != null) {
             LOG.info("the store answers again; the records that it lacks are saved now");
             outage = null;
-            backMillis = heardMillis;
         }
     }
 
@@ -177,11 +173,6 @@ public final class StoreProbe {
 
     boolean isUnavailable() {
         return outage() != null;
-    }
-
-    /** Whether the store does not answer, or did not answer recently. */
-    synchronized boolean wasUnavailableRecently() {
-        return outage != null || time.millis() - backMillis < RECENTLY_MILLIS;
     }
 
     /** Whether the store counts as available, but has not answered anything for this time. */

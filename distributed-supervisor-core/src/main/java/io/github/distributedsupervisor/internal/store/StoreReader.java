@@ -4,9 +4,7 @@ import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.RecordFormat;
 import io.github.distributedsupervisor.internal.records.RecordStoreException;
 import io.github.distributedsupervisor.internal.support.LogText;
-import io.github.distributedsupervisor.spi.ChildStore;
 import java.io.IOException;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,21 +12,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads records from a {@link ChildStore}. Blocks, but only up to a time limit. One thread uses it, for one comparison.
+ * Reads records from their rows. Blocks, but only up to a time limit. One thread uses it, for one comparison.
  */
 public final class StoreReader {
 
-    /** The version of each row of a store that tells only names. */
-    public static final BatchStore.Version UNKNOWN = new BatchStore.Version(-1, -1, false);
-
-    private static final long NAMES_MILLIS = 30_000;
+    private static final long LONGEST_MILLIS = 60_000;
     private static final long LOAD_MILLIS = 10_000;
 
     /** When more single records than this are not loaded in time, the store counts as failed. */
@@ -43,24 +35,10 @@ public final class StoreReader {
      * @param node this node, for messages
      * @param ask checks whether the store answers; completes with the failure, or with null when it answers
      */
-    public StoreReader(String node, StoreCalls calls, Supplier<CompletableFuture<@Nullable Throwable>> ask) {
+    StoreReader(String node, StoreCalls calls, Supplier<CompletableFuture<@Nullable Throwable>> ask) {
         this.node = node;
         this.calls = calls;
         this.ask = ask;
-    }
-
-    /** The versions of all rows, by name. */
-    public Map<String, BatchStore.Version> versions() {
-        return read(
-                NAMES_MILLIS,
-                store -> store instanceof BatchStore rows
-                        ? rows.versions()
-                        : store.names().stream().collect(Collectors.toMap(name -> name, name -> UNKNOWN)));
-    }
-
-    /** The versions of some rows of a {@link BatchStore}. */
-    public Map<String, BatchStore.Version> versions(Collection<String> names) {
-        return read(LOAD_MILLIS, store -> ((BatchStore) store).versions(names));
     }
 
     /**
@@ -68,16 +46,10 @@ public final class StoreReader {
      *
      * @throws RecordStoreException when the store does not answer
      */
-    public Map<String, ChildRecord> load(List<String> names) {
-        return load(names, UnaryOperator.identity());
-    }
-
-    /** The same through a view of the store. */
-    public Map<String, ChildRecord> load(List<String> names, UnaryOperator<ChildStore> view) {
+    public Map<String, ChildRecord> load(List<String> names, RowTable table) {
         Map<String, ChildRecord> records = new HashMap<>();
         try {
-            read(LOAD_MILLIS, store -> view.apply(store).load(names))
-                    .forEach((name, content) -> records.put(name, parse(name, content)));
+            read(() -> table.load(names)).forEach((name, content) -> records.put(name, parse(name, content)));
         } catch (RecordStoreException e) {
             if (e.getCause() instanceof StoreBusyException) {
                 throw e;
@@ -90,8 +62,8 @@ public final class StoreReader {
                 records.put(names.get(0), unreadable(names.get(0), e));
             } else {
                 int half = names.size() / 2;
-                records.putAll(load(names.subList(0, half), view));
-                records.putAll(load(names.subList(half, names.size()), view));
+                records.putAll(load(names.subList(0, half), table));
+                records.putAll(load(names.subList(half, names.size()), table));
             }
         }
         return records;
@@ -106,10 +78,10 @@ public final class StoreReader {
         }
     }
 
-    private <T> T read(long limitMillis, Function<ChildStore, T> action) {
+    private <T> T read(Supplier<T> action) {
         requireAnswer();
         CompletableFuture<T> result = new CompletableFuture<>();
-        calls.call(limitMillis, action, (value, failure) -> {
+        calls.call(LOAD_MILLIS, action, (value, failure) -> {
             if (failure == null) {
                 result.complete(value);
             } else {
@@ -122,7 +94,7 @@ public final class StoreReader {
     /** Waits for an answer. The calls have shorter time limits, but their timers stop when the supervisor closes. */
     public <T> T await(CompletableFuture<T> answer) {
         try {
-            return answer.get(2 * NAMES_MILLIS, TimeUnit.MILLISECONDS);
+            return answer.get(LONGEST_MILLIS, TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new RecordStoreException("interrupted while node " + node + " read its store", e);

@@ -2,14 +2,13 @@ package io.github.distributedsupervisor.internal.store;
 
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.support.Timer;
-import io.github.distributedsupervisor.spi.ChildStore;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /**
- * What the work with a store needs.
+ * What the work with the rows needs.
  *
  * @param threads run the calls of the store, which may block
  * @param onWentBack hears that the store has lost confirmed changes; must not block
  */
-public record StoreSetup(ChildStore store, Executor threads, Timer timer, Time time, Consumer<String> onWentBack) {}
+public record StoreSetup(RowTable table, Executor threads, Timer timer, Time time, Consumer<String> onWentBack) {}

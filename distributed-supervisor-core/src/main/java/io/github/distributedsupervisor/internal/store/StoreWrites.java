@@ -10,7 +10,6 @@ import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.support.Timer;
 import io.github.distributedsupervisor.operations.NodeReport;
-import io.github.distributedsupervisor.spi.ChildStore;
 import io.github.distributedsupervisor.spi.StoredChild;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -24,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
- * Saves records in a {@link ChildStore}, and reports a result for each. Only the newest record of each name waits here.
+ * Saves records in their rows, and reports a result for each. Only the newest record of each name waits here.
  * While the store does not answer, a small request is repeated, and afterwards all waiting records are saved.
  *
  * <p>If the store answers but refuses a record, only this record is tried again later. The others are not affected: when
@@ -49,7 +48,8 @@ public final class StoreWrites {
     /** A node that leaves waits for the end of a shorter outage, because released children start again sooner. */
     private static final long SHORT_OUTAGE_MILLIS = 2_000;
 
-    private final ChildStore store;
+    private final RowTable table;
+    private final Function<List<StoredChild>, List<WriteResult>> saves;
     private final String node;
     private final Time time;
     private final Timer timer;
@@ -57,32 +57,26 @@ public final class StoreWrites {
     public final StoreProbe probe;
     private final UnsavedRecords unsaved;
     private final LostChanges losses;
-    private final @Nullable Function<String, @Nullable ChildRecord> map;
-
-    /** A dropped node repeats no refused save, because a slow repetition could arrive when it is listed again. */
-    private volatile boolean dropped;
 
     /**
      * Calls nothing yet.
      *
-     * @param map reads the whole record of a name when an outline is to be saved; blocks. Null when the rows own the children
+     * @param saves writes rows with different names, and returns their results in the same order; blocks
      * @param node this node, for log and error messages
      */
-    public StoreWrites(StoreSetup setup, @Nullable Function<String, @Nullable ChildRecord> map, String node) {
-        this.store = setup.store();
-        this.map = map;
+    public StoreWrites(StoreSetup setup, Function<List<StoredChild>, List<WriteResult>> saves, String node) {
+        this.table = setup.table();
+        this.saves = saves;
         this.node = node;
         this.time = setup.time();
         this.timer = setup.timer();
-        this.calls = new StoreCalls(store, setup.threads(), timer);
-        this.losses = new LostChanges(node, time, setup.onWentBack(), map != null);
-        this.unsaved = store instanceof BatchStore rows
-                ? new UnsavedRecords(time, rows.savesTogether(), rows.concurrentWrites())
-                : new UnsavedRecords(time, false, BatchStore.CONCURRENT_WRITES);
-        this.probe = new StoreProbe(node, calls, time, new StoreProbe.Listener() {
+        this.calls = new StoreCalls(setup.threads(), timer);
+        this.losses = new LostChanges(node, time, setup.onWentBack());
+        this.unsaved = new UnsavedRecords(time, table.savesTogether(), table.concurrentWrites());
+        this.probe = new StoreProbe(node, table, calls, time, new StoreProbe.Listener() {
             @Override
             public void failed(Throwable failure) {
-                answer(unsaved.cancelAttempts(), WriteResult.UNKNOWN, failure);
+                answer(unsaved.cancelAttempts(), failure);
             }
 
             @Override
@@ -98,10 +92,6 @@ public final class StoreWrites {
 
     public LostChanges losses() {
         return losses;
-    }
-
-    public boolean isFenced() {
-        return store instanceof FencedStore;
     }
 
     /** Saves a record now or, if the store does not answer, later. An older record never replaces a newer one. */
@@ -136,13 +126,6 @@ public final class StoreWrites {
         return saved;
     }
 
-    /** Completes when the records that wait now are decided. */
-    public CompletableFuture<?> flush() {
-        return CompletableFuture.allOf(unsaved.records().stream()
-                .map(record -> save(record, Wait.UNTIL_DECIDED))
-                .toArray(CompletableFuture<?>[]::new));
-    }
-
     public boolean isWaiting(String name) {
         return unsaved.has(name);
     }
@@ -153,7 +136,7 @@ public final class StoreWrites {
                     .thenAcceptAsync(
                             noAnswer -> {
                                 if (noAnswer != null) {
-                                    answer(List.of(waiter), WriteResult.UNKNOWN, noAnswer);
+                                    answer(List.of(waiter), noAnswer);
                                 }
                             },
                             Runnable::run);
@@ -162,30 +145,15 @@ public final class StoreWrites {
             String refusal = unsaved.latestRefusal();
             answer(
                     List.of(waiter),
-                    WriteResult.UNKNOWN,
                     new TimeoutException("not saved in time" + (refusal == null ? "" : "; " + refusal)));
         });
-    }
-
-    /** Deletes a tombstone. Does nothing if a record of this name waits to be saved, because that one is newer. */
-    public void delete(String name) {
-        if (unsaved.addDeletion(name)) {
-            saveReady();
-        }
-    }
-
-    /** Gives up all records that are not saved yet, because the list has taken or dropped this node. */
-    public void dropAll(boolean listed) {
-        dropped = !listed;
-        losses.forgetRows();
-        answer(unsaved.dropAll(), WriteResult.REFUSED, new IllegalStateException(BatchStore.NOT_LISTED));
     }
 
     /** During an outage, gives up the records of which the store lacks only the status. */
     public void giveUpStatuses() {
         StoreProbe.Outage outage = probe.outage();
         if (outage != null && time.millis() - outage.sinceMillis() >= SHORT_OUTAGE_MILLIS) {
-            answer(unsaved.dropStatuses(), WriteResult.UNKNOWN, outage.cause());
+            answer(unsaved.dropStatuses(), outage.cause());
         }
     }
 
@@ -208,7 +176,7 @@ public final class StoreWrites {
             }
         });
         Timer.Task slow = unsaved.sharesCalls() ? timer.after(SLOW_MILLIS, () -> overtake(attempt)) : check;
-        calls.<List<WriteResult>>call(ATTEMPT_MILLIS, same -> write(attempt.records), (results, failure) -> {
+        calls.<List<WriteResult>>call(ATTEMPT_MILLIS, () -> write(attempt.records), (results, failure) -> {
             check.cancel();
             slow.cancel();
             if (results == null) {
@@ -225,45 +193,14 @@ public final class StoreWrites {
         saveReady();
     }
 
-    /** Deletions, and records that the map must give, come alone. Blocks. */
+    /** Blocks. */
     private List<WriteResult> write(List<Taken> records) {
-        Taken first = records.get(0);
-        if (first.record == null) {
-            return List.of(deleteRow(first.name));
-        }
-        if (records.size() > 1 || !first.needsMap || map == null) {
-            List<ChildRecord> all = new ArrayList<>(records.size());
-            records.forEach(taken -> all.add(Objects.requireNonNull(taken.record)));
-            return saveRows(all);
-        }
-        ChildRecord whole = map.apply(first.name);
-        List<WriteResult> lostByMap = List.of(WriteResult.UNKNOWN);
-        if (whole == null || whole.unreadable()) {
-            return lostByMap;
-        }
-        List<WriteResult> results = saveRows(List.of(whole));
-        return UnsavedRecords.isNewer(first.record, whole) ? lostByMap : results;
-    }
-
-    private WriteResult deleteRow(String name) {
-        if (store instanceof BatchStore rows) {
-            return rows.delete(name);
-        }
-        store.forget(name);
-        return WriteResult.SAVED;
-    }
-
-    private List<WriteResult> saveRows(List<ChildRecord> records) {
-        if (!(store instanceof BatchStore rows)) {
-            store.save(RecordFormat.toStored(records.get(0)));
-            return List.of(WriteResult.SAVED); // such a store does not tell of a newer row
-        }
         List<StoredChild> children = new ArrayList<>(records.size());
-        records.forEach(record -> children.add(RecordFormat.toStored(record)));
-        List<WriteResult> results = rows.saveAll(children);
+        records.forEach(taken -> children.add(RecordFormat.toStored(taken.record)));
+        List<WriteResult> results = saves.apply(children);
         for (int i = 0; i < records.size(); i++) {
             if (results.get(i) == WriteResult.SAVED) {
-                losses.saved(records.get(i));
+                losses.saved(records.get(i).record);
             }
         }
         return results;
@@ -278,22 +215,16 @@ public final class StoreWrites {
             for (int i = 0; i < results.size(); i++) {
                 Taken taken = attempt.records.get(i);
                 WriteResult result = results.get(i);
-                if (result != WriteResult.REFUSED) {
-                    List<Waiter> waiters = cancelled ? unsaved.waitingFor(taken) : unsaved.decided(taken);
-                    answers.add(() -> tell(waiters, taken, result));
-                } else if (!cancelled && dropped) {
-                    List<Waiter> waiters = unsaved.decided(taken);
-                    answers.add(() -> answer(waiters, result, new IllegalStateException(BatchStore.NOT_LISTED)));
-                } else if (!cancelled) {
-                    answers.add(retryLater(taken, result, new IllegalStateException(BatchStore.NOT_LISTED)));
-                }
+
+                List<Waiter> waiters = cancelled ? unsaved.waitingFor(taken) : unsaved.decided(taken);
+                answers.add(() -> tell(waiters, taken, result));
             }
         }
         answers.forEach(Runnable::run);
     }
 
     private static void tell(List<Waiter> waiters, Taken taken, WriteResult result) {
-        long incarnation = taken.record == null ? 0 : taken.record.incarnation();
+        long incarnation = taken.record.incarnation();
         waiters.forEach(waiter -> waiter.result()
                 .complete(
                         result == WriteResult.SAVED && incarnation > waiter.incarnation()
@@ -313,7 +244,7 @@ public final class StoreWrites {
                             synchronized (unsaved) {
                                 if (noAnswer == null
                                         && unsaved.end(attempt)) { // after an outage, all records are saved again
-                                    answer = retryLater(attempt.records.get(0), WriteResult.UNKNOWN, failure);
+                                    answer = retryLater(attempt.records.get(0), failure);
                                 }
                             }
                             answer.run();
@@ -323,14 +254,14 @@ public final class StoreWrites {
     }
 
     /** The store answers, but has not taken this record. Returns what is left to do, to be run without the lock. */
-    private Runnable retryLater(Taken taken, WriteResult result, Throwable failure) {
+    private Runnable retryLater(Taken taken, Throwable failure) {
         String problem = failure(taken.name, failure).getMessage();
         UnsavedRecords.Refusal refusal = unsaved.refused(taken, problem, failure instanceof StoreBusyException);
         return () -> {
             if (refusal.earlier() == 0) {
                 LOG.warn("{}; this is repeated until the record is saved", problem);
             }
-            answer(refusal.waiters(), result, failure);
+            answer(refusal.waiters(), failure);
             timer.after(FIRST_RETRY_MILLIS << Math.min(refusal.earlier(), MOST_DOUBLINGS), () -> {
                 unsaved.retry(taken);
                 saveReady();
@@ -338,17 +269,17 @@ public final class StoreWrites {
         };
     }
 
-    private void answer(List<Waiter> waiters, WriteResult result, Throwable failure) {
+    private void answer(List<Waiter> waiters, Throwable failure) {
         for (Waiter waiter : waiters) {
             if (waiter.waits() == Wait.FOR_ONE_ATTEMPT) {
                 waiter.result().completeExceptionally(failure(waiter.name(), failure));
             } else {
-                waiter.result().complete(result);
+                waiter.result().complete(WriteResult.UNKNOWN);
             }
         }
     }
 
-    public RecordStoreException failure(String name, Throwable cause) {
+    private RecordStoreException failure(String name, Throwable cause) {
         return new RecordStoreException(
                 "the store of node " + node + " did not save the record of child '" + name + "': "
                         + LogText.explain(cause),
@@ -359,19 +290,14 @@ public final class StoreWrites {
         return probe.isUnavailable();
     }
 
-    /** Nodes that left during a recent outage may not have saved all records. */
-    public boolean wasUnavailableRecently() {
-        return probe.wasUnavailableRecently();
-    }
-
     /** Checks that the store answers, and still has what it has confirmed. Called every few seconds. */
     public void check() {
         List<LostChanges.Confirmed> sample = losses.sample();
-        if (store instanceof BatchStore rows && !sample.isEmpty() && !isUnavailable()) {
+        if (!sample.isEmpty() && !isUnavailable()) {
             List<String> names =
                     sample.stream().map(LostChanges.Confirmed::name).toList();
-            calls.<Map<String, BatchStore.Version>>call(
-                    BRIEF_MILLIS, same -> rows.versions(names), (versions, failure) -> {
+            calls.<Map<String, RowTable.Version>>call(
+                    BRIEF_MILLIS, () -> table.versions(names), (versions, failure) -> {
                         if (versions == null) {
                             probe.ask();
                         } else {

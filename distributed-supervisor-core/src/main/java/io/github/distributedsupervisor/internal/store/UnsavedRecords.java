@@ -10,7 +10,6 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -29,9 +28,6 @@ final class UnsavedRecords {
 
     private static final int ENOUGH_REFUSALS = 3;
 
-    /** Shorter than the life of a tombstone. An older record could bring back a child that was terminated elsewhere. */
-    private static final long OLD_MILLIS = 2_700_000;
-
     private final Time time;
     private final boolean together;
     private final int atOnce;
@@ -39,10 +35,7 @@ final class UnsavedRecords {
     private final Map<String, Unsaved> unsaved = new LinkedHashMap<>();
 
     private final Deque<Unsaved> ready = new ArrayDeque<>();
-    /**
-     * The ready records that get only a quarter of the calls. Saving an outline makes several copies of a large state, and
-     * a record that was refused may wait for a lock again.
-     */
+    /** The ready records that get only a quarter of the calls, because a record that was refused may wait for a lock again. */
     private final Set<Unsaved> postponed = new LinkedHashSet<>();
 
     private final Set<Attempt> attempts = new LinkedHashSet<>();
@@ -54,9 +47,6 @@ final class UnsavedRecords {
     private final class Unsaved {
         final String name;
         long sinceMillis = time.millis();
-        long changedMillis = sinceMillis;
-        /** Null when the name must be deleted from the store. */
-        @Nullable
         ChildRecord record;
 
         List<Waiter> waiters = new ArrayList<>();
@@ -74,19 +64,13 @@ final class UnsavedRecords {
         /** Whether a call with it has failed, so that it must not take others with it. */
         boolean alone;
 
-        /** Whether the map must give the record: this is only an outline, or its child may be gone since. */
-        boolean needsMap() {
-            return record != null
-                    && (record.isOutline() || (record.live() && time.millis() - changedMillis > OLD_MILLIS));
-        }
-
-        Unsaved(String name, @Nullable ChildRecord record) {
-            this.name = name;
+        Unsaved(ChildRecord record) {
+            this.name = record.name();
             this.record = record;
         }
     }
 
-    /** One call of the store, for one record or for several whole and small ones. */
+    /** One call of the store, for one record or for several small ones. */
     static final class Attempt {
         final List<Taken> records = new ArrayList<>(1);
         private boolean slow;
@@ -96,10 +80,7 @@ final class UnsavedRecords {
     /** A record that is being saved. */
     static final class Taken {
         final String name;
-        /** Null when the name must be deleted from the store. */
-        final @Nullable ChildRecord record;
-
-        final boolean needsMap;
+        final ChildRecord record;
 
         private final Unsaved unsaved;
         private final List<Waiter> waiters;
@@ -108,7 +89,7 @@ final class UnsavedRecords {
             this.name = unsaved.name;
             this.unsaved = unsaved;
             this.record = unsaved.record;
-            this.needsMap = unsaved.needsMap();
+
             this.waiters = unsaved.waiters;
             unsaved.waiters = new ArrayList<>();
         }
@@ -136,14 +117,13 @@ final class UnsavedRecords {
     synchronized void add(ChildRecord record, Waiter waiter, boolean onlyStatus) {
         Unsaved entry = unsaved.get(record.name());
         if (entry == null) {
-            entry = new Unsaved(record.name(), record);
+            entry = new Unsaved(record);
             unsaved.put(record.name(), entry);
             ready.add(entry);
         } else if (replaces(record, entry.record)) {
             entry.record = record;
-            entry.changedMillis = time.millis();
         }
-        if (entry.waitsForRetry || (!isPostponed(entry) && postponed.remove(entry))) {
+        if (entry.waitsForRetry) {
             entry.waitsForRetry = false;
             ready.add(entry);
         }
@@ -152,42 +132,13 @@ final class UnsavedRecords {
         entry.waiters.removeIf(each -> each.result().isDone());
     }
 
-    private static boolean replaces(ChildRecord record, @Nullable ChildRecord waiting) {
-        if (waiting == null || isNewer(record, waiting)) {
-            return true;
-        }
-        // the same change joins the save that is under way
-        return !record.isOutline()
-                && !isNewer(waiting, record)
-                && (waiting.isOutline() || !ChildRecord.same(record, waiting));
+    /** The same change joins the save that is under way. */
+    private static boolean replaces(ChildRecord record, ChildRecord waiting) {
+        return isNewer(record, waiting) || (!isNewer(waiting, record) && !ChildRecord.same(record, waiting));
     }
 
-    static boolean isNewer(@Nullable ChildRecord one, ChildRecord other) {
-        return one != null && BatchStore.Version.of(one).isAfter(BatchStore.Version.of(other));
-    }
-
-    /** Adds the deletion of a name. Returns false if a record of it waits, because that one is newer. */
-    synchronized boolean addDeletion(String name) {
-        if (unsaved.containsKey(name)) {
-            return false;
-        }
-        Unsaved entry = new Unsaved(name, null);
-        unsaved.put(name, entry);
-        ready.add(entry);
-        return true;
-    }
-
-    /** Gives up all records, and returns those who waited. */
-    synchronized List<Waiter> dropAll() {
-        List<Waiter> waiters = cancelAttempts();
-        for (Unsaved entry : unsaved.values()) {
-            entry.waitsForRetry = false;
-            waiters.addAll(entry.waiters);
-        }
-        unsaved.clear();
-        ready.clear();
-        postponed.clear();
-        return waiters;
+    private static boolean isNewer(ChildRecord one, ChildRecord other) {
+        return RowTable.Version.of(one).isAfter(RowTable.Version.of(other));
     }
 
     /** Gives up the ready records without new data, and returns those who waited. */
@@ -238,7 +189,7 @@ final class UnsavedRecords {
                 && attempt.records.size() < MOST_TOGETHER
                 && bytes < BATCH_BYTES) {
             Taken taken = new Taken(ready.remove());
-            bytes += Objects.requireNonNull(taken.record).bytes();
+            bytes += taken.record.bytes();
             attempt.records.add(taken);
         }
         attempts.add(attempt);
@@ -263,7 +214,7 @@ final class UnsavedRecords {
     }
 
     private boolean mayShare(@Nullable Unsaved entry) {
-        ChildRecord record = !together || entry == null || entry.alone || entry.needsMap() ? null : entry.record;
+        ChildRecord record = !together || entry == null || entry.alone ? null : entry.record;
         return record != null && !record.unreadable() && record.bytes() <= SMALL_BYTES;
     }
 
@@ -282,7 +233,7 @@ final class UnsavedRecords {
     }
 
     private static boolean isPostponed(Unsaved entry) {
-        return entry.refusals > 0 || (entry.record != null && entry.record.isOutline());
+        return entry.refusals > 0;
     }
 
     synchronized boolean isUnderWay(Attempt attempt) {
@@ -353,8 +304,8 @@ final class UnsavedRecords {
         return refusal;
     }
 
-    private static boolean canBeDropped(@Nullable ChildRecord record) {
-        return record == null || (record.failedToStart() && !record.transactional());
+    private static boolean canBeDropped(ChildRecord record) {
+        return record.failedToStart() && !record.transactional();
     }
 
     /** Makes a refused record ready again, unless a newer one has done that. */
@@ -367,13 +318,6 @@ final class UnsavedRecords {
 
     synchronized boolean has(String name) {
         return unsaved.containsKey(name);
-    }
-
-    synchronized List<ChildRecord> records() {
-        return unsaved.values().stream()
-                .map(entry -> entry.record)
-                .filter(Objects::nonNull)
-                .toList();
     }
 
     synchronized int size() {

@@ -8,6 +8,6 @@ public enum Wait {
     BRIEFLY,
     /** Some seconds at most. Unless the row is saved or superseded then, the future fails with the reason. */
     FOR_ONE_ATTEMPT,
-    /** Through all outages, until the row is saved or superseded, or this node has lost its right to save it. */
+    /** Through all outages, until the row is saved or superseded. */
     UNTIL_DECIDED
 }

@@ -1,13 +1,11 @@
 package io.github.distributedsupervisor.internal.store;
 
-/** What has become of one row that was to be saved or deleted. */
+/** What has become of one row that was to be saved . */
 public enum WriteResult {
     /** The database has confirmed the change. */
     SAVED,
     /** The database has a later change of this child, which stays. */
     SUPERSEDED,
-    /** Nothing was changed, because the database does not list this node as active. */
-    REFUSED,
     /** The change may be there or not, and may still be lost. */
     UNKNOWN
 }

@@ -257,10 +257,9 @@ class ChildWriterTest implements RecordSaves, ChildWriter.Listener {
     }
 
     @Test
-    void lastRecordHasAllOfATurnThatIsNotWrittenYet() {
+    void plannedSpecHasTheRemindersOfATurnThatIsNotWrittenYet() {
         var unused = commit(1, remind("ship", 5L));
 
-        assertThat(writer.afterWrites().state()).containsExactly(1);
-        assertThat(RunPlanner.reminders(writer.afterWrites().spec())).containsOnlyKeys("ship");
+        assertThat(RunPlanner.reminders(writer.plannedSpec())).containsOnlyKeys("ship");
     }
 }

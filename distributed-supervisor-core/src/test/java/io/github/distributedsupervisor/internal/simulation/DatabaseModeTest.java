@@ -75,9 +75,9 @@ class DatabaseModeTest {
         add();
         startChild();
 
-        simulation.store.failing = true;
+        simulation.database.failing = true;
         simulation.runFor(TOLERANCE - LEASE);
-        simulation.store.failing = false;
+        simulation.database.failing = false;
         simulation.runFor(TOLERANCE);
 
         assertThat(begun).singleElement().matches(SimulatedProcess::mayAct);
@@ -89,12 +89,12 @@ class DatabaseModeTest {
         add();
         startChild();
 
-        simulation.store.failing = true;
+        simulation.database.failing = true;
         simulation.runFor(TOLERANCE + 2 * LEASE);
         assertThat(last().mayAct()).isFalse();
         assertThat(roleOf(node).kind()).isEqualTo(NodeRole.Kind.CUT_OFF);
         long state = last().handled();
-        simulation.store.failing = false;
+        simulation.database.failing = false;
         simulation.runFor(2 * LEASE);
 
         assertThat(begun).hasSize(2);
@@ -129,21 +129,64 @@ class DatabaseModeTest {
         assertThat(last().handled()).isGreaterThanOrEqualTo(begun.get(0).handled());
     }
 
-    @Test
-    void storedChildrenWithoutAListWaitForAnOperator() {
+    /** The rows may lack their due times, and other nodes may run the children. The start of a node repairs that. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void childrenWithoutAMarkedListDoNotStart(boolean hasList) {
         SimulatedNode earlier = add();
         startChild();
         simulation.end(earlier, 0);
-        database.overwrite(Group.NONE);
+        long term = database.row().term() + 1;
+        Group foreign = hasList ? unmarked(term) : Group.NONE;
+        database.overwrite(foreign);
 
         SimulatedNode node = add();
-        simulation.runFor(3 * TOLERANCE);
-        assertThat(roleOf(node).reason()).contains("acceptLostNodes");
-        assertThat(begun).hasSize(1);
         node.authority().acceptLosses();
-        simulation.runFor(3 * LEASE);
+        simulation.runFor(3 * TOLERANCE);
 
+        assertThat(roleOf(node).reason()).contains("is a standby", "Stop all nodes");
+        assertThat(database.row()).isEqualTo(foreign);
+        assertThat(begun).hasSize(1);
+
+        database.overwrite(Group.of(term + 1, 0, Group.MARK, 0, LEASE, TOLERANCE));
+        simulation.runFor(3 * LEASE);
         assertThat(last().node()).isSameAs(node);
+    }
+
+    private static Group unmarked(long term, String... nodes) {
+        return new Group(term, 0, Set.of(nodes), 0, LEASE, TOLERANCE, false);
+    }
+
+    /** A node of release 0.6.0 may write a first list without the mark, with all that ask, and adds the mark a moment later. */
+    @Test
+    void nodeAsksOnlyForAPlaceInAMarkedList() {
+        SimulatedNode node = simulation.newNode(0);
+        database.cutOff(node);
+        simulation.grid.join(node);
+        simulation.runFor(LEASE);
+        assertThat(node.authority().standing().asks()).isFalse();
+
+        Group first = unmarked(1, "founder@elsewhere");
+        database.overwrite(first);
+        database.reconnect();
+        simulation.runFor(TOLERANCE - LEASE);
+        assertThat(node.authority().standing().asks()).isFalse();
+        assertThat(database.row()).isEqualTo(first);
+
+        database.overwrite(Group.of(2, 0, Group.MARK + first.list(), 0, LEASE, TOLERANCE));
+        simulation.runFor(LEASE);
+        assertThat(node.authority().standing().asks()).isTrue();
+    }
+
+    @Test
+    void firstListThatItsAuthorHasLeftWithoutTheMarkIsReplaced() {
+        database.overwrite(unmarked(1, "founder@elsewhere"));
+
+        SimulatedNode node = add();
+        simulation.runFor(TOLERANCE + 2 * LEASE);
+
+        assertThat(database.row().list()).isEqualTo(Group.MARK + node.groupId());
+        startChild();
     }
 
     @Test
@@ -231,13 +274,13 @@ class DatabaseModeTest {
         startChild();
         SimulatedNode host = last().node();
         SimulatedNode other = simulation.nodes().get(1 - host.number());
-        simulation.store.failing = true;
+        simulation.database.failing = true;
         checkpoint(host, 1_000_000);
         simulation.end(hostIsLost ? host : other, 0);
         simulation.runFor(Duration.ofHours(1).toMillis());
         long expected = hostIsLost ? 1_000_000 : last().handled();
 
-        simulation.store.failing = false;
+        simulation.database.failing = false;
         List<Long> statesAtStart = new ArrayList<>();
         simulation.referee.onBegin(process -> statesAtStart.add(process.handled()));
         simulation.runFor(6 * LEASE);
@@ -277,7 +320,9 @@ class DatabaseModeTest {
         simulation.runFor(2 * TOLERANCE);
         new SimulatedClients(simulation).terminateOn(winner, NAME);
         simulation.runFor(Duration.ofMinutes(80).toMillis());
-        assertThat(simulation.store.all()).as("the tombstone has expired").isEmpty();
+        assertThat(simulation.database.children.values())
+                .as("the tombstone has expired")
+                .isEmpty();
         begun.clear();
 
         simulation.network.heal();
@@ -318,7 +363,7 @@ class DatabaseModeTest {
         add();
         startChild();
         Group row = database.row();
-        List<StoredChild> backup = List.copyOf(simulation.store.all());
+        List<StoredChild> backup = List.copyOf(simulation.database.children.values());
         new SimulatedClients(simulation).terminateOn(node, NAME);
         simulation.runFor(TOLERANCE);
         assertThat(simulation.nodes()).noneMatch(DatabaseModeTest::saysWentBack);
@@ -358,13 +403,15 @@ class DatabaseModeTest {
         new SimulatedClients(simulation).terminateOn(other, NAME);
         simulation.runFor(Duration.ofMinutes(80).toMillis());
         assertThat(host.records().storeReport().unsaved()).isOne();
-        assertThat(simulation.store.all()).as("the tombstone has expired").isEmpty();
+        assertThat(simulation.database.children.values())
+                .as("the tombstone has expired")
+                .isEmpty();
 
         database.reconnect();
         simulation.runFor(TOLERANCE);
 
         assertThat(host.records().storeReport().unsaved()).isZero();
-        assertThat(simulation.store.all()).isEmpty();
+        assertThat(simulation.database.children.values()).isEmpty();
     }
 
     @Test

@@ -90,7 +90,7 @@ class RowRecordsTest {
         script.wake(node);
         script.run(500);
 
-        simulation.store.failing = true;
+        simulation.database.failing = true;
         script.run(TOLERANCE - LEASE);
 
         assertThat(script.last().mayAct()).isTrue();
@@ -123,7 +123,7 @@ class RowRecordsTest {
             script.wake(node);
             script.run(TOLERANCE);
         }
-        List<StoredChild> backup = List.copyOf(simulation.store.all());
+        List<StoredChild> backup = List.copyOf(simulation.database.children.values());
         if (ofANamesake) {
             script.terminate(node);
             script.run(Duration.ofMinutes(62).toMillis());

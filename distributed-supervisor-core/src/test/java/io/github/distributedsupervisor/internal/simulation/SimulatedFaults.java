@@ -82,7 +82,7 @@ final class SimulatedFaults {
         repeat(1, 0, 8, () -> {
             if (simulation.chance(50) && !simulation.network.isWhole()) {
                 heal();
-            } else if (simulation.chance(30) && simulation.store != null && ready().size() > 1 && host.isReady()) {
+            } else if (simulation.chance(30) && simulation.database != null && ready().size() > 1 && host.isReady()) {
                 host.drain();
             } else {
                 fault(simulation.chance(70) ? host : null);
@@ -111,15 +111,15 @@ final class SimulatedFaults {
     }
 
     private void troubleStore() {
-        simulation.store.failing = simulation.chance(30);
+        simulation.database.failing = simulation.chance(30);
         simulation.storeMillis = simulation.chance(80) ? 3_000 : 15_000;
         atClaim += simulation.random.nextInt(2);
-        simulation.trace("THE STORE IS", simulation.store.failing ? "DOWN" : "SLOW");
+        simulation.trace("THE STORE IS", simulation.database.failing ? "DOWN" : "SLOW");
         simulation.after(simulation.between(1_000, 8_000), this::repairStore);
     }
 
     private void repairStore() {
-        simulation.store.failing = false;
+        simulation.database.failing = false;
         simulation.storeMillis = 10;
     }
 
@@ -173,7 +173,7 @@ final class SimulatedFaults {
     /** Ends all faults. */
     void end() {
         heal();
-        if (simulation.store != null) {
+        if (simulation.database != null) {
             repairStore();
         }
         simulation.nodes().stream().filter(SimulatedNode::paused).forEach(node -> node.resume(false));

@@ -71,7 +71,7 @@ record SimulatedMessageTable(Simulation simulation, SimulatedMessages messages, 
             throw SimulatedTransport.NO_ANSWER;
         }
         simulation.table.awaitLock();
-        StoredChild receiver = connection.run(tables -> tables.children().get(message.receiver()));
+        StoredChild receiver = connection.run(tables -> tables.children.get(message.receiver()));
         boolean owned = incarnation == ANY_INCARNATION || (receiver != null && receiver.incarnation() == incarnation);
         StoredMessage row = rows.get(message.id());
         if (!owned || row == null || row.dueSince() != message.dueSince()) {

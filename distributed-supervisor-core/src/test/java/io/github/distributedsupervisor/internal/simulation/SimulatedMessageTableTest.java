@@ -1,13 +1,10 @@
 package io.github.distributedsupervisor.internal.simulation;
 
 import io.github.distributedsupervisor.MessageDeliveryContract;
-import io.github.distributedsupervisor.internal.group.Group;
 import io.github.distributedsupervisor.internal.records.rows.MemoryRows;
 import io.github.distributedsupervisor.internal.transactions.MessageTable;
 import io.github.distributedsupervisor.internal.transactions.StoredMessage;
 import io.github.distributedsupervisor.spi.StoredChild;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import org.junit.jupiter.api.BeforeEach;
@@ -16,7 +13,7 @@ class SimulatedMessageTableTest extends MessageDeliveryContract {
 
     private final Simulation simulation = new Simulation(Mode.ROWS, 10, Set.of(), false);
     private final SimulatedMessages messages = new SimulatedMessages(simulation, Set.of());
-    private final MemoryRows.Tables tables = new MemoryRows.Tables(new HashMap<>(), Map.of(), Group.NONE);
+    private final MemoryRows.Tables tables = new MemoryRows.Tables();
 
     @BeforeEach
     void endFaults() {
@@ -41,6 +38,6 @@ class SimulatedMessageTableTest extends MessageDeliveryContract {
 
     @Override
     protected void save(StoredChild child) {
-        tables.children().put(child.name(), child);
+        tables.children.put(child.name(), child);
     }
 }

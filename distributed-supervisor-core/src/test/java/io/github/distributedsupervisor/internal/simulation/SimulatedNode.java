@@ -31,8 +31,7 @@ import io.github.distributedsupervisor.internal.records.PlainMapAccess;
 import io.github.distributedsupervisor.internal.records.Records;
 import io.github.distributedsupervisor.internal.records.Registry;
 import io.github.distributedsupervisor.internal.records.RegistryModel;
-import io.github.distributedsupervisor.internal.records.memory.StoreSync;
-import io.github.distributedsupervisor.internal.records.migration.SwitchedRecords;
+import io.github.distributedsupervisor.internal.records.rows.RowRecords;
 import io.github.distributedsupervisor.internal.store.StoreSetup;
 import io.github.distributedsupervisor.internal.support.EventDispatcher;
 import io.github.distributedsupervisor.internal.support.Settings;
@@ -168,20 +167,15 @@ final class SimulatedNode {
                 new Registry.Place(
                         hazelcast.instance(),
                         new PlainMapAccess(),
-                        simulation.store == null ? "plain" : "stored",
+                        simulation.database == null ? "plain" : "stored",
                         2,
-                        simulation.store != null),
+                        simulation.database != null),
                 threads.control(),
                 threads.timer(),
                 this::over);
-        StoreSync sync = simulation.store == null ? null : new StoreSync(map, storeSetup());
-        WeakRecords inMap = new WeakRecords(this, map, sync, simulation);
-        SwitchedRecords rows = simulation.mode == Mode.ROWS
-                ? new SwitchedRecords(
-                        map, inMap, sync, new WeakRowRecords(this, map, storeSetup(), simulation), threads.timer())
-                : null;
+        RowRecords rows = database == null ? null : new WeakRowRecords(this, map, storeSetup(database), simulation);
         this.guard = newAuthority(rows);
-        this.records = rows == null ? inMap : rows;
+        this.records = rows == null ? new WeakRecords(this, map, simulation) : rows;
         this.messages = new NodeMessages(this, simulation);
         this.directory = new WeakDirectory(
                 new NodeDirectory.Parts(
@@ -263,9 +257,13 @@ final class SimulatedNode {
         }
     }
 
-    private StoreSetup storeSetup() {
+    private StoreSetup storeSetup(SimulatedDatabase.Client client) {
         return new StoreSetup(
-                database, storeCalls, threads.timer(), time, problem -> simulation.database.alarm(problem));
+                new SimulatedRows(this, simulation, client),
+                storeCalls,
+                threads.timer(),
+                time,
+                problem -> simulation.database.alarm(problem));
     }
 
     private QuorumSetup quorumSetup() {
@@ -275,7 +273,7 @@ final class SimulatedNode {
                 simulation.machines > 0 && simulation.uses(Mitigation.PROVEN_DEATH) ? locks : ProcessLocks.NONE);
     }
 
-    private Authority newAuthority(@Nullable SwitchedRecords rows) {
+    private Authority newAuthority(@Nullable RowRecords rows) {
         Lease own = new Lease(lease, clock, () -> !over);
         return switch (simulation.mode) {
             case MAJORITY -> new WeakGuard(quorumSetup(), lease, time, () -> !over, simulation::uses);
@@ -285,7 +283,6 @@ final class SimulatedNode {
                 GroupSetup setup = new GroupSetup(
                         groupId(),
                         database,
-                        rows,
                         rows,
                         simulation.databaseFaults.successors(),
                         tolerance,

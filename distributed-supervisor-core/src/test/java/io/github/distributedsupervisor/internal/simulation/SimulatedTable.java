@@ -114,7 +114,7 @@ final class SimulatedTable {
                 () -> "a turn has committed on an outdated state: " + turn + ", but the table has " + current);
         committed.add(turn);
         current = turn;
-        simulation.store.children.put(row.name(), row);
+        simulation.database.children.put(row.name(), row);
         written(row.name());
     }
 
@@ -141,7 +141,7 @@ final class SimulatedTable {
 
     /** Returns what restores all rows and the table as they are now. */
     Runnable backUp() {
-        List<StoredChild> rows = List.copyOf(simulation.store.all());
+        List<StoredChild> rows = List.copyOf(simulation.database.children.values());
         List<Turn> turns = List.copyOf(committed);
         Turn then = current;
         return () -> {

@@ -111,7 +111,7 @@ final class SimulatedTransactions implements Transactions {
             simulation.unrest.access(Unrest.Access.STORE_WRITE, next.name());
             simulation.table.awaitLock();
             written = next;
-            StoredChild row = connection.run(tables -> tables.children().get(next.name()));
+            StoredChild row = connection.run(tables -> tables.children.get(next.name()));
             return !simulation.uses(Mitigation.COMMIT_OWNS_ROW)
                     || (row != null
                             && row.incarnation() == next.incarnation()

@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.internal.simulation;
 
-import io.github.distributedsupervisor.MemoryStore;
 import io.github.distributedsupervisor.internal.cluster.Authority;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -106,8 +105,6 @@ final class Simulation {
 
     final Scenario scenario;
     final List<String> names;
-    /** The store of all nodes; null for none. */
-    final @Nullable MemoryStore store;
     /** How long a call of the store takes at most, at the moment. */
     long storeMillis = 10;
 
@@ -161,8 +158,7 @@ final class Simulation {
                 .mapToObj(i -> "child-" + i)
                 .collect(Collectors.toCollection(ArrayList::new));
         names.add(SimulatedClients.CHILDREN - 1, Account.NAME);
-        this.store = mode == Mode.ROWS ? new MemoryStore() : null;
-        this.database = mode == Mode.ROWS ? new SimulatedDatabase(this, store) : null;
+        this.database = mode == Mode.ROWS ? new SimulatedDatabase(this) : null;
         this.forever = mode == Mode.ROWS && chance(10);
 
         boolean allRules = mode == Mode.MAJORITY && off.isEmpty();

@@ -5,7 +5,6 @@ import io.github.distributedsupervisor.internal.records.Condition;
 import io.github.distributedsupervisor.internal.records.Outcome;
 import io.github.distributedsupervisor.internal.records.Registry;
 import io.github.distributedsupervisor.internal.records.memory.MapRecords;
-import io.github.distributedsupervisor.internal.records.memory.StoreSync;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -16,8 +15,8 @@ final class WeakRecords extends MapRecords {
     private final SimulatedNode node;
     private final Simulation simulation;
 
-    WeakRecords(SimulatedNode node, Registry map, @Nullable StoreSync sync, Simulation simulation) {
-        super(map, sync, node.threads().control());
+    WeakRecords(SimulatedNode node, Registry map, Simulation simulation) {
+        super(map);
         this.node = node;
         this.simulation = simulation;
     }

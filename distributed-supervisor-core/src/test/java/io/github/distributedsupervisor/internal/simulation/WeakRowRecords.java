@@ -7,7 +7,7 @@ import io.github.distributedsupervisor.internal.records.Outcome;
 import io.github.distributedsupervisor.internal.records.Registry;
 import io.github.distributedsupervisor.internal.records.rows.RowRecords;
 import io.github.distributedsupervisor.internal.records.rows.RowRules;
-import io.github.distributedsupervisor.internal.store.BatchStore.Version;
+import io.github.distributedsupervisor.internal.store.RowTable.Version;
 import io.github.distributedsupervisor.internal.store.StoreSetup;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -20,15 +20,8 @@ final class WeakRowRecords extends RowRecords {
     private final Registry entries;
 
     WeakRowRecords(SimulatedNode node, Registry map, StoreSetup store, Simulation simulation) {
-        super(
-                map,
-                store,
-                new Setup(
-                        new SimulatedRows(node, simulation, (SimulatedDatabase.Client) store.store()),
-                        new Rules(simulation),
-                        node.threads().store(),
-                        Simulation.SWEEP,
-                        node.links));
+        super(map, store, new Setup(new Rules(simulation), node.threads().store(), Simulation.SWEEP, node.links));
+
         this.node = node;
         this.simulation = simulation;
         this.entries = map;

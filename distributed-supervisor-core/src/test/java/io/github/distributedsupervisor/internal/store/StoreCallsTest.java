@@ -2,7 +2,6 @@ package io.github.distributedsupervisor.internal.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.distributedsupervisor.MemoryStore;
 import io.github.distributedsupervisor.internal.support.Timer;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -19,10 +18,10 @@ class StoreCallsTest {
         };
         ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor();
         try {
-            StoreCalls calls = new StoreCalls(new MemoryStore(), noThreads, new Timer(scheduler));
+            StoreCalls calls = new StoreCalls(noThreads, new Timer(scheduler));
             CompletableFuture<Throwable> failure = new CompletableFuture<>();
 
-            calls.call(1_000, store -> true, (found, problem) -> failure.complete(problem));
+            calls.call(1_000, () -> true, (found, problem) -> failure.complete(problem));
 
             assertThat(failure).isCompletedWithValueMatching(problem -> problem instanceof IllegalStateException);
             assertThat(calls.underWay()).isZero();

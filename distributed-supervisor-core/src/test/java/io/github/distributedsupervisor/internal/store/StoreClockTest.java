@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.distributedsupervisor.exception.SupervisorException;
 import io.github.distributedsupervisor.internal.support.Time;
-import io.github.distributedsupervisor.spi.ChildStore;
-import java.lang.reflect.Proxy;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -32,11 +30,10 @@ class StoreClockTest {
 
     /** Each answer takes 500 ms. */
     private long correction(Supplier<Optional<Instant>> answer) {
-        ChildStore store = (ChildStore) Proxy.newProxyInstance(
-                getClass().getClassLoader(), new Class<?>[] {ChildStore.class}, (proxy, method, arguments) -> {
-                    now += 500;
-                    return answer.get();
-                });
+        Supplier<Optional<Instant>> store = () -> {
+            now += 500;
+            return answer.get();
+        };
         return StoreClock.correctionMillis(store, clock, "node-1");
     }
 

@@ -1,10 +1,10 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
-import io.github.distributedsupervisor.spi.ChildStore;
+import io.github.distributedsupervisor.boot.internal.store.JdbcClusterDatabase;
 
 /** Creates the store of a supervisor. */
 @FunctionalInterface
 interface ChildStores {
 
-    ChildStore storeOf(String supervisor);
+    JdbcClusterDatabase storeOf(String supervisor);
 }

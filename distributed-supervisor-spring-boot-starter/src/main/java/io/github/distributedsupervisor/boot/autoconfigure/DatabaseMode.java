@@ -179,7 +179,6 @@ final class DatabaseMode implements CompatibleMembers, AutoCloseable {
                     own.messages().policies(),
                     methods.sender());
             return new JdbcClusterDatabase(
-                    database.childrenOf(owner),
                     database.statements(),
                     tables,
                     ofTables,

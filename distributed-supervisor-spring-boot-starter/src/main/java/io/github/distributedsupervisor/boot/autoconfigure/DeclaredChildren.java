@@ -7,12 +7,12 @@ import io.github.distributedsupervisor.ChildStatus;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.Restart;
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
+import io.github.distributedsupervisor.boot.internal.store.JdbcClusterDatabase;
 import io.github.distributedsupervisor.exception.ChildAlreadyStartedException;
 import io.github.distributedsupervisor.exception.InvalidMessageException;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.operations.NodeRole;
 import io.github.distributedsupervisor.operations.SupervisorOperations;
-import io.github.distributedsupervisor.spi.ChildStore;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -148,7 +148,7 @@ final class DeclaredChildren {
      * Starts those permanent children again whose rows the database has lost. The nodes write back neither a transactional nor
      * a sleeping child. A child that was terminated has a row for an hour, and stays away. Does not block.
      */
-    void startLost(ChildStore rows) {
+    void startLost(JdbcClusterDatabase rows) {
         for (ChildSpec spec : declarations.specs()) {
             if (spec.restart() == Restart.PERMANENT) {
                 later(() -> startIfLost(spec, rows), Duration.ZERO);
@@ -157,10 +157,10 @@ final class DeclaredChildren {
         }
     }
 
-    private void startIfLost(ChildSpec spec, ChildStore rows) {
+    private void startIfLost(ChildSpec spec, JdbcClusterDatabase rows) {
         String name = spec.name().orElseThrow();
         try {
-            if (!rows.load(List.of(name)).isEmpty()) {
+            if (rows.hasRow(name)) {
                 return;
             }
             if (supervisor.whereis(name).isEmpty()) {

@@ -101,11 +101,10 @@ final class ModeSettings {
         if (supervisor.name() != null && SupervisorFactory.roleOf(supervisor).isEmpty()) {
             throw new InvalidSupervisorSetupException(
                     "The set-up is database, but the supervisor '" + supervisor.name()
-                            + "' does not use the starter's store: a"
-                            + " DistributedSupervisorCustomizer has replaced it, or the application builds the"
-                            + " supervisor itself. It would run its children on standbys too.",
-                    "Remove the call of store(...) from the customizer, and declare further supervisors under"
-                            + " distributed-supervisor.supervisors." + SetUpRules.OR_MEMORY);
+                            + "' does not use the starter's database, because"
+                            + " the application builds the supervisor itself. It would run its children on standbys too.",
+                    "Declare further supervisors under" + " distributed-supervisor.supervisors."
+                            + SetUpRules.OR_MEMORY);
         }
     }
 }

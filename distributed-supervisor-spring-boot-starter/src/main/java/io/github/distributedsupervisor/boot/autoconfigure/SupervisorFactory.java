@@ -18,15 +18,16 @@ import io.github.distributedsupervisor.boot.internal.settings.SetUp;
 import io.github.distributedsupervisor.boot.internal.settings.SetUpRules;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
 import io.github.distributedsupervisor.boot.internal.settings.TrainingRun;
+import io.github.distributedsupervisor.boot.internal.store.JdbcClusterDatabase;
 import io.github.distributedsupervisor.boot.internal.store.StoredChildren;
 import io.github.distributedsupervisor.boot.internal.store.Tables;
 import io.github.distributedsupervisor.boot.once.OncePerClusterBeans;
 import io.github.distributedsupervisor.internal.group.ClientMember;
+import io.github.distributedsupervisor.internal.store.DatabaseOfBuilder;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.transactions.DatabaseOfTest;
 import io.github.distributedsupervisor.internal.transactions.SupervisorOfTest;
 import io.github.distributedsupervisor.operations.NodeRole;
-import io.github.distributedsupervisor.spi.ChildStore;
 import io.github.distributedsupervisor.spi.MessageCodec;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -145,7 +146,7 @@ class SupervisorFactory {
             DistributedSupervisorBuilder builder,
             String name,
             SupervisorProperties properties,
-            Supplier<@Nullable ChildStore> stores) {
+            Supplier<@Nullable JdbcClusterDatabase> stores) {
         try {
             new BuilderSettings(beanFactory, environment).apply(builder.name(name), properties);
         } catch (IllegalArgumentException e) {
@@ -167,7 +168,7 @@ class SupervisorFactory {
                     .ifAvailable(each -> each.registerWith(
                             builder, properties, types.byType().keySet()));
         }
-        ChildStore store = stores.get();
+        JdbcClusterDatabase store = stores.get();
         listen(
                 builder,
                 () -> new EventPublishing(name, event -> {
@@ -179,7 +180,9 @@ class SupervisorFactory {
         for (String bean : beans.shared(SupervisorListener.class, name)) {
             listen(builder, () -> beanFactory.getBean(bean, SupervisorListener.class));
         }
-        builder.store(store);
+        if (store != null) {
+            DatabaseOfBuilder.set(builder, store);
+        }
         builder.codec(beanFactory.getBeanProvider(MessageCodec.class).getIfAvailable())
                 .joinLater();
         ClassLoader classLoader = beanFactory.getBeanClassLoader();
@@ -199,7 +202,7 @@ class SupervisorFactory {
         return builder.build();
     }
 
-    private void startLostChildren(String supervisor, ChildStore store) {
+    private void startLostChildren(String supervisor, JdbcClusterDatabase store) {
         DeclaredChildren children = declared.get(supervisor);
         if (children != null) {
             children.startLost(store);

@@ -9,11 +9,8 @@ import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.ChildStatus;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.Schedule;
-import io.github.distributedsupervisor.boot.DistributedSupervisorCustomizer;
 import io.github.distributedsupervisor.boot.autoconfigure.SupervisorRunner;
 import io.github.distributedsupervisor.exception.ChildInvocationException;
-import io.github.distributedsupervisor.spi.ChildStore;
-import io.github.distributedsupervisor.spi.StoredChild;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tag;
@@ -21,11 +18,11 @@ import io.micrometer.core.instrument.search.MeterNotFoundException;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.Collection;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.health.contributor.Health;
@@ -34,6 +31,7 @@ import org.springframework.boot.health.contributor.Status;
 import org.springframework.boot.micrometer.metrics.autoconfigure.CompositeMeterRegistryAutoConfiguration;
 import org.springframework.boot.micrometer.metrics.autoconfigure.MetricsAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.jdbc.core.JdbcTemplate;
 
 /** Health and meters show the state of the supervisor, but no names of children. */
 class SupervisorHealthAndMetersTest {
@@ -83,58 +81,28 @@ class SupervisorHealthAndMetersTest {
         });
     }
 
-    /** An empty store that fails while {@link #away} is true. */
-    private static final class Unreliable implements ChildStore {
-        private volatile boolean away;
-
-        @Override
-        public Set<String> names() {
-            return load(Set.of()).keySet();
-        }
-
-        @Override
-        public Map<String, byte[]> load(Collection<String> names) {
-            if (away) {
-                throw new IllegalStateException("connection refused");
-            }
-            return Map.of();
-        }
-
-        @Override
-        public void save(StoredChild child) {
-            load(Set.of());
-        }
-
-        @Override
-        public void forget(String name) {
-            load(Set.of());
-        }
-    }
-
     @Test
     void storeOutageShowsInHealthAndMeters() {
-        Unreliable store = new Unreliable();
-        runner.withBean(DistributedSupervisorCustomizer.class, () -> builder -> builder.store(store))
-                .run(context -> {
-                    DistributedSupervisor supervisor = context.getBean(DistributedSupervisor.class);
-                    HealthIndicator indicator = context.getBean(HEALTH, HealthIndicator.class);
-                    supervisor.startChild(ChildSpec.of("porter").name("well"));
-                    assertThat(indicator.health().getStatus()).isEqualTo(Status.UP);
 
-                    store.away = true;
+        runner.withConfiguration(SupervisorRunner.database()).run(context -> {
+            JdbcTemplate sql = new JdbcTemplate(context.getBean(DataSource.class));
+            DistributedSupervisor supervisor = context.getBean(DistributedSupervisor.class);
+            HealthIndicator indicator = context.getBean(HEALTH, HealthIndicator.class);
+            supervisor.startChild(ChildSpec.of("porter").name("well"));
+            assertThat(indicator.health().getStatus()).isEqualTo(Status.UP);
 
-                    await().until(() -> indicator.health().getStatus().equals(SupervisorHealthIndicator.STORE_BEHIND));
-                    supervisor.terminateChild("well");
-                    assertThat(indicator.health().getDetails().get("default").toString())
-                            .contains("unsaved=1", "behind-since=", "connection refused");
-                    MeterRegistry registry = context.getBean(MeterRegistry.class);
-                    await().until(() -> registry.get("distributed.supervisor.store.unsaved")
-                                    .gauge()
-                                    .value()
-                            == 1);
-                    store.away = false;
-                    await().until(() -> indicator.health().getStatus().equals(Status.UP));
-                });
+            sql.execute("ALTER TABLE supervised_child RENAME TO away");
+
+            await().until(() -> indicator.health().getStatus().equals(SupervisorHealthIndicator.STORE_BEHIND));
+            supervisor.terminateChild("well");
+            assertThat(indicator.health().getDetails().get("default").toString())
+                    .contains("unsaved=1", "behind-since=", "SUPERVISED_CHILD");
+            MeterRegistry registry = context.getBean(MeterRegistry.class);
+            await().until(() ->
+                    registry.get("distributed.supervisor.store.unsaved").gauge().value() == 1);
+            sql.execute("ALTER TABLE away RENAME TO supervised_child");
+            await().until(() -> indicator.health().getStatus().equals(Status.UP));
+        });
     }
 
     @Test

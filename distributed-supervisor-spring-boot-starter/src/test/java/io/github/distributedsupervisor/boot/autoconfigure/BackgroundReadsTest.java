@@ -4,10 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.github.distributedsupervisor.internal.records.Phase;
-import io.github.distributedsupervisor.internal.store.BatchStore;
 import io.github.distributedsupervisor.internal.store.ClusterDatabase;
 import io.github.distributedsupervisor.internal.store.RowTable;
-import io.github.distributedsupervisor.internal.store.WriteResult;
 import io.github.distributedsupervisor.internal.transactions.MessageTable;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -54,21 +52,20 @@ class BackgroundReadsTest {
         TestDatabase database = TestDatabase.inMemory();
         StoreContexts.runner()
                 .withPropertyValues(database.mode("shop"))
-                .withPropertyValues("distributed-supervisor.cluster.records=database")
                 .withBean("supervisorStoreDataSource", DataSource.class, () -> withHangingReads(database.unpooled()))
-                .run(context -> saveBesideReads((ClusterDatabase) StoreContexts.storeOf(context, "shop")));
+                .run(context -> saveBesideReads(StoreContexts.storeOf(context)));
     }
 
     private void saveBesideReads(ClusterDatabase store) throws InterruptedException {
         MessageTable table = store.messages();
-        RowTable rows = store.rowsFor("unlisted").orElseThrow().inBackground();
-        BatchStore scanned = store.fencedFor("unlisted").inBackground();
+        RowTable foreground = store.rowsFor("unlisted");
+        RowTable rows = foreground.inBackground();
         List<Thread> readers = List.of(
                 new Thread(() -> rows.heads(Phase.PASSIVE, RowTable.Head.before(0), 9, 9)),
                 new Thread(() -> rows.heads(Phase.REMOVED, RowTable.Head.before(0), 9, 9)),
                 new Thread(() -> rows.heads(Phase.RUNNING, RowTable.Head.before(0), 9, 9)),
-                new Thread(() -> scanned.load(List.of("c:1", "c:2"))),
-                new Thread(() -> scanned.versions(List.of("c:1", "c:2"))),
+                new Thread(() -> rows.load(List.of("c:1", "c:2"))),
+                new Thread(() -> rows.versions(List.of("c:1", "c:2"))),
                 new Thread(() -> rows.sleepingHeads(List.of("c:1"))),
                 new Thread(() -> table.events().due("a:events", Set.of(), true, 9)),
                 new Thread(() -> table.events().due("b:events", Set.of(), false, 9)),
@@ -83,9 +80,9 @@ class BackgroundReadsTest {
             await().until(() -> hanging.get() >= 2
                     && readers.stream().allMatch(each -> each.getState().name().endsWith("WAITING")));
 
-            assertThat(store.load(List.of("ann"))).isEmpty();
-            assertThat(store.fencedFor("unlisted").saveAll(List.of(StoreContexts.ann(1))))
-                    .containsExactly(WriteResult.REFUSED);
+            assertThat(foreground.load(List.of("ann"))).isEmpty();
+            assertThat(foreground.save(List.of(new RowTable.Row(StoreContexts.ann(1), 0))))
+                    .containsExactly(false);
             assertThat(hanging).hasValue(2);
         } finally {
             end.complete(true);

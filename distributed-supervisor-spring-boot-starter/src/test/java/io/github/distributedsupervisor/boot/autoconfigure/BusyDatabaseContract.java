@@ -119,7 +119,7 @@ abstract class BusyDatabaseContract {
                                 context);
                         meet(connected);
                         schema.prepare();
-                        StoreContexts.storeOf(context, cluster).save(StoreContexts.ann(node));
+                        StoreContexts.rowsOf(context).save(StoreContexts.ann(node));
                     }
                 });
                 assertThat(sql.queryForList("SELECT revision FROM supervised_child", Integer.class))

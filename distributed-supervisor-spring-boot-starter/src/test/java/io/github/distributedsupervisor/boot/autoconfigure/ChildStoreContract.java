@@ -13,16 +13,11 @@ import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.Restart;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.SupervisedChild;
-import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
-import io.github.distributedsupervisor.boot.internal.store.Owner;
 import io.github.distributedsupervisor.boot.internal.store.StoreDatabase;
-import io.github.distributedsupervisor.boot.internal.store.StoreSchema;
-import io.github.distributedsupervisor.boot.internal.store.Tables;
 import io.github.distributedsupervisor.exception.ChildStartException;
-import io.github.distributedsupervisor.internal.store.BatchStore;
+import io.github.distributedsupervisor.internal.store.ClusterDatabase;
+import io.github.distributedsupervisor.internal.store.RowTable.Row;
 import io.github.distributedsupervisor.internal.store.StoreBusyException;
-import io.github.distributedsupervisor.internal.store.WriteResult;
-import io.github.distributedsupervisor.spi.ChildStore;
 import io.github.distributedsupervisor.spi.StoredChild;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -36,24 +31,29 @@ import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.stream.IntStream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.springframework.beans.factory.support.DefaultListableBeanFactory;
+import org.springframework.boot.Banner;
+import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
+import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.hazelcast.autoconfigure.HazelcastAutoConfiguration;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Scope;
+import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
 
 /** The tests that the store must pass on each database. */
 abstract class ChildStoreContract {
@@ -62,7 +62,7 @@ abstract class ChildStoreContract {
     private static final String NO_MOVES = "distributed-supervisor.rebalance.stable-after=1h";
 
     private final String cluster = "store-" + UUID.randomUUID();
-    private final List<StoreDatabase> opened = new ArrayList<>();
+    private final List<ConfigurableApplicationContext> opened = new ArrayList<>();
     private StoredCluster nodes;
     private HikariDataSource database;
 
@@ -89,18 +89,30 @@ abstract class ChildStoreContract {
     @AfterEach
     void stop() {
         nodes.stopAll();
-        opened.forEach(StoreDatabase::close);
+        opened.forEach(ConfigurableApplicationContext::close);
         database.close();
     }
 
     // ---- the store alone
 
-    private ChildStore storeOf(String clusterName, DataSource dataSource) {
-        SupervisorProperties.Store properties = new SupervisorProperties.Store("supervised_child", null, 8);
-        new StoreSchema(dataSource, new Tables(properties.table()), null, new DefaultListableBeanFactory()).prepare();
-        StoreDatabase store = new StoreDatabase(dataSource, true, properties);
-        opened.add(store);
-        return store.childrenOf(new Owner(clusterName, "rooms"));
+    private ClusterDatabase databaseOf(String clusterName, DataSource dataSource) {
+        ConfigurableApplicationContext context = new SpringApplicationBuilder(SupervisorStoreAutoConfiguration.class)
+                .web(WebApplicationType.NONE)
+                .bannerMode(Banner.Mode.OFF)
+                .registerShutdownHook(false)
+                .initializers((GenericApplicationContext created) -> created.registerBean(
+                        StoreDatabase.DATA_SOURCE_BEAN, DataSource.class, () -> new DelegatingDataSource(dataSource)))
+                .properties(
+                        "distributed-supervisor.cluster.name=" + clusterName,
+                        "distributed-supervisor.store.initialize-schema=always",
+                        "distributed-supervisor.store.max-connections=8")
+                .run();
+        opened.add(context);
+        return StoreContexts.storeOf(context);
+    }
+
+    private ChildRows storeOf(String clusterName, DataSource dataSource) {
+        return new ChildRows(databaseOf(clusterName, dataSource));
     }
 
     private static StoredChild child(long incarnation, long revision, boolean removed, int content) {
@@ -109,59 +121,51 @@ abstract class ChildStoreContract {
 
     @Test
     void readsTheClockOfTheDatabase() {
-        ChildStore store = storeOf(cluster, database);
+        ClusterDatabase store = databaseOf(cluster, database);
         Instant before = Instant.now().minusSeconds(1);
         assertThat(store.readClock().orElseThrow())
                 .isBetween(before, Instant.now().plusSeconds(1));
     }
 
     @Test
-    void keepsNewestVersionForEachCluster() {
-        ChildStore store = storeOf(cluster, database);
-        ChildStore other = storeOf(cluster + "-other", database);
+    void eachClusterHasItsOwnRows() {
+        ChildRows store = storeOf(cluster, database);
+        ChildRows other = storeOf(cluster + "-other", database);
 
         store.save(child(5, 1, false, 1));
         store.save(child(5, 2, false, 2));
-        store.save(child(5, 1, false, 3));
-        store.save(child(4, 9, false, 4));
 
         assertThat(store.names()).containsExactly("Ann");
         assertThat(store.load(List.of("Ann", "ann", "bob"))).containsOnlyKeys("Ann");
         assertThat(store.load(List.of("Ann")).get("Ann")).containsExactly(2);
         assertThat(store.load(List.of())).isEmpty();
         assertThat(other.names()).isEmpty();
-        store.save(child(6, 1, true, 5));
-        assertThat(store.load(List.of("Ann")).get("Ann")).containsExactly(5);
+    }
+
+    private ChildRows batchStore() {
+        ChildRows store = storeOf(cluster, database);
+        assertThat(store.table.savesTogether()).isEqualTo(!url().startsWith("jdbc:h2:"));
+        assumeTrue(store.table.savesTogether());
+        return store;
+    }
+
+    private static List<Boolean> saveAll(ChildRows store, List<StoredChild> children) {
+        return store.table.save(
+                children.stream().map(child -> new Row(child, 0)).toList());
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void concurrentSavesKeepTheNewest(boolean autoCommit) throws Exception {
+    void sharedSaveKeepsAllCharactersAndBytes(boolean autoCommit) {
         database.setAutoCommit(autoCommit);
-        ChildStore store = storeOf(cluster, database);
-        int savers = 4;
-        ExecutorService threads = Executors.newFixedThreadPool(savers);
-        try {
-            for (int round = 0; round < 25; round++) {
-                String name = "new-" + round;
-                CyclicBarrier together = new CyclicBarrier(savers);
-                List<Callable<Void>> saves = new ArrayList<>();
-                for (int saver = 1; saver <= savers; saver++) {
-                    byte[] content = {(byte) saver};
-                    StoredChild child = new StoredChild(name, "room", "RUNNING", false, 5, saver, content);
-                    saves.add(() -> {
-                        together.await();
-                        store.save(child);
-                        return null;
-                    });
-                }
-                for (Future<Void> save : threads.invokeAll(saves)) {
-                    save.get();
-                }
-                assertThat(store.load(List.of(name)).get(name)).containsExactly(savers);
-            }
-        } finally {
-            threads.shutdownNow();
+        ChildRows store = batchStore();
+        List<StoredChild> offered = List.of(named("néw 😀'\"{,}", 2, 2), named("5/5", 2, 3));
+        offered.forEach(child -> store.save(named(child.name(), 1, 1)));
+
+        assertThat(saveAll(store, offered)).containsOnly(true);
+
+        for (StoredChild child : offered) {
+            assertThat(store.load(List.of(child.name())).get(child.name())).isEqualTo(child.content());
         }
     }
 
@@ -170,53 +174,11 @@ abstract class ChildStoreContract {
         return new StoredChild(name, "room", "RUNNING", false, incarnation, revision, content);
     }
 
-    private BatchStore batchStore() {
-        BatchStore store = (BatchStore) storeOf(cluster, database);
-        assertThat(store.savesTogether()).isEqualTo(!url().startsWith("jdbc:h2:"));
-        assumeTrue(store.savesTogether());
-        return store;
-    }
-
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void sharedSaveKeepsTheNewestOfEachRow(boolean autoCommit) {
-        database.setAutoCommit(autoCommit);
-        BatchStore store = batchStore();
-        List<StoredChild> offered = new ArrayList<>(List.of(named("néw 😀'\"{,}", 1, 1)));
-        List<StoredChild> expected = new ArrayList<>(offered);
-        for (int incarnation = 4; incarnation <= 6; incarnation++) {
-            for (int revision = 4; revision <= 6; revision++) {
-                StoredChild stored = named(incarnation + "/" + revision, 5, 5);
-                StoredChild other = named(stored.name(), incarnation, revision);
-                store.save(stored);
-                offered.add(other);
-                expected.add(incarnation * 10 + revision > 55 ? other : stored);
-            }
-        }
-
-        assertThat(store.saveAll(offered))
-                .containsExactlyElementsOf(offered.stream()
-                        .map(child -> child.incarnation() > 1 && child.incarnation() * 10 + child.revision() < 55
-                                ? WriteResult.SUPERSEDED
-                                : WriteResult.SAVED)
-                        .toList());
-
-        for (StoredChild child : expected) {
-            assertThat(store.load(List.of(child.name())).get(child.name())).isEqualTo(child.content());
-            assertThat(new JdbcTemplate(database)
-                            .queryForObject(
-                                    "SELECT incarnation * 10 + revision FROM supervised_child"
-                                            + " WHERE cluster_name = ? AND child_name = ?",
-                                    Long.class,
-                                    cluster,
-                                    child.name()))
-                    .isEqualTo(child.incarnation() * 10 + child.revision());
-        }
-    }
-
     @Test
     void sharedSavesOfTheSameRowsDoNotDeadlock() throws Exception {
-        BatchStore store = batchStore();
+        ChildRows store = batchStore();
+        IntStream.range(0, 60).forEach(i -> store.save(named("child-" + i, 1, 0)));
+        IntStream.range(0, 4).forEach(saver -> store.save(named("own-" + saver, 1, 0)));
         ExecutorService threads = Executors.newFixedThreadPool(4);
         try {
             for (int round = 1; round <= 25; round++) {
@@ -228,7 +190,7 @@ abstract class ChildStoreContract {
                     }
                     children.add(named("own-" + saver, 1, round));
                     Collections.shuffle(children, new Random(round * 4L + saver));
-                    saves.add(() -> store.saveAll(children).stream().allMatch(WriteResult.SAVED::equals));
+                    saves.add(() -> !saveAll(store, children).contains(false));
                 }
                 for (Future<Boolean> save : threads.invokeAll(saves)) {
                     assertThat(save.get()).isTrue();
@@ -241,48 +203,22 @@ abstract class ChildStoreContract {
 
     @Test
     void sharedSaveGivesUpOnARefusedOrLockedRow() throws SQLException {
-        BatchStore store = batchStore();
-        assertThatThrownBy(() -> store.saveAll(List.of(named("ann", 1, 1), named("x".repeat(300), 1, 1))))
-                .hasMessageContaining("too long");
-
+        ChildRows store = batchStore();
+        store.save(named("ann", 1, 1));
         store.save(named("bob", 1, 1));
+        StoredChild unfit = new StoredChild("bob", "x".repeat(3_000), "RUNNING", false, 1, 1, new byte[1]);
+        assertThatThrownBy(() -> saveAll(store, List.of(named("ann", 1, 1), unfit)))
+                .hasMessageContaining("too long");
         try (Connection other = database.getConnection();
                 PreparedStatement lock =
                         other.prepareStatement("UPDATE supervised_child SET phase = 'x' WHERE cluster_name = ?")) {
             other.setAutoCommit(false);
             lock.setString(1, cluster);
             lock.execute();
-            assertThatThrownBy(() -> store.saveAll(List.of(named("ann", 1, 2), named("bob", 1, 2))))
+            assertThatThrownBy(() -> saveAll(store, List.of(named("ann", 1, 2), named("bob", 1, 2))))
                     .isInstanceOf(StoreBusyException.class);
             other.rollback();
         }
-    }
-
-    @Test
-    void versionsOfSeveralPagesAreComplete() {
-        BatchStore store = batchStore();
-        for (int batch = 0; batch < 101; batch++) {
-            List<StoredChild> children = new ArrayList<>();
-            for (int i = 0; i < 100; i++) {
-                children.add(named((i % 2 == 0 ? "Ä-" : "a_") + i + "." + batch, 1, 1));
-            }
-            store.saveAll(children);
-        }
-
-        assertThat(store.versions().size()).isEqualTo(10_100);
-    }
-
-    @Test
-    void deletesOnlyRemovedChildren() {
-        ChildStore store = storeOf(cluster, database);
-        store.save(child(5, 1, false, 1));
-
-        store.forget("Ann");
-        assertThat(store.names()).containsExactly("Ann");
-
-        store.save(child(5, 2, true, 1));
-        store.forget("Ann");
-        assertThat(store.names()).isEmpty();
     }
 
     @Test

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
-import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
 import io.github.distributedsupervisor.boot.internal.settings.ProcessRole;
 import io.github.distributedsupervisor.boot.internal.store.ListenerRows;
 import io.github.distributedsupervisor.boot.internal.store.MemberTable;
@@ -15,18 +14,16 @@ import io.github.distributedsupervisor.boot.internal.store.StoreDatabase;
 import io.github.distributedsupervisor.boot.internal.store.Tables;
 import io.github.distributedsupervisor.internal.group.Group;
 import io.github.distributedsupervisor.internal.group.GroupStore;
-import io.github.distributedsupervisor.internal.store.BatchStore;
-import io.github.distributedsupervisor.internal.store.BatchStore.Version;
 import io.github.distributedsupervisor.internal.store.ClusterDatabase;
-import io.github.distributedsupervisor.internal.store.FencedStore;
-import io.github.distributedsupervisor.internal.store.WriteResult;
+import io.github.distributedsupervisor.internal.store.RowTable;
+import io.github.distributedsupervisor.internal.store.RowTable.Taken;
+import io.github.distributedsupervisor.internal.store.RowTable.Version;
 import io.github.distributedsupervisor.spi.StoredChild;
 import java.sql.Connection;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CyclicBarrier;
@@ -58,7 +55,7 @@ abstract class ClusterDatabaseContract extends RowTableContract {
     }
 
     ClusterDatabase databaseOf(ApplicationContext context) {
-        return (ClusterDatabase) StoreContexts.storeOf(context, cluster + "-hz5.7");
+        return StoreContexts.storeOf(context);
     }
 
     GroupStore groupOf(ApplicationContext context) {
@@ -66,7 +63,7 @@ abstract class ClusterDatabaseContract extends RowTableContract {
     }
 
     static Group row(long term, String... nodes) {
-        return new Group(term, 0, Set.of(nodes), 4_000, 3_000, Group.FOREVER, false);
+        return new Group(term, 0, Set.of(nodes), 4_000, 3_000, Group.FOREVER, true);
     }
 
     @Test
@@ -97,25 +94,6 @@ abstract class ClusterDatabaseContract extends RowTableContract {
     }
 
     @Test
-    void sharedSaveNeedsAListedNode() {
-        runner().run(context -> {
-            BatchStore store = databaseOf(context).fencedFor(A);
-            GroupStore group = groupOf(context);
-            StoredChild bob = new StoredChild("bob", "room", "RUNNING", false, 1, 1, new byte[1]);
-            group.insert(row(1, A, B));
-            store.save(ann(1));
-            group.replace(row(1, A, B), row(2, B));
-
-            assertThat(store.saveAll(List.of(ann(2), bob))).containsExactly(WriteResult.REFUSED, WriteResult.REFUSED);
-            assertThat(databaseOf(context).fencedFor(B).versions()).isEqualTo(Map.of("ann", new Version(1, 1, false)));
-
-            group.replace(row(2, B), row(3, A));
-            assertThat(store.saveAll(List.of(ann(0), bob))).containsExactly(WriteResult.SUPERSEDED, WriteResult.SAVED);
-            assertThat(store.names()).hasSize(2);
-        });
-    }
-
-    @Test
     void oneOfRacingChangesWins() {
         runner().run(context -> {
             List<GroupStore> groups =
@@ -128,33 +106,22 @@ abstract class ClusterDatabaseContract extends RowTableContract {
         });
     }
 
+    private static Taken create(RowTable table, StoredChild child) {
+        return table.take(List.of(new RowTable.Take(new RowTable.Row(child, 0), null, RowTable.ANY_TERM)))
+                .get(0);
+    }
+
     @Test
-    void onlyListedNodeChangesTheStore() {
+    void onlyListedNodeCreatesTheFirstChild() {
         runner().run(context -> {
             GroupStore group = groupOf(context);
-            FencedStore store = databaseOf(context).fencedFor(A);
-            assertThatThrownBy(() -> store.save(ann(1))).hasMessageContaining("does not list");
+            RowTable table = databaseOf(context).rowsFor(A);
+            assertThat(create(table, ann(1))).isEqualTo(Taken.REFUSED);
             assertThat(group.hasChildren()).isFalse();
 
             group.insert(row(1, A, B));
-            store.save(ann(1));
-            store.save(ann(3));
-            assertThat(store.saveAll(List.of(ann(2)))).containsExactly(WriteResult.SUPERSEDED);
-            store.save(new StoredChild("gone", "room", "REMOVED", true, 1, 1, new byte[0]));
-            group.replace(row(1, A, B), row(2, B));
 
-            for (int revision = 2; revision <= 4; revision++) {
-                StoredChild late = ann(revision);
-                assertThatThrownBy(() -> store.save(late)).hasMessageContaining("does not list");
-            }
-            assertThat(store.delete("gone")).isEqualTo(WriteResult.REFUSED);
-            assertThat(store.versions())
-                    .isEqualTo(Map.of("ann", new Version(1, 3, false), "gone", new Version(1, 1, true)));
-            assertThat(store.load(List.of("ann")).get("ann")).containsExactly(3);
-
-            databaseOf(context).fencedFor(B).forget("gone");
-            databaseOf(context).fencedFor(B).forget("ann");
-            assertThat(store.names()).containsExactly("ann");
+            assertThat(create(table, ann(1))).isEqualTo(Taken.WRITTEN);
             assertThat(group.hasChildren()).isTrue();
             assertThat(database().sql().queryForList("SELECT cluster_name FROM supervised_child", String.class))
                     .contains(cluster);
@@ -168,14 +135,15 @@ abstract class ClusterDatabaseContract extends RowTableContract {
                     IntStream.range(0, 3_000).mapToObj(i -> A + "0" + i).collect(Collectors.toSet());
             nodes.add(B);
             GroupStore group = groupOf(context);
-            group.insert(new Group(1, 0, nodes, 0, 0, 0, false));
+            group.insert(new Group(1, 0, nodes, 0, 0, 0, true));
             assertThat(group.beat(group.read())).isTrue();
 
             for (String other : List.of(A, "%", B.substring(1), B.replace("eth0", ""), B.replace("aa", "AA"))) {
-                assertThatThrownBy(() -> databaseOf(context).fencedFor(other).save(ann(1)), other)
-                        .hasMessageContaining("does not list");
+                assertThat(create(databaseOf(context).rowsFor(other), ann(1)))
+                        .as(other)
+                        .isEqualTo(Taken.REFUSED);
             }
-            databaseOf(context).fencedFor(B).save(ann(1));
+            assertThat(create(databaseOf(context).rowsFor(B), ann(1))).isEqualTo(Taken.WRITTEN);
         });
     }
 
@@ -186,18 +154,22 @@ abstract class ClusterDatabaseContract extends RowTableContract {
                 .run(context -> {
                     GroupStore group = groupOf(context);
                     group.insert(row(1, A));
-                    FencedStore store = databaseOf(context).fencedFor(A);
+                    RowTable table = databaseOf(context).rowsFor(A);
                     for (int round = 0; round < 20; round++) {
                         String name = "child-" + round;
+                        create(table, new StoredChild(name, "room", "RUNNING", false, 1, 0, new byte[1]));
                         race(5, i -> {
                             if (i == 0) {
                                 return group.beat(row(1, A));
                             }
-                            store.save(new StoredChild(name, "room", "RUNNING", false, 1, i, new byte[1]));
+                            StoredChild child = new StoredChild(name, "room", "RUNNING", false, 1, i, new byte[1]);
+                            table.save(List.of(new RowTable.Row(child, 0)));
                             return true;
                         });
                     }
-                    assertThat(store.versions().values()).hasSize(20).containsOnly(new Version(1, 4, false));
+                    assertThat(table.versions(databaseOf(context).names()).values())
+                            .hasSize(20)
+                            .containsOnly(new Version(1, 4, false));
                 });
     }
 
@@ -319,28 +291,6 @@ abstract class ClusterDatabaseContract extends RowTableContract {
     private void age(String address, String interval) {
         String sql = "UPDATE supervisor_member SET seen_at = seen_at - INTERVAL " + interval + " WHERE address = ?";
         database().sql().update(sql, address);
-    }
-
-    @Test
-    void nodeOfTheOtherTypeRefusesListedNodesAndDeletesAnEmptyList() {
-        runner().run(active -> {
-            GroupStore group = groupOf(active);
-            group.insert(row(1, A));
-            runner().withPropertyValues("distributed-supervisor.cluster.type=network")
-                    .run(context -> {
-                        assertThatThrownBy(() -> StoreContexts.storeOf(context, cluster))
-                                .hasMessageContaining(A)
-                                .isInstanceOfSatisfying(
-                                        InvalidSupervisorSetupException.class,
-                                        refusal -> database()
-                                                .sql()
-                                                .execute(refusal.action().split("run: ", -1)[1]));
-                        assertThat(group.insert(row(2))).isTrue();
-
-                        assertThat(StoreContexts.storeOf(context, cluster)).isNotInstanceOf(ClusterDatabase.class);
-                        assertThat(group.read()).isEqualTo(Group.NONE);
-                    });
-        });
     }
 
     /** Returns how many of the simultaneous attempts have returned true. */

@@ -8,10 +8,10 @@ import com.jayway.jsonpath.DocumentContext;
 import com.jayway.jsonpath.JsonPath;
 import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.DistributedSupervisor;
-import io.github.distributedsupervisor.RecordsUnderTest;
 import io.github.distributedsupervisor.boot.RoleChangedEvent;
 import io.github.distributedsupervisor.boot.applications.Applications;
 import io.github.distributedsupervisor.boot.once.OncePerCluster;
+import io.github.distributedsupervisor.internal.group.Group;
 import io.github.distributedsupervisor.operations.NodeRole.Kind;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
@@ -51,10 +51,10 @@ abstract class DatabaseModeContract {
 
     private static final String ELSEWHERE = "0123456789abcdef@<b>elsewhere</b>:5701";
 
-    /** With rows, a standby replaces a silent list after three leases, so these must outlast the questions to it. */
-    private static final long OTHER_LEASE_MILLIS = RecordsUnderTest.IN_DATABASE ? 19_000 : 3_000;
+    /** A standby replaces a silent list after three leases, so these must outlast the questions to it. */
+    private static final long OTHER_LEASE_MILLIS = 19_000;
 
-    private static final long TAKEOVER_MILLIS = RecordsUnderTest.IN_DATABASE ? 3 * OTHER_LEASE_MILLIS : 120_000;
+    private static final long TAKEOVER_MILLIS = 3 * OTHER_LEASE_MILLIS;
     private static final HttpClient CLIENT = HttpClient.newHttpClient();
 
     private final TestDatabase database = database();
@@ -79,7 +79,7 @@ abstract class DatabaseModeContract {
                 .bannerMode(Banner.Mode.OFF)
                 .registerShutdownHook(false)
                 .properties(database.mode(cluster))
-                .properties("distributed-supervisor.cluster.port=" + port, RecordsUnderTest.SETTING)
+                .properties("distributed-supervisor.cluster.port=" + port)
                 .properties(properties)
                 .run();
         started.add(context);
@@ -134,7 +134,7 @@ abstract class DatabaseModeContract {
     private void list(String nodes, long leaseMillis) {
         String sql = "UPDATE supervisor_group SET nodes = ?, term = term + 1, lease_millis = ?,"
                 + " tolerance_millis = 120000 WHERE cluster_name = ?";
-        assertThat(database.sql().update(sql, RecordsUnderTest.EMPTY_LIST + nodes, leaseMillis, cluster))
+        assertThat(database.sql().update(sql, Group.MARK + nodes, leaseMillis, cluster))
                 .isOne();
     }
 
@@ -162,7 +162,7 @@ abstract class DatabaseModeContract {
         assertThat(database.sql()
                         .queryForList(
                                 "SELECT nodes FROM supervisor_group WHERE cluster_name = ?", String.class, cluster))
-                .containsExactly(RecordsUnderTest.EMPTY_LIST, RecordsUnderTest.EMPTY_LIST);
+                .containsExactly(Group.MARK, Group.MARK);
         DistributedSupervisor again = start(further).getBean("rooms", DistributedSupervisor.class);
         assertThat(again.<Integer>call("ann", "size")).isEqualTo(7);
     }

@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.operations.NodeReport;
-import io.github.distributedsupervisor.spi.ChildStore;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -96,7 +95,7 @@ abstract class DatabaseServerContract extends BusyDatabaseContract {
                         pool.getConnection().close();
                         sql.execute("UPDATE standby SET is_standby = 0");
 
-                        ChildStore store = StoreContexts.storeOf(context, cluster);
+                        ChildRows store = StoreContexts.rowsOf(context);
                         store.save(StoreContexts.ann(1));
 
                         assertThat(store.names()).containsExactly("ann");
@@ -141,7 +140,7 @@ abstract class DatabaseServerContract extends BusyDatabaseContract {
     @Test
     void closedConnectionFailsNoSave() {
         relayed(StoreContexts.runner()).run(context -> {
-            ChildStore store = StoreContexts.storeOf(context, cluster);
+            ChildRows store = StoreContexts.rowsOf(context);
             store.save(StoreContexts.ann(1));
 
             relay.cut();
@@ -157,7 +156,7 @@ abstract class DatabaseServerContract extends BusyDatabaseContract {
                 .withPropertyValues(
                         "spring.datasource.hikari.maximum-pool-size=1", "spring.datasource.hikari.auto-commit=false")
                 .run(context -> {
-                    ChildStore store = StoreContexts.storeOf(context, cluster);
+                    ChildRows store = StoreContexts.rowsOf(context);
                     store.save(StoreContexts.ann(0));
                     int before = relay.roundTrips();
 

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.core.HazelcastInstance;
-import io.github.distributedsupervisor.RecordsUnderTest;
 import io.github.distributedsupervisor.TimeLimits;
 import io.github.distributedsupervisor.boot.ChildStoppedEvent;
 import io.github.distributedsupervisor.boot.StoreWentBackEvent;
+import io.github.distributedsupervisor.internal.group.Group;
 import io.github.distributedsupervisor.operations.NodeRole;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -87,7 +87,7 @@ abstract class GuestContract {
         both.get(0).startCounters(counters);
         assertThat(admin("shop").sql().queryForList("SELECT nodes FROM supervisor_group WHERE nodes LIKE '~rows %'"))
                 .as("marked lists")
-                .hasSize(RecordsUnderTest.IN_DATABASE ? 1 : 0);
+                .hasSize(1);
         return both;
     }
 
@@ -137,21 +137,16 @@ abstract class GuestContract {
     void restoreUnderRunningNodesIsNoticedAndRepaired(String tables, CapturedOutput output) throws Exception {
         TestDatabase database = create("shop");
         List<Replica> nodes = startTwo(database, 11);
-        if (RecordsUnderTest.IN_DATABASE) {
-            nodes.get(0).startSleepyCounter(SLEEPER);
-            nodes.get(0).add(SLEEPER, 1);
-            nodes.get(0).awaitEvicted(SLEEPER);
-        }
+        nodes.get(0).startSleepyCounter(SLEEPER);
+        nodes.get(0).add(SLEEPER, 1);
+        nodes.get(0).awaitEvicted(SLEEPER);
         dump("shop", tables);
         IntStream.range(0, 10).forEach(counter -> nodes.get(0).add(counter, 100));
         nodes.get(0).supervisor.terminateChild("counter-" + TERMINATED);
-        if (RecordsUnderTest.IN_DATABASE) {
-            nodes.get(0).add(SLEEPER, 100);
-            IntStream.of(TERMINATED, SLEEPER).forEach(nodes.get(0)::awaitEvicted);
-        }
-        String inMemory = RecordsUnderTest.IN_DATABASE ? " WHERE child_name LIKE 'counter-_'" : "";
+        nodes.get(0).add(SLEEPER, 100);
+        IntStream.of(TERMINATED, SLEEPER).forEach(nodes.get(0)::awaitEvicted);
         String versions = "SELECT child_name, CASE WHEN removed THEN -1 ELSE revision END FROM supervised_child"
-                + inMemory + " ORDER BY child_name";
+                + " WHERE child_name LIKE 'counter-_' ORDER BY child_name";
         await().during(Duration.ofSeconds(4)).until(() -> !output.getAll().contains("went back"));
         List<Map<String, Object>> before = database.sql().queryForList(versions);
 
@@ -166,21 +161,15 @@ abstract class GuestContract {
                 .hasSizeGreaterThan(tables.isEmpty() ? 1 : 0)
                 .allSatisfy(node -> assertThat(node.health()).contains("STORE_BEHIND", "went back")));
         assertThat(output).containsPattern("ERROR.*went back");
-        if (RecordsUnderTest.IN_DATABASE) {
-            assertThat(output).containsPattern("ERROR.*went back.*asleep or terminated");
-            assertRestingCountersAreThoseOfTheDump(nodes.get(1));
-        }
+        assertThat(output).containsPattern("ERROR.*went back.*asleep or terminated");
+        assertRestingCountersAreThoseOfTheDump(nodes.get(1));
         for (Replica node : nodes) {
             node.kill();
         }
         nodes.forEach(Replica::close);
         Replica next = start(database);
         assertThat(IntStream.range(0, 10).map(counter -> next.add(counter, 0))).containsOnly(100);
-        if (RecordsUnderTest.IN_DATABASE) {
-            assertRestingCountersAreThoseOfTheDump(next);
-        } else {
-            assertThat(next.supervisor.whereis("counter-" + TERMINATED)).isEmpty();
-        }
+        assertRestingCountersAreThoseOfTheDump(next);
     }
 
     private static void assertRestingCountersAreThoseOfTheDump(Replica node) {
@@ -230,10 +219,7 @@ abstract class GuestContract {
         database.sql().update("UPDATE supervisor_group SET wait_millis = 600000");
         Replica elsewhere = start(database, "distributed-supervisor.cluster.lock-directory=" + otherMachine);
         assertThat(elsewhere.role().reason()).contains("standby", "backup", "acceptLostNodes");
-        database.sql()
-                .update(
-                        "UPDATE supervisor_group SET nodes = ?, wait_millis = 0, term = term + 1",
-                        RecordsUnderTest.EMPTY_LIST);
+        database.sql().update("UPDATE supervisor_group SET nodes = ?, wait_millis = 0, term = term + 1", Group.MARK);
         elsewhere.awaitActiveAmong(1);
         assertThat(elsewhere.add(0, 0)).isEqualTo(5);
     }
@@ -262,14 +248,11 @@ abstract class GuestContract {
                 .until(() -> member.getCluster().getMembers().size() == 1);
         assertThat(output)
                 .contains("does not join those at [" + production.role().address(), "copy");
-        if (RecordsUnderTest.IN_DATABASE) { // the copied list is silent, so it is replaced after three leases
-            await().until(() -> staging.role().kind() == NodeRole.Kind.WAITING);
-            assertThat(staging.role().activeNodes())
-                    .doesNotContain(production.role().address());
-            assertThat(staging.supervisor.localChildren()).isEmpty();
-        } else {
-            assertThat(staging.role().reason()).contains("copy");
-        }
+        // the copied list is silent, so it is replaced after three leases
+        await().until(() -> staging.role().kind() == NodeRole.Kind.WAITING);
+        assertThat(staging.role().activeNodes())
+                .doesNotContain(production.role().address());
+        assertThat(staging.supervisor.localChildren()).isEmpty();
         assertThat(production.add(0, 1)).isOne();
         assertThat(production.hasPublished(ChildStoppedEvent.class)).isFalse();
     }

@@ -109,7 +109,7 @@ class H2SetUpTest extends SetUpContract {
             }
         };
 
-        storeOn(pool).run(context -> StoreContexts.storeOf(context, "shop").save(StoreContexts.ann(1)));
+        storeOn(pool).run(context -> StoreContexts.rowsOf(context).save(StoreContexts.ann(1)));
 
         assertThat(output).doesNotContain(UNCHECKED);
         assertThat(savedRevisions()).containsExactly(1L);
@@ -132,7 +132,7 @@ class H2SetUpTest extends SetUpContract {
             }
         };
 
-        storeOn(hidden).run(context -> StoreContexts.storeOf(context, "shop").save(StoreContexts.ann(1)));
+        storeOn(hidden).run(context -> StoreContexts.rowsOf(context).save(StoreContexts.ann(1)));
 
         assertThat(output).contains(UNCHECKED, "second connection");
         assertThat(savedRevisions()).containsExactly(1L);

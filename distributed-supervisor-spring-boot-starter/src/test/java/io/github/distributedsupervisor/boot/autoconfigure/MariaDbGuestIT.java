@@ -2,7 +2,6 @@ package io.github.distributedsupervisor.boot.autoconfigure;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.github.distributedsupervisor.RecordsUnderTest;
 import io.github.distributedsupervisor.exception.SupervisorException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -17,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 @EnabledIfSystemProperty(named = "mariadb.url", matches = ".+")
 class MariaDbGuestIT extends GuestContract {
 
-    private static final String SCHEMA_RIGHTS = RecordsUnderTest.IN_DATABASE ? "CREATE, ALTER, INDEX" : "CREATE";
+    private static final String SCHEMA_RIGHTS = "CREATE, ALTER, INDEX";
 
     private final TestDatabase root = TestDatabase.mariadb();
 

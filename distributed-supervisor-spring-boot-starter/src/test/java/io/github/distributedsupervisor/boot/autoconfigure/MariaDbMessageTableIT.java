@@ -2,7 +2,6 @@ package io.github.distributedsupervisor.boot.autoconfigure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.distributedsupervisor.internal.store.ClusterDatabase;
 import io.github.distributedsupervisor.internal.transactions.MessageFailure;
 import io.github.distributedsupervisor.internal.transactions.MessageTable;
 import io.github.distributedsupervisor.internal.transactions.StoredMessage;
@@ -31,7 +30,7 @@ class MariaDbMessageTableIT {
                         "distributed-supervisor.cluster.records=database",
                         "spring.datasource.url=" + database.url() + "?useAffectedRows=true")
                 .run(context -> {
-                    MessageTable table = ((ClusterDatabase) StoreContexts.storeOf(context, cluster)).messages();
+                    MessageTable table = StoreContexts.storeOf(context).messages();
                     test.accept(table);
                     table.clear();
                     assertThat(table.hasAny()).isFalse();

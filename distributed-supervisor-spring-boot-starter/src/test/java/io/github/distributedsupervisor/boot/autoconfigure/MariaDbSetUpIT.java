@@ -88,7 +88,7 @@ class MariaDbSetUpIT extends ServerSetUpContract {
         StoreContexts.runner()
                 .withPropertyValues(NEVER)
                 .withBean("supervisorStoreDataSource", DataSource.class, () -> pool)
-                .run(context -> StoreContexts.storeOf(context, "shop").save(StoreContexts.ann(1)));
+                .run(context -> StoreContexts.rowsOf(context).save(StoreContexts.ann(1)));
 
         assertThat(savedRevisions()).containsExactly(1L);
     }

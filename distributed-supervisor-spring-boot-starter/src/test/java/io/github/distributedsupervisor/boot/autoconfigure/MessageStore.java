@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
-import io.github.distributedsupervisor.internal.store.ClusterDatabase;
 import io.github.distributedsupervisor.internal.transactions.MessageTable;
 import java.util.UUID;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -22,7 +21,7 @@ final class MessageStore implements AutoCloseable {
         context.register(Configurations.getClasses(
                 AutoConfigurations.of(DataSourceAutoConfiguration.class, SupervisorStoreAutoConfiguration.class)));
         context.refresh();
-        table = ((ClusterDatabase) StoreContexts.storeOf(context, "shop")).messages();
+        table = StoreContexts.storeOf(context).messages();
     }
 
     /** Creates a database on the server of {@code .ci/postgresql} or {@code .ci/mariadb}. */

@@ -3,7 +3,6 @@ package io.github.distributedsupervisor.boot.autoconfigure;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import io.github.distributedsupervisor.boot.DistributedSupervisorCustomizer;
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
 import io.github.distributedsupervisor.boot.internal.store.Dialect;
 import io.github.distributedsupervisor.boot.internal.store.LockDirectory;
@@ -58,7 +57,7 @@ class ModeSettingsTest {
     }
 
     private static ClusterDatabase databaseOf(ApplicationContext context) {
-        return (ClusterDatabase) StoreContexts.storeOf(context, "earlier");
+        return StoreContexts.storeOf(context);
     }
 
     @ParameterizedTest
@@ -120,11 +119,11 @@ class ModeSettingsTest {
                         list));
 
         stores.withPropertyValues(properties(settings)).run(context -> {
-            String advice = explanation(catchThrowable(() -> StoreContexts.storeOf(context, "shop")));
+            String advice = explanation(catchThrowable(() -> StoreContexts.storeOf(context)));
             assertThat(advice).contains("cluster.records=database", "stop all nodes", "SET nodes = ''");
 
             database.sql().execute(advice.substring(advice.indexOf("UPDATE")));
-            assertThat(StoreContexts.storeOf(context, "shop")).isNotNull();
+            assertThat(StoreContexts.storeOf(context)).isNotNull();
         });
     }
 
@@ -151,7 +150,7 @@ class ModeSettingsTest {
     @Test
     void childrenUnderTheEarlierNameAreNotLeftSilently(CapturedOutput output) {
         stores.withPropertyValues(properties("cluster.type=network"))
-                .run(context -> StoreContexts.storeOf(context, "earlier").save(StoreContexts.ann(1)));
+                .run(context -> StoreContexts.rowsOf(context).save(StoreContexts.ann(1)));
 
         stores.run(context -> assertThat(databaseOf(context).names()).isEmpty());
 
@@ -174,15 +173,13 @@ class ModeSettingsTest {
 
     @Test
     @Tag("slow")
-    void memberWaitsForMigrationsAndReplacedStoreIsRefused() {
+    void memberWaitsForMigrations() {
         String scripts = "classpath:" + SchemaScript.of(Dialect.H2).path();
         application
                 .withConfiguration(AutoConfigurations.of(DataSourceInitializationAutoConfiguration.class))
                 .withPropertyValues(properties("store.initialize-schema=never"))
                 .withPropertyValues("spring.sql.init.schema-locations=" + scripts)
-                .withBean(DistributedSupervisorCustomizer.class, () -> builder -> builder.store(null))
-                .run(context -> assertThat(explanation(context.getStartupFailure()))
-                        .contains("DistributedSupervisorCustomizer has replaced it"));
+                .run(context -> assertThat(context).hasNotFailed());
     }
 
     @Test

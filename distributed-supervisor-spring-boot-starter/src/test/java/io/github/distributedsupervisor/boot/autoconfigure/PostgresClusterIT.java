@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.github.distributedsupervisor.internal.group.Group;
-import io.github.distributedsupervisor.internal.store.BatchStore;
 import io.github.distributedsupervisor.internal.store.ClusterDatabase;
 import io.github.distributedsupervisor.internal.store.RowTable;
 import io.github.distributedsupervisor.spi.StoredChild;
@@ -36,18 +35,15 @@ class PostgresClusterIT extends ClusterServerContract {
         String name = "plans_" + System.nanoTime();
         database().sql().execute("CREATE DATABASE " + name);
         TestDatabase own = new TestDatabase(database().url().replaceFirst("[^/]*$", name), "postgres", "");
-        StoreContexts.runner()
-                .withPropertyValues(own.mode(cluster))
-                .withPropertyValues("distributed-supervisor.cluster.records=database")
-                .run(context -> {
-                    own.sql().execute("ALTER TABLE supervised_child SET (autovacuum_enabled = false)");
-                    if (knowAnother) {
-                        insertRows(own, "another");
-                        own.sql().execute("ANALYZE supervised_child");
-                    }
-                    insertRows(own, cluster);
-                    readTakeAndSave((ClusterDatabase) StoreContexts.storeOf(context, cluster));
-                });
+        StoreContexts.runner().withPropertyValues(own.mode(cluster)).run(context -> {
+            own.sql().execute("ALTER TABLE supervised_child SET (autovacuum_enabled = false)");
+            if (knowAnother) {
+                insertRows(own, "another");
+                own.sql().execute("ANALYZE supervised_child");
+            }
+            insertRows(own, cluster);
+            readTakeAndSave(StoreContexts.storeOf(context));
+        });
 
         // a session publishes its statistics when it ends
         await().until(() -> statistic(own, "n_tup_upd") == 2 * ROUNDS * NAMES.size());
@@ -58,15 +54,15 @@ class PostgresClusterIT extends ClusterServerContract {
 
     private static void readTakeAndSave(ClusterDatabase database) {
         database.openGroup().insert(new Group(7, 0, Set.of(A), 0, 3_000, Group.FOREVER, true));
-        RowTable table = database.rowsFor(A).orElseThrow();
+        RowTable table = database.rowsFor(A);
         List<RowTable.Row> rows = NAMES.stream()
                 .map(name -> new RowTable.Row(new StoredChild(name, "cart", "RUNNING", false, 1, 1, new byte[1]), 0))
                 .toList();
         List<RowTable.Take> takes = rows.stream()
-                .map(row -> new RowTable.Take(row, new BatchStore.Version(1, 1, false), RowTable.ANY_TERM))
+                .map(row -> new RowTable.Take(row, new RowTable.Version(1, 1, false), RowTable.ANY_TERM))
                 .toList();
         for (int round = 0; round < ROUNDS; round++) {
-            assertThat(database.fencedFor(A).load(NAMES)).hasSameSizeAs(NAMES);
+            assertThat(table.load(NAMES)).hasSameSizeAs(NAMES);
             assertThat(table.sleepingHeads(NAMES)).hasSize(round == 0 ? NAMES.size() : 0);
             assertThat(table.take(takes)).containsOnly(RowTable.Taken.WRITTEN);
             assertThat(table.save(rows)).containsOnly(true);

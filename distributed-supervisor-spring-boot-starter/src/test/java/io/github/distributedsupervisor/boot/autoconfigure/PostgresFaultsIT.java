@@ -2,8 +2,6 @@ package io.github.distributedsupervisor.boot.autoconfigure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.distributedsupervisor.spi.ChildStore;
-import java.util.UUID;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -23,8 +21,7 @@ class PostgresFaultsIT extends DatabaseServerContract {
                 .withPropertyValues(properties())
                 .withPropertyValues("spring.datasource.hikari.connection-init-sql=SET synchronous_commit = off")
                 .run(context -> {
-                    ChildStore store =
-                            StoreContexts.storeOf(context, UUID.randomUUID().toString());
+                    ChildRows store = StoreContexts.rowsOf(context);
                     JdbcTemplate sql = new JdbcTemplate(context.getBean(DataSource.class));
                     for (int revision = 0; revision < 20; revision++) {
                         String before = sql.queryForObject("SELECT pg_current_wal_insert_lsn()", String.class);

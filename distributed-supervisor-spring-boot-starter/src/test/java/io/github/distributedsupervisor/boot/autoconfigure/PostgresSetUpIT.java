@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.util.Credentials;
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
-import io.github.distributedsupervisor.spi.ChildStore;
 import java.io.IOException;
 import java.sql.Connection;
 import java.util.List;
@@ -159,7 +158,7 @@ class PostgresSetUpIT extends ServerSetUpContract {
         HikariDataSource pool = poolOf(first);
         pool.setCredentialsProvider(() -> Credentials.of(issued.get().user(), ""));
         storeOn(pool).run(context -> {
-            ChildStore store = StoreContexts.storeOf(context, "shop");
+            ChildRows store = StoreContexts.rowsOf(context);
 
             issued.set(second);
             sql.execute("REVOKE USAGE ON SCHEMA public FROM PUBLIC; GRANT USAGE ON SCHEMA public TO " + second.user());
@@ -174,7 +173,7 @@ class PostgresSetUpIT extends ServerSetUpContract {
         sql.execute("CREATE SCHEMA tenant; ALTER TABLE supervised_child SET SCHEMA tenant");
 
         storeOn(beginningWith("SET search_path = public, tenant", poolOf(admin)))
-                .run(context -> StoreContexts.storeOf(context, "shop").save(StoreContexts.ann(1)));
+                .run(context -> StoreContexts.rowsOf(context).save(StoreContexts.ann(1)));
 
         assertThat(sql.queryForList("SELECT 1 FROM tenant.supervised_child")).hasSize(1);
     }

@@ -7,7 +7,6 @@ import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.Durable;
-import io.github.distributedsupervisor.RecordsUnderTest;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.boot.DistributedSupervisorCustomizer;
 import io.github.distributedsupervisor.boot.applications.Applications;
@@ -80,7 +79,6 @@ final class Replica implements AutoCloseable {
                 })
                 .properties(database.mode("shop"))
                 .properties(
-                        RecordsUnderTest.SETTING,
                         "spring.datasource.hikari.maximum-pool-size=" + POOL,
                         "distributed-supervisor.rebalance.stable-after=1h",
                         "distributed-supervisor.cluster.port="

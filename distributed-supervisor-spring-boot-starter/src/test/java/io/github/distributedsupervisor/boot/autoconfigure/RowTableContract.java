@@ -8,14 +8,13 @@ import io.github.distributedsupervisor.internal.group.Group;
 import io.github.distributedsupervisor.internal.group.GroupStore;
 import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.SleepingChildren.Filter;
-import io.github.distributedsupervisor.internal.store.BatchStore.Version;
 import io.github.distributedsupervisor.internal.store.ClusterDatabase;
-import io.github.distributedsupervisor.internal.store.FencedStore;
 import io.github.distributedsupervisor.internal.store.RowTable;
 import io.github.distributedsupervisor.internal.store.RowTable.Head;
 import io.github.distributedsupervisor.internal.store.RowTable.Row;
 import io.github.distributedsupervisor.internal.store.RowTable.Take;
 import io.github.distributedsupervisor.internal.store.RowTable.Taken;
+import io.github.distributedsupervisor.internal.store.RowTable.Version;
 import io.github.distributedsupervisor.spi.StoredChild;
 import java.util.List;
 import java.util.Map;
@@ -42,21 +41,17 @@ abstract class RowTableContract {
     final String cluster = "it's-" + UUID.randomUUID();
 
     private GroupStore group;
-    private FencedStore reads;
 
     abstract TestDatabase database();
 
     private void withTable(Consumer<RowTable> test) {
-        StoreContexts.runner()
-                .withPropertyValues(database().mode(cluster))
-                .withPropertyValues("distributed-supervisor.cluster.records=database")
-                .run(context -> {
-                    ClusterDatabase database = (ClusterDatabase) StoreContexts.storeOf(context, cluster);
-                    group = database.openGroup();
-                    reads = database.fencedFor(NODE);
-                    group.insert(LIST);
-                    test.accept(database.rowsFor(NODE).orElseThrow());
-                });
+        StoreContexts.runner().withPropertyValues(database().mode(cluster)).run(context -> {
+            ClusterDatabase database = StoreContexts.storeOf(context);
+            group = database.openGroup();
+
+            group.insert(LIST);
+            test.accept(database.rowsFor(NODE));
+        });
     }
 
     private static Row running(String name, long incarnation, long revision) {
@@ -93,7 +88,7 @@ abstract class RowTableContract {
     void saveReplacesOnlyACoveredRowAndIgnoresTheList(boolean together) {
         withTable(table -> {
             create(table, running("a", 5, 5), running("b", 5, 5), running("c", 5, 5), running("d", 5, 5));
-            group.replace(LIST, ClusterDatabaseContract.row(8).withMark());
+            group.replace(LIST, ClusterDatabaseContract.row(8));
             assertThat(group.read().marked()).isTrue();
 
             assertThat(run(
@@ -109,9 +104,9 @@ abstract class RowTableContract {
             assertThat(run(together, table::save, List.of(running("b", 6, 7), running("a", 5, 8))))
                     .containsOnly(true);
 
-            assertThat(reads.versions())
+            assertThat(table.versions(List.of("a", "b", "c", "d", "A")))
                     .isEqualTo(Map.of("a", version(5, 8), "b", version(6, 7), "c", version(5, 5), "d", version(5, 6)));
-            assertThat(reads.load(List.of("b")).get("b")).containsExactly(7, -1, 0);
+            assertThat(table.load(List.of("b")).get("b")).containsExactly(7, -1, 0);
         });
     }
 
@@ -163,7 +158,10 @@ abstract class RowTableContract {
                             Taken.REFUSED,
                             Taken.REFUSED,
                             Taken.REFUSED);
-            assertThat(reads.versions().values())
+            assertThat(table.versions(takes.stream()
+                                    .map(take -> take.row().child().name())
+                                    .toList())
+                            .values())
                     .hasSize(6)
                     .filteredOn(version(6, 9)::equals)
                     .hasSize(2);
@@ -177,8 +175,8 @@ abstract class RowTableContract {
             create(table, running("a", 5, 5));
             assertThat(table.continues(LIST)).isTrue();
             for (Group list : List.of(
-                    ClusterDatabaseContract.row(8, NODE),
-                    ClusterDatabaseContract.row(9, ClusterDatabaseContract.B).withMark())) {
+                    new Group(8, 0, Set.of(NODE), 0, 3_000, Group.FOREVER, false),
+                    ClusterDatabaseContract.row(9, ClusterDatabaseContract.B))) {
                 group.replace(group.read(), list);
 
                 assertThat(run(

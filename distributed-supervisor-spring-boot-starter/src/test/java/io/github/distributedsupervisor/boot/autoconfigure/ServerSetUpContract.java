@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.util.Credentials;
 import io.github.distributedsupervisor.boot.ChildStoppedEvent;
-import io.github.distributedsupervisor.spi.ChildStore;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -88,7 +87,7 @@ abstract class ServerSetUpContract extends SetUpContract {
             return Credentials.of(user.user(), "");
         });
         storeOn(pool).run(context -> {
-            ChildStore store = StoreContexts.storeOf(context, "shop");
+            ChildRows store = StoreContexts.rowsOf(context);
             revoke(user);
             sql.execute("DROP USER " + user.user());
             logins.set(0);
@@ -114,7 +113,7 @@ abstract class ServerSetUpContract extends SetUpContract {
         sql.execute("GRANT " + role + " TO " + user);
 
         storeOn(beginningWith("SET ROLE " + role, poolOf(new TestDatabase(admin.url(), user, ""))))
-                .run(context -> StoreContexts.storeOf(context, "shop").save(StoreContexts.ann(1)));
+                .run(context -> StoreContexts.rowsOf(context).save(StoreContexts.ann(1)));
 
         assertThat(output).contains(SHARES, "role");
         assertThat(savedRevisions()).containsExactly(1L);
@@ -126,7 +125,7 @@ abstract class ServerSetUpContract extends SetUpContract {
                 .withPropertyValues(NEVER)
                 .withBean("supervisorStoreDataSource", DataSource.class, () -> beginningWith("BEGIN", poolOf(admin)))
                 .run(context -> {
-                    StoreContexts.storeOf(context, "shop").save(StoreContexts.ann(1));
+                    StoreContexts.rowsOf(context).save(StoreContexts.ann(1));
                     assertThat(savedRevisions()).containsExactly(1L);
                 });
 

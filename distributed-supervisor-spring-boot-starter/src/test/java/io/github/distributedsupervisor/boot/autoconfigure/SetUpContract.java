@@ -7,7 +7,6 @@ import static org.awaitility.Awaitility.await;
 
 import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.util.Credentials;
-import io.github.distributedsupervisor.spi.ChildStore;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -157,7 +156,7 @@ abstract class SetUpContract {
         TestDatabase second = createUser();
         HikariDataSource pool = poolOf(first);
         storeOn(pool).run(context -> {
-            ChildStore store = StoreContexts.storeOf(context, "shop");
+            ChildRows store = StoreContexts.rowsOf(context);
             store.save(ann(1));
 
             pool.getHikariConfigMXBean().setUsername(second.user());
@@ -174,7 +173,7 @@ abstract class SetUpContract {
         HikariDataSource pool = poolOf(first);
         pool.setCredentialsProvider(() -> Credentials.of(issued.get().user(), ""));
         storeOn(pool).run(context -> {
-            ChildStore store = StoreContexts.storeOf(context, "shop");
+            ChildRows store = StoreContexts.rowsOf(context);
             store.save(ann(1));
 
             issued.set(createUser());
@@ -190,7 +189,7 @@ abstract class SetUpContract {
         TestDatabase first = createUser();
         DelegatingDataSource wrapper = new DelegatingDataSource(poolOf(first));
         storeOn(wrapper).run(context -> {
-            ChildStore store = StoreContexts.storeOf(context, "shop");
+            ChildRows store = StoreContexts.rowsOf(context);
             store.save(ann(1));
 
             wrapper.setTargetDataSource(poolOf(createUser()));
@@ -211,7 +210,7 @@ abstract class SetUpContract {
             return Credentials.of(user.user(), "");
         });
         storeOn(pool).run(context -> {
-            ChildStore store = StoreContexts.storeOf(context, "shop");
+            ChildRows store = StoreContexts.rowsOf(context);
             sql.execute("REVOKE INSERT, UPDATE ON supervised_child FROM " + user.user());
             logins.set(0);
             long began = System.nanoTime();

@@ -3,7 +3,6 @@ package io.github.distributedsupervisor.boot.autoconfigure;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
-import io.github.distributedsupervisor.spi.ChildStore;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -57,7 +56,7 @@ class StoreConnectionsTest {
                 .withBean("dataSource", DataSource.class, () -> wrapper.apply(pool));
     }
 
-    private void savesWhilePoolIsExhausted(ChildStore store) throws SQLException {
+    private void savesWhilePoolIsExhausted(ChildRows store) throws SQLException {
         try (Connection held = pool.getConnection()) {
             store.save(StoreContexts.ann(1));
             assertThat(store.names()).containsExactly("ann");
@@ -68,7 +67,7 @@ class StoreConnectionsTest {
     @Test
     void findsPoolBehindProxiesAndClosesItsOwn(CapturedOutput output) {
         with(real -> new TransactionAwareDataSourceProxy(new LazyConnectionDataSourceProxy(real)))
-                .run(context -> savesWhilePoolIsExhausted(StoreContexts.storeOf(context, "cluster")));
+                .run(context -> savesWhilePoolIsExhausted(StoreContexts.rowsOf(context)));
 
         assertThat(output).doesNotContain(SHARES, "can be lost");
         pool.close();
@@ -83,7 +82,7 @@ class StoreConnectionsTest {
             pool.getHikariConfigMXBean().setPassword("second");
             admin.execute("SELECT ABORT_SESSION(session_id) FROM information_schema.sessions WHERE user_name = 'APP'");
 
-            ChildStore store = StoreContexts.storeOf(context, "cluster");
+            ChildRows store = StoreContexts.rowsOf(context);
             store.save(StoreContexts.ann(1));
 
             assertThat(store.names()).containsExactly("ann");
@@ -101,7 +100,7 @@ class StoreConnectionsTest {
                         return connection;
                     }
                 })
-                .run(context -> StoreContexts.storeOf(context, "cluster").save(StoreContexts.ann(1)));
+                .run(context -> StoreContexts.rowsOf(context).save(StoreContexts.ann(1)));
 
         assertThat(output).contains(SHARES, "supervisorStoreDataSource");
         assertThat(admin.queryForList("SELECT child_name FROM tenant.supervised_child", String.class))
@@ -117,7 +116,7 @@ class StoreConnectionsTest {
                         () -> new DelegatingDataSource(admin.getDataSource()),
                         definition -> ((AbstractBeanDefinition) definition).setDefaultCandidate(false))
                 .run(context -> {
-                    ChildStore store = StoreContexts.storeOf(context, "cluster");
+                    ChildRows store = StoreContexts.rowsOf(context);
                     assertThat(pool.isRunning()).isFalse();
                     savesWhilePoolIsExhausted(store);
                 });
@@ -130,7 +129,7 @@ class StoreConnectionsTest {
         admin.execute("ALTER USER app ADMIN FALSE");
         admin.execute("GRANT ALTER ANY SCHEMA TO app");
 
-        with(real -> real).run(context -> savesWhilePoolIsExhausted(StoreContexts.storeOf(context, "cluster")));
+        with(real -> real).run(context -> savesWhilePoolIsExhausted(StoreContexts.rowsOf(context)));
 
         assertThat(output).contains("can be lost", "admin rights");
     }
@@ -140,7 +139,7 @@ class StoreConnectionsTest {
     void warnsAboutEachKindOfH2InMemory(String kind, CapturedOutput output) {
         pool.setJdbcUrl("jdbc:h2:" + kind + ":/connections");
 
-        with(real -> real).run(context -> savesWhilePoolIsExhausted(StoreContexts.storeOf(context, "cluster")));
+        with(real -> real).run(context -> savesWhilePoolIsExhausted(StoreContexts.rowsOf(context)));
 
         assertThat(output).contains("for tests only");
     }

@@ -1,6 +1,6 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
-import io.github.distributedsupervisor.spi.ChildStore;
+import io.github.distributedsupervisor.internal.store.ClusterDatabase;
 import io.github.distributedsupervisor.spi.StoredChild;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
@@ -18,8 +18,12 @@ final class StoreContexts {
                         DataSourceAutoConfiguration.class, SupervisorStoreAutoConfiguration.class));
     }
 
-    static ChildStore storeOf(ApplicationContext context, String cluster) {
+    static ClusterDatabase storeOf(ApplicationContext context) {
         return context.getBean(ChildStores.class).storeOf("rooms");
+    }
+
+    static ChildRows rowsOf(ApplicationContext context) {
+        return new ChildRows(storeOf(context));
     }
 
     /** A record whose content is its revision. */

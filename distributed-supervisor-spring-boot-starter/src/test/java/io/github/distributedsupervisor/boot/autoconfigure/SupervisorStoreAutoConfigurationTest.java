@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.zaxxer.hikari.HikariDataSource;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
-import io.github.distributedsupervisor.spi.ChildStore;
 import io.github.distributedsupervisor.spi.StoredChild;
 import java.util.List;
 import java.util.UUID;
@@ -131,7 +130,7 @@ class SupervisorStoreAutoConfigurationTest {
                         "spring.datasource.url=jdbc:h2:mem:" + UUID.randomUUID(),
                         "distributed-supervisor.store.platform=generic")
                 .run(context -> {
-                    ChildStore store = context.getBean(ChildStores.class).storeOf("rooms");
+                    ChildRows store = StoreContexts.rowsOf(context);
                     store.save(new StoredChild("ann", "room", "RUNNING", false, 1, 1, new byte[] {7}));
                     assertThat(store.load(List.of("ann")).get("ann")).containsExactly(7);
                 });

@@ -3,7 +3,6 @@ package io.github.distributedsupervisor.boot.deployed;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.github.distributedsupervisor.RecordsUnderTest;
 import io.github.distributedsupervisor.TimeLimits;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -55,7 +54,6 @@ class DeploymentIT {
                 "distributed-supervisor.store.type=jdbc",
                 "distributed-supervisor.store.initialize-schema=always",
                 "distributed-supervisor.cluster.type=database",
-                RecordsUnderTest.SETTING,
                 "distributed-supervisor.cluster.name=" + cluster,
                 "distributed-supervisor.cluster.port=" + (port + all.size())));
         int index = 0;

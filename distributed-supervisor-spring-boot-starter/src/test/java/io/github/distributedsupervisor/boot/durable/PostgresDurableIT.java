@@ -3,7 +3,6 @@ package io.github.distributedsupervisor.boot.durable;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.github.distributedsupervisor.RecordsUnderTest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -140,14 +139,8 @@ class PostgresDurableIT {
         tell(node, commands);
     }
 
-    /** Rows own the children only in the database mode, which has no quorum. */
     private List<String> settingsOfCluster() {
-        return RecordsUnderTest.IN_DATABASE
-                ? List.of("--distributed-supervisor.cluster.type=database", "--" + RecordsUnderTest.SETTING)
-                : List.of(
-                        "--distributed-supervisor.min-nodes=2",
-                        "--distributed-supervisor.cluster.members=127.0.0.1:" + port + ",127.0.0.1:" + (port + 1)
-                                + ",127.0.0.1:" + (port + 2));
+        return List.of("--distributed-supervisor.cluster.type=database");
     }
 
     private static void tell(Process node, String commands) throws IOException {

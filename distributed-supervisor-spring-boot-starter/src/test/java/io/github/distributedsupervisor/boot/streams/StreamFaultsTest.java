@@ -32,8 +32,8 @@ class StreamFaultsTest {
 
     private final Theatre theatre;
 
-    StreamFaultsTest(boolean recordsInDatabase) {
-        theatre = new Theatre(recordsInDatabase);
+    StreamFaultsTest(boolean withDatabase) {
+        theatre = new Theatre(withDatabase);
     }
 
     @AfterEach

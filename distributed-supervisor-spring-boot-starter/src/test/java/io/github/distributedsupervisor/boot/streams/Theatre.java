@@ -25,7 +25,7 @@ final class Theatre implements AutoCloseable {
         this(true);
     }
 
-    Theatre(boolean recordsInDatabase) {
+    Theatre(boolean withDatabase) {
         SupervisorClusterBuilder builder = SupervisorCluster.builder()
                 .nodes(2)
                 .childTypes(List.of(StageChild.class, StageChild.Saved.class))
@@ -36,7 +36,7 @@ final class Theatre implements AutoCloseable {
                         supervisor.callTimeout(Duration.ofMinutes(1));
                     }
                 });
-        cluster = (recordsInDatabase ? builder.recordsInDatabase() : builder).start();
+        cluster = (withDatabase ? builder.database(Duration.ofSeconds(30)) : builder).start();
     }
 
     static ConditionFactory soon() {

@@ -26,7 +26,6 @@ class EventsUnderFaultsTest {
             .classes(Rooms.class)
             .properties("server.address=127.0.0.1")
             .database(Duration.ofMinutes(2))
-            .recordsInDatabase()
             .start();
 
     @AfterEach

@@ -11,8 +11,7 @@ import io.github.distributedsupervisor.test.SupervisorCluster;
 import io.github.distributedsupervisor.test.SupervisorClusterBuilder;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.api.Test;
 
 /** A deployment that raises the expiry keeps the sleeping children whose old time is over. */
 @Tag("slow")
@@ -20,9 +19,8 @@ class ChangedExpiryTest {
 
     private static final Duration OLD = Duration.ofSeconds(6);
 
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void longerTimeWins(boolean rows) throws InterruptedException {
+    @Test
+    void longerTimeWins() throws InterruptedException {
         SupervisorClusterBuilder builder = EntitiesTest.withRecordsInMemory()
                 .nodes(1)
                 .configurer(new ClusterConfigurer() {
@@ -35,7 +33,7 @@ class ChangedExpiryTest {
                                         .expireAfter(node == 0 ? OLD : Duration.ofDays(1)));
                     }
                 });
-        try (SupervisorCluster cluster = (rows ? builder.recordsInDatabase() : builder).start()) {
+        try (SupervisorCluster cluster = builder.database(Duration.ofMinutes(1)).start()) {
             cluster.supervisor().entity("cart", "kept", Cart.class).add("a");
             cluster.supervisor()
                     .startChild(ChildSpec.of("cart")

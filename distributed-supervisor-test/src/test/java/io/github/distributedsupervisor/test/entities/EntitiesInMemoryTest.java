@@ -3,7 +3,7 @@ package io.github.distributedsupervisor.test.entities;
 import io.github.distributedsupervisor.test.SupervisorClusterBuilder;
 import org.junit.jupiter.api.Tag;
 
-/** The same with {@code cluster.records: memory}. */
+/** The same without a database. */
 @Tag("slow")
 class EntitiesInMemoryTest extends EntitiesTest {
 

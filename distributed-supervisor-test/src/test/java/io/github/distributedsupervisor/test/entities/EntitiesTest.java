@@ -42,13 +42,12 @@ class EntitiesTest {
     private SupervisorCluster cluster;
 
     SupervisorClusterBuilder builder() {
-        return withRecordsInMemory().recordsInDatabase();
+        return withRecordsInMemory().database(Duration.ofMinutes(1));
     }
 
     static SupervisorClusterBuilder withRecordsInMemory() {
         return SupervisorCluster.builder()
                 .nodes(2)
-                .database(Duration.ofMinutes(1))
                 .childTypes(List.of(CartChild.class, VolatileCart.class))
                 .configurer(new ClusterConfigurer() {
                     @Override

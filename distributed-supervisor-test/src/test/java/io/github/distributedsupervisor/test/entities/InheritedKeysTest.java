@@ -153,7 +153,6 @@ class InheritedKeysTest {
         cluster = SupervisorCluster.builder()
                 .nodes(1)
                 .database(Duration.ofMinutes(1))
-                .recordsInDatabase()
                 .childTypes(List.of(AccountChild.class))
                 .start();
     }

@@ -149,7 +149,6 @@ class TurnsTest {
         return SupervisorCluster.builder()
                 .nodes(2)
                 .database(Duration.ofMinutes(2))
-                .recordsInDatabase()
                 .childTypes(List.of(PlainOrder.class, DurableOrder.class, ReentrantOrder.class))
                 .configurer(new ClusterConfigurer() {
                     @Override

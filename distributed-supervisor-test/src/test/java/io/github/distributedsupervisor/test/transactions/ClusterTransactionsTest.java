@@ -9,7 +9,7 @@ import io.github.distributedsupervisor.test.SupervisorClusterTest;
 import io.github.distributedsupervisor.test.transactions.Wallet.Thrown;
 import org.junit.jupiter.api.Test;
 
-@SupervisorClusterTest(nodes = 2, recordsInDatabase = true, childTypes = WalletChild.class)
+@SupervisorClusterTest(nodes = 2, database = true, childTypes = WalletChild.class)
 class ClusterTransactionsTest {
 
     @Test

@@ -134,7 +134,6 @@ abstract class ListenerContract {
         cluster = SupervisorCluster.builder()
                 .nodes(2)
                 .database(Duration.ofSeconds(30))
-                .recordsInDatabase()
                 .classes(Stream.concat(Stream.of(Boot.class), Stream.of(beans)).toArray(Class<?>[]::new))
                 .properties(properties.toArray(String[]::new))
                 .start();

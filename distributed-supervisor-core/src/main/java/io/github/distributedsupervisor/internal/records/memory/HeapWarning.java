@@ -5,7 +5,7 @@ import io.github.distributedsupervisor.internal.support.LogText;
 import java.util.Optional;
 import org.slf4j.Logger;
 
-/** Warns before the records in the map fill the heap, because the next start would have to load them too. */
+/** Warns before the records in the map fill the heap. */
 final class HeapWarning {
 
     private static final Logger LOG = LogText.logger(HeapWarning.class);
@@ -38,10 +38,9 @@ final class HeapWarning {
             return Optional.empty();
         }
         nextPercent = percent + STEP_PERCENT;
-        return Optional.of(
-                "the records of the children, asleep or not, take " + percent + " % of this node's heap of "
-                        + (heapBytes >> 20)
-                        + " MB. If they fill it, the node fails, and so does its next start from a store. Set distributed-supervisor.cluster.records=database"
-                        + " (with cluster.type=database), so that sleeping children take no memory; or terminate children, or raise the heap");
+        return Optional.of("the records of the children, asleep or not, take " + percent + " % of this node's heap of "
+                + (heapBytes >> 20)
+                + " MB. If they fill it, the node fails. Use the database set-up,"
+                + " so that sleeping children take no memory; or terminate children, or raise the heap");
     }
 }

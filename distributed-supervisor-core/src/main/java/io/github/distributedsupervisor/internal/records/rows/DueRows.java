@@ -87,20 +87,6 @@ final class DueRows {
         return !expired.isEmpty();
     }
 
-    /** Clears all due times, because a node with its records in memory changes rows without them. */
-    void clear() {
-        for (Phase phase : Phase.values()) {
-            rows.pages(phase, RowRules.NOT_SET + 1, Long.MAX_VALUE, page -> {
-                rows.change(
-                        page.stream()
-                                .map(head -> head.withDueAt(RowRules.NOT_SET))
-                                .toList(),
-                        RowTable::setDue);
-                return true;
-            });
-        }
-    }
-
     /** Reads only a few pages for each member, so a node does not run far ahead of a slow one. */
     private Map<String, RowTable.Head> own(Phase phase, long dueFrom, long dueBy, int most) {
         Set<Object> partitions = parts.ownPartitions();

@@ -33,7 +33,7 @@ record HostChanges(StoreWrites writes, Hints hints, RowRepair repair, SleepingRo
                                 repair.note(next.name());
                                 yield CompletableFuture.completedFuture(Outcome.of(false, before));
                             }
-                            case UNKNOWN, REFUSED ->
+                            case UNKNOWN ->
                                 next.transactional()
                                         ? CompletableFuture.completedFuture(Outcome.of(false, before))
                                         : withoutRow(before, next);

@@ -2,33 +2,29 @@ package io.github.distributedsupervisor.internal.records.rows;
 
 import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.RecordFormat;
-import io.github.distributedsupervisor.internal.store.BatchStore;
 import io.github.distributedsupervisor.internal.store.RowTable;
+import io.github.distributedsupervisor.internal.store.RowTable.Version;
 import io.github.distributedsupervisor.internal.store.StoreReader;
 import io.github.distributedsupervisor.internal.store.WriteResult;
 import io.github.distributedsupervisor.spi.StoredChild;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Predicate;
 
-/** Lets {@code StoreWrites} save the changes of hosts in rows that own their children. */
-final class HostSaves implements BatchStore {
+/** Lets {@code StoreWrites} save the changes of hosts  in their rows. */
+final class HostSaves {
 
-    private final BatchStore reads;
     private final RowTable table;
     private final Predicate<StoredChild> writeBack;
 
     /** @param writeBack gets a record without a row, and tells whether this node runs the child, so that the row will return */
-    HostSaves(BatchStore reads, RowTable table, Predicate<StoredChild> writeBack) {
-        this.reads = reads;
+    HostSaves(RowTable table, Predicate<StoredChild> writeBack) {
+
         this.table = table;
         this.writeBack = writeBack;
     }
 
-    @Override
-    public List<WriteResult> saveAll(List<StoredChild> children) {
+    List<WriteResult> saveAll(List<StoredChild> children) {
         List<RowTable.Row> rows = new ArrayList<>(children.size());
         children.forEach(child -> rows.add(rowOf(child)));
         List<WriteResult> results = new ArrayList<>(children.size());
@@ -47,42 +43,12 @@ final class HostSaves implements BatchStore {
     /** Only a transactional child must stop because the database has lost its row. */
     private WriteResult whyUnchanged(RowTable.Row refused) {
         StoredChild child = refused.child();
-        Version row = reads.versions(List.of(child.name())).get(child.name());
+        Version row = table.versions(List.of(child.name())).get(child.name());
         if (row == null
                 ? !RecordFormat.isTransactional(child) && writeBack.test(child)
                 : RowRules.maySave(refused, row)) {
             throw new IllegalStateException("its row is missing, or a trigger prevents its update");
         }
         return WriteResult.SUPERSEDED;
-    }
-
-    @Override
-    public boolean savesTogether() {
-        return reads.savesTogether();
-    }
-
-    @Override
-    public int concurrentWrites() {
-        return reads.concurrentWrites();
-    }
-
-    @Override
-    public Map<String, byte[]> load(Collection<String> names) {
-        return reads.load(names);
-    }
-
-    @Override
-    public Map<String, Version> versions(Collection<String> names) {
-        return reads.versions(names);
-    }
-
-    @Override
-    public Map<String, Version> versions() {
-        throw new UnsupportedOperationException("the table may be larger than the heap");
-    }
-
-    @Override
-    public WriteResult delete(String name) {
-        throw new UnsupportedOperationException("a deletion must name its version");
     }
 }

@@ -3,13 +3,16 @@ package io.github.distributedsupervisor.internal.records.rows;
 import io.github.distributedsupervisor.internal.group.Group;
 import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.SleepingChildren;
-import io.github.distributedsupervisor.internal.store.BatchStore.Version;
 import io.github.distributedsupervisor.internal.store.RowTable;
+import io.github.distributedsupervisor.internal.store.RowTable.Version;
 import io.github.distributedsupervisor.spi.StoredChild;
+import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -17,7 +20,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The statements of one node on a table in memory, with the conditions of the SQL. The test kit and the simulation use it,
+ * The statements of one node on a table in memory, with the conditions of the SQL. The test kit and the tests use it,
  * and make each statement atomic.
  */
 public class MemoryRows implements RowTable {
@@ -28,8 +31,16 @@ public class MemoryRows implements RowTable {
     private final String node;
     private final Access access;
 
-    /** The database as one statement sees it. A row that is missing in {@code dueAt} has no due time. */
-    public record Tables(Map<String, StoredChild> children, Map<String, Long> dueAt, Group list) {}
+    /** The tables of one supervisor. */
+    public static class Tables {
+
+        public final Map<String, StoredChild> children = new ConcurrentHashMap<>();
+
+        /** A row that is missing here has no due time. */
+        public final Map<String, Long> dueAt = new ConcurrentHashMap<>();
+
+        public volatile Group list = Group.NONE;
+    }
 
     /** Runs a statement, or fails. */
     public interface Access {
@@ -39,6 +50,32 @@ public class MemoryRows implements RowTable {
     public MemoryRows(String node, Access access) {
         this.node = node;
         this.access = access;
+    }
+
+    @Override
+    public Map<String, byte[]> load(Collection<String> names) {
+        return named(names, child -> child.content().clone());
+    }
+
+    @Override
+    public Map<String, Version> versions(Collection<String> names) {
+        return named(names, Version::of);
+    }
+
+    private <T> Map<String, T> named(Collection<String> names, Function<StoredChild, T> part) {
+        return access.run(tables -> {
+            Map<String, T> found = new HashMap<>();
+            names.stream()
+                    .map(tables.children::get)
+                    .filter(Objects::nonNull)
+                    .forEach(child -> found.put(child.name(), part.apply(child)));
+            return found;
+        });
+    }
+
+    @Override
+    public boolean savesTogether() {
+        return false;
     }
 
     @Override
@@ -55,7 +92,7 @@ public class MemoryRows implements RowTable {
     @Override
     public List<Taken> take(List<Take> takes) {
         return access.run(tables -> takes.stream()
-                .map(take -> allows(tables.list(), take)
+                .map(take -> allows(tables.list, take)
                         && isAsRead(take, versionOf(tables, take.row().child().name()))
                         && write(tables, take.row()))
                 .map(written -> written ? Taken.WRITTEN : Taken.REFUSED)
@@ -71,13 +108,13 @@ public class MemoryRows implements RowTable {
     }
 
     private static @Nullable Version versionOf(Tables tables, String name) {
-        StoredChild child = tables.children().get(name);
+        StoredChild child = tables.children.get(name);
         return child == null ? null : Version.of(child);
     }
 
     protected boolean write(Tables tables, Row row) {
-        tables.children().put(row.child().name(), row.child());
-        tables.dueAt().put(row.child().name(), row.dueAt());
+        tables.children.put(row.child().name(), row.child());
+        tables.dueAt.put(row.child().name(), row.dueAt());
         return true;
     }
 
@@ -109,23 +146,23 @@ public class MemoryRows implements RowTable {
                 child.name(),
                 child.incarnation(),
                 child.revision(),
-                tables.dueAt().getOrDefault(child.name(), RowRules.NOT_SET));
+                tables.dueAt.getOrDefault(child.name(), RowRules.NOT_SET));
     }
 
     private static Stream<StoredChild> inPhase(Tables tables, Phase phase) {
-        return tables.children().values().stream().filter(child -> child.phase().equals(phase.name()));
+        return tables.children.values().stream().filter(child -> child.phase().equals(phase.name()));
     }
 
     @Override
     public void setDue(List<Head> heads) {
-        ifUnchanged(heads, (tables, head) -> tables.dueAt().put(head.name(), head.dueAt()));
+        ifUnchanged(heads, (tables, head) -> tables.dueAt.put(head.name(), head.dueAt()));
     }
 
     @Override
     public void delete(List<Head> heads) {
         ifUnchanged(heads, (tables, head) -> {
-            tables.children().remove(head.name());
-            tables.dueAt().remove(head.name());
+            tables.children.remove(head.name());
+            tables.dueAt.remove(head.name());
         });
     }
 
@@ -143,7 +180,7 @@ public class MemoryRows implements RowTable {
 
     @Override
     public boolean continues(Group list) {
-        return access.run(tables -> tables.list().continues(list));
+        return access.run(tables -> tables.list.continues(list));
     }
 
     @Override

@@ -34,7 +34,7 @@ record RowParts(Registry map, Hints hints, Rows rows, RowRules rules, RowNode no
         return record.host() != null && members().contains(record.host());
     }
 
-    /** Whether the entry counts instead of the row. A backup may be from before the rows owned the children. */
+    /** Whether the entry counts instead of the row.  A backup may be from before the rows owned the children. */
     boolean isAhead(ChildRecord entry, ChildRecord row) {
         boolean sinceBackup = hasMemberAsHost(entry)
                 && entry.incarnation() > row.incarnation()
@@ -102,6 +102,11 @@ record RowParts(Registry map, Hints hints, Rows rows, RowRules rules, RowNode no
     /** Whether the tombstone with this incarnation, from this time, may be deleted when it has expired. */
     boolean mayForget(long incarnation, long removedAt) {
         return context().takeovers().mayForget(incarnation, removedAt);
+    }
+
+    /** One key from each partition. */
+    Set<Object> allPartitions() {
+        return context().directory().partitions().keysWhere((partition, owner) -> true);
     }
 
     /** One key from each partition that this node coordinates. */

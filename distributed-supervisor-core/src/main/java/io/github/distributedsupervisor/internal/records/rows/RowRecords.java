@@ -4,13 +4,14 @@ import io.github.distributedsupervisor.ChildFailure;
 import io.github.distributedsupervisor.internal.records.BetweenRuns;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Condition;
-import io.github.distributedsupervisor.internal.records.Hosts;
+import io.github.distributedsupervisor.internal.records.FastFailover;
 import io.github.distributedsupervisor.internal.records.Outcome;
 import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.RecordStoreException;
 import io.github.distributedsupervisor.internal.records.RecordsInMap;
 import io.github.distributedsupervisor.internal.records.Registry;
 import io.github.distributedsupervisor.internal.records.SleepingChildren;
+import io.github.distributedsupervisor.internal.store.GroupRecords;
 import io.github.distributedsupervisor.internal.store.RepeatedRead;
 import io.github.distributedsupervisor.internal.store.RowTable;
 import io.github.distributedsupervisor.internal.store.StoreProbe;
@@ -37,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * changes of their hosts while the database is down. {@code docs/design/rows.md} has the rules.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // saves are repeated, and the map is repaired
-public class RowRecords extends RecordsInMap {
+public class RowRecords extends RecordsInMap implements GroupRecords {
 
     /** A take can commit after its node has given it up, so the map is repaired regularly. */
     private static final int REPAIR_SWEEPS = 15;
@@ -60,23 +61,27 @@ public class RowRecords extends RecordsInMap {
     private final DueRows due;
     private final SleepingRows sleeping;
     private final Chore repairOwn;
+    private final Chore writeBack;
     private final List<Chore> frequent;
     private final List<Chore> rare;
 
     private long sweeps;
 
+    /** A client, or a standby that no list has named yet, changes no row. */
+    private volatile boolean wasListed;
+
     /**
-     * What the rows need beside the store.
+     * What the rows need beside their table.
      *
      * @param chores runs work that waits for the store and the map
      */
-    public record Setup(RowTable table, RowRules rules, Executor chores, long sweepMillis, RowNode node) {}
+    public record Setup(RowRules rules, Executor chores, long sweepMillis, RowNode node) {}
 
     public RowRecords(Registry map, StoreSetup store, Setup setup) {
         super(map);
+        map.mergesHints();
         this.timer = store.timer();
-        Rows rows =
-                new Rows(store, setup.table(), map.localMember().getAddress().toString(), this::writesBack);
+        Rows rows = new Rows(store, map.localMember().getAddress().toString(), this::writesBack);
         this.writes = rows.writes;
         this.parts = new RowParts(
                 map,
@@ -98,6 +103,12 @@ public class RowRecords extends RecordsInMap {
                 new Chore.Setup(setup.chores(), timer, store.time(), () -> parts.isActive() && !writes.isUnavailable());
         this.repairOwn = new Chore("compare its records with the database", chores, 0, () -> {
             repair.repairPartitions(List.copyOf(parts.ownPartitions()));
+            return false;
+        });
+        this.writeBack = new Chore("write back what the database has lost", chores, 0, () -> {
+            long losses = writes.losses().count();
+            compare(List.copyOf(parts.allPartitions()));
+            writes.losses().writtenBack(losses);
             return false;
         });
         this.frequent = List.of(
@@ -216,11 +227,15 @@ public class RowRecords extends RecordsInMap {
         return sleeping;
     }
 
-    /** For a process that is not listed, and so cannot confirm a record by saving it. */
-    public CompletableFuture<Boolean> isInRow(ChildRecord record) {
-        return parts.rows()
-                .read(record.name())
-                .thenApplyAsync(row -> ChildRecord.same(row.orElse(null), record), Runnable::run);
+    /** A process that was never listed must not confirm a record by saving it, so it reads the row. */
+    @Override
+    public CompletableFuture<Boolean> whenFinal(
+            ChildRecord tombstone, Supplier<CompletableFuture<@Nullable Void>> leaseRound) {
+        return wasListed
+                ? whenStored(tombstone)
+                : parts.rows()
+                        .read(tombstone.name())
+                        .thenApplyAsync(row -> ChildRecord.same(row.orElse(null), tombstone), Runnable::run);
     }
 
     // ---- changes of hosts
@@ -264,6 +279,16 @@ public class RowRecords extends RecordsInMap {
     @Override
     public ChildRecord betweenRuns(ChildRecord record) {
         return BetweenRuns.begin(record);
+    }
+
+    @Override
+    public @Nullable String whyNoFastFailover() {
+        return null;
+    }
+
+    @Override
+    public ChildRecord withFastFailover(ChildRecord record) {
+        return FastFailover.promised(record);
     }
 
     @Override
@@ -337,6 +362,9 @@ public class RowRecords extends RecordsInMap {
 
     @Override
     public CompletableFuture<Outcome> create(@Nullable ChildRecord previous, ChildRecord created, Condition condition) {
+        if (!wasListed) {
+            return CompletableFuture.completedFuture(Outcome.of(false, previous));
+        }
         CompletableFuture<Outcome> taken = write(previous, created, () -> takes.take(previous, created));
         if (previous != null && previous.phase() == Phase.PASSIVE) {
             taken.whenCompleteAsync((outcome, unknown) -> sleeping.changed(1), Runnable::run);
@@ -397,11 +425,6 @@ public class RowRecords extends RecordsInMap {
     }
 
     @Override
-    public boolean evictsEntries() {
-        return true;
-    }
-
-    @Override
     public void giveUpStatusWrites() {
         writes.giveUpStatuses();
     }
@@ -409,15 +432,13 @@ public class RowRecords extends RecordsInMap {
     @Override
     public void checkStore() {
         writes.check();
+        if (writes.losses().needsWriteBack()) {
+            writeBack.begin();
+        }
         frequent.forEach(Chore::begin);
         if (++sweeps % REPAIR_SWEEPS == 0) {
             rare.forEach(Chore::begin);
         }
-    }
-
-    /** Looks in the background for children that a dropped node has released. */
-    public void repairSoon() {
-        repairOwn.begin();
     }
 
     @Override
@@ -426,35 +447,30 @@ public class RowRecords extends RecordsInMap {
     }
 
     @Override
-    public int restore(Set<Object> partitionKeys, Hosts hosts) {
-        return repair.inForeground().repairPartitions(List.copyOf(partitionKeys));
-    }
-
-    @Override
     public void reloadUnreadable(List<ChildRecord> placeholders) {
         placeholders.forEach(placeholder -> repair.note(placeholder.name()));
     }
 
+    // ---- the list of active nodes
+
     @Override
-    public boolean needsWriteBack() {
-        return writes.losses().needsWriteBack();
+    public void listed() {
+        wasListed = true;
     }
 
     @Override
-    public void writeBack(Set<Object> partitionKeys) {
-        long losses = writes.losses().count();
-        restore(partitionKeys, Hosts.NONE);
-        writes.losses().writtenBack(losses);
+    public int compare(List<Object> partitionKeys) {
+        return repair.inForeground().repairPartitions(partitionKeys);
     }
 
-    /** Reports that the database has lost confirmed changes, and what shows it. */
+    @Override
+    public void lookForReleased() {
+        repairOwn.begin();
+    }
+
+    @Override
     public void wentBack(String evidence) {
         writes.losses().found(evidence);
-    }
-
-    /** Prepares the table before the rows begin to own the children. Blocks. */
-    public void clearDueTimes() {
-        due.clear();
     }
 
     // ---- for operators

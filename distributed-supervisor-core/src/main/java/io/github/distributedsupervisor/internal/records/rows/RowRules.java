@@ -7,8 +7,8 @@ import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.RecordFormat;
 import io.github.distributedsupervisor.internal.records.RecordMerge;
 import io.github.distributedsupervisor.internal.records.Records;
-import io.github.distributedsupervisor.internal.store.BatchStore.Version;
 import io.github.distributedsupervisor.internal.store.RowTable;
+import io.github.distributedsupervisor.internal.store.RowTable.Version;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -3,9 +3,8 @@ package io.github.distributedsupervisor.internal.records.rows;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.RecordStoreException;
-import io.github.distributedsupervisor.internal.store.BatchStore;
-import io.github.distributedsupervisor.internal.store.BatchStore.Version;
 import io.github.distributedsupervisor.internal.store.RowTable;
+import io.github.distributedsupervisor.internal.store.RowTable.Version;
 import io.github.distributedsupervisor.internal.store.StoreBusyException;
 import io.github.distributedsupervisor.internal.store.StoreProbe;
 import io.github.distributedsupervisor.internal.store.StoreReader;
@@ -50,7 +49,6 @@ final class Rows {
 
     final StoreWrites writes;
 
-    private final BatchStore store;
     private final RowTable table;
     private final Timer timer;
     private final String node;
@@ -58,21 +56,17 @@ final class Rows {
     private final Batches<String, Optional<ChildRecord>> reads;
     private final Batches<RowTable.Take, RowTable.Taken> takes;
 
-    // what the blocking methods read
-    private final BatchStore scannedStore;
+    /** What the blocking methods read. */
     private final RowTable scannedTable;
 
     /** @param writeBack see {@link HostSaves} */
-    Rows(StoreSetup setup, RowTable table, String node, Predicate<StoredChild> writeBack) {
-        this.store = new HostSaves((BatchStore) setup.store(), table, writeBack);
-        this.table = table;
+    Rows(StoreSetup setup, String node, Predicate<StoredChild> writeBack) {
+        this.table = setup.table();
         this.timer = setup.timer();
         this.node = node;
         this.unreadable = ConcurrentHashMap.newKeySet();
-        this.scannedStore = ((BatchStore) setup.store()).inBackground();
         this.scannedTable = table.inBackground();
-        this.writes = new StoreWrites(
-                new StoreSetup(store, setup.threads(), timer, setup.time(), setup.onWentBack()), null, node);
+        this.writes = new StoreWrites(setup, new HostSaves(table, writeBack)::saveAll, node);
         this.reads = new Batches<>(timer, name -> Batches.FULL / READ_TOGETHER, names -> call(() -> readAll(names)));
         int lightest = table.takesTogether() ? Batches.FULL / TOGETHER : Batches.FULL;
         this.takes = new Batches<>(
@@ -82,7 +76,7 @@ final class Rows {
     }
 
     private Rows(Rows shared) {
-        this.store = shared.store;
+
         this.table = shared.table;
         this.timer = shared.timer;
         this.node = shared.node;
@@ -90,7 +84,7 @@ final class Rows {
         this.writes = shared.writes;
         this.reads = shared.reads;
         this.takes = shared.takes;
-        this.scannedStore = store;
+
         this.scannedTable = table;
     }
 
@@ -105,7 +99,7 @@ final class Rows {
     }
 
     private List<Optional<ChildRecord>> readAll(List<String> names) {
-        Map<String, byte[]> contents = store.load(names);
+        Map<String, byte[]> contents = table.load(names);
         return names.stream()
                 .map(name ->
                         Optional.ofNullable(contents.get(name)).map(content -> noted(StoreReader.parse(name, content))))
@@ -185,7 +179,7 @@ final class Rows {
             return CompletableFuture.failedFuture(outage.cause());
         }
         CompletableFuture<T> result = new CompletableFuture<>();
-        writes.calls.<T>call(CALL_MILLIS, same -> statement.get(), (value, failure) -> {
+        writes.calls.<T>call(CALL_MILLIS, statement::get, (value, failure) -> {
             if (value == null) {
                 writes.probe.ask();
                 result.completeExceptionally(Objects.requireNonNull(failure));
@@ -226,7 +220,7 @@ final class Rows {
     }
 
     Map<String, Version> versions(Collection<String> names) {
-        return names.isEmpty() ? Map.of() : query(same -> scannedStore.versions(names));
+        return names.isEmpty() ? Map.of() : query(scanned -> scanned.versions(names));
     }
 
     /** Passes on the rows of a phase that are due in this period, page by page, while the receiver returns true. */
@@ -243,8 +237,8 @@ final class Rows {
         StoreReader reader = writes.reader();
         Portions<String> portions = new Portions<>(names, TOGETHER);
         for (boolean wanted = true; wanted && portions.hasNext(); ) {
-            List<ChildRecord> records = List.copyOf(
-                    reader.load(portions.next(), same -> scannedStore).values());
+            List<ChildRecord> records =
+                    List.copyOf(reader.load(portions.next(), scannedTable).values());
             records.forEach(record -> portions.count(noted(record).bytes()));
             wanted = receiver.test(records);
         }

@@ -7,11 +7,11 @@ import org.junit.jupiter.api.Test;
 class HeapWarningTest {
 
     @Test
-    void warnsOnceForEachFurtherShareAndNamesTheSetting() {
+    void warnsOnceForEachFurtherShareAndNamesTheRemedy() {
         HeapWarning warning = new HeapWarning(256 << 20);
 
         assertThat(warning.about(60 << 20)).isEmpty();
-        assertThat(warning.about(64 << 20).orElseThrow()).contains("25 %", "256 MB", "cluster.records=database");
+        assertThat(warning.about(64 << 20).orElseThrow()).contains("25 %", "256 MB", "database set-up");
         assertThat(warning.about(70 << 20)).isEmpty();
         assertThat(warning.about(100 << 20)).isPresent();
     }

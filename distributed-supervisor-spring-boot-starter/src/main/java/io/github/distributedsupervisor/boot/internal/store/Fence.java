@@ -5,12 +5,10 @@ import java.util.List;
 /**
  * A condition without which a statement changes no row.
  *
- * @param from a FROM clause that selects one row while the condition holds; empty when it always does
+ * @param from a FROM clause that selects one row while the condition holds
  * @param values its parameters
  */
 record Fence(String from, List<Object> values) {
-
-    static final Fence NONE = new Fence("", List.of());
 
     /** The list of active nodes has this one. Not with LIKE, because an address may contain a percent sign. */
     static Fence listing(Tables tables, Owner owner, String node) {
@@ -25,10 +23,6 @@ record Fence(String from, List<Object> values) {
     }
 
     String condition() {
-        return from.isEmpty() ? "1 = 1" : "EXISTS (SELECT 1" + from + ")";
-    }
-
-    boolean holds(Statements.Runner runner) {
-        return from.isEmpty() || runner.exists("SELECT 1" + from, values);
+        return "EXISTS (SELECT 1" + from + ")";
     }
 }

@@ -2,17 +2,13 @@ package io.github.distributedsupervisor.boot.internal.store;
 
 import io.github.distributedsupervisor.internal.group.GroupStore;
 import io.github.distributedsupervisor.internal.store.ClusterDatabase;
-import io.github.distributedsupervisor.internal.store.FencedStore;
 import io.github.distributedsupervisor.internal.store.RowTable;
 import io.github.distributedsupervisor.internal.transactions.MessageTable;
 import io.github.distributedsupervisor.internal.transactions.RequestThreads;
 import io.github.distributedsupervisor.internal.transactions.Transactions;
-import io.github.distributedsupervisor.spi.StoredChild;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Collection;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -22,9 +18,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
- * The store of one supervisor in the database mode.
+ * The database of one supervisor.
  *
- * @param reads the store of the other mode, which loads the children
  * @param statements runs the statements about the list
  * @param tables the names of the tables
  * @param place where they are
@@ -38,7 +33,6 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  * @param stillMembers registers the listener of {@link #watchStillMembers}
  */
 public record JdbcClusterDatabase(
-        JdbcChildStore reads,
         Statements statements,
         Tables tables,
         TablePlace place,
@@ -54,7 +48,6 @@ public record JdbcClusterDatabase(
         implements ClusterDatabase {
 
     private static final int MOST_SECONDS = 10;
-    private static final String ONLY_FENCED = "in the database mode, only a listed node may change the store";
 
     @Override
     public GroupStore openGroup() {
@@ -67,46 +60,34 @@ public record JdbcClusterDatabase(
         stillMembers.accept(listener);
     }
 
+    /** Asks the database for the key of the table. */
     @Override
-    public FencedStore fencedFor(String node) {
-        return reads.fencedFor(node);
-    }
-
-    @Override
-    public Optional<RowTable> rowsFor(String node) {
-        OwnedRowWrites writes = new OwnedRowWrites(statements, tables, owner, node, reads.savesTogether());
-        return Optional.of(
-                new JdbcRowTable(writes, transactions.apply(new RowInTransaction(writes, place, lease, true))));
+    public RowTable rowsFor(String node) {
+        boolean batches = OwnedRowWrites.takesBatches(statements, tables.child());
+        OwnedRowWrites writes = new OwnedRowWrites(statements, tables, owner, node, batches);
+        return new JdbcRowTable(writes, transactions.apply(new RowInTransaction(writes, place, lease, true)));
     }
 
     @Override
     public Optional<String> refusal() {
-        return reads.refusal();
+        return statements.refusals.latest();
     }
 
     @Override
     public Optional<Instant> readClock() {
-        return reads.readClock();
+        return DatabaseClock.read(statements);
     }
 
     @Override
     public Set<String> names() {
-        return reads.names();
+        String sql = "SELECT child_name FROM " + tables.child() + Owner.WHERE;
+        return Set.copyOf(statements.of(Purpose.READ).query(sql, (row, number) -> row.getString(1), owner.key()));
     }
 
-    @Override
-    public Map<String, byte[]> load(Collection<String> names) {
-        return reads.load(names);
-    }
-
-    @Override
-    public void save(StoredChild child) {
-        throw new UnsupportedOperationException(ONLY_FENCED);
-    }
-
-    @Override
-    public void forget(String name) {
-        throw new UnsupportedOperationException(ONLY_FENCED);
+    /** Whether the child has a row, which may be a tombstone. Blocks. */
+    public boolean hasRow(String child) {
+        String sql = "SELECT 1 FROM " + tables.child() + Owner.WHERE + " AND child_name = ?";
+        return statements.of(Purpose.READ).exists(sql, owner.key(), child);
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.github.distributedsupervisor.internal.records.SleepingChildren;
 import io.github.distributedsupervisor.internal.store.RowTable;
 import io.github.distributedsupervisor.internal.store.RowTable.Take;
 import io.github.distributedsupervisor.internal.transactions.Transactions;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -64,6 +65,57 @@ final class JdbcRowTable implements RowTable {
     }
 
     @Override
+    public Map<String, byte[]> load(Collection<String> names) {
+        return named(
+                "SELECT child_name, content FROM " + table,
+                names,
+                (row, number) -> Map.entry(row.getString(1), Objects.requireNonNullElse(row.getBytes(2), new byte[0])));
+    }
+
+    @Override
+    public Map<String, Version> versions(Collection<String> names) {
+        return named(
+                "SELECT child_name, incarnation, revision, removed FROM " + table,
+                names,
+                (row, number) ->
+                        Map.entry(row.getString(1), new Version(row.getLong(2), row.getLong(3), row.getBoolean(4))));
+    }
+
+    private <T> Map<String, T> named(String select, Collection<String> names, RowMapper<Map.Entry<String, T>> mapper) {
+
+        if (names.isEmpty()) {
+            return Map.of();
+        }
+        Statements.Runner runner = statements.of(reads);
+        if (postgres && names.size() > 1) {
+            // with IN, it reads all rows of a supervisor that its statistics do not know yet; OFFSET keeps one lookup
+            // for each name
+            String sql = "SELECT c.* FROM unnest(?::text[]) AS n (wanted), LATERAL (" + select + Owner.WHERE
+                    + " AND child_name = wanted OFFSET 0) c";
+            return toMap(runner.query(
+                    sql, mapper, new Statements.ArrayOf("text", names.toArray(String[]::new)), owner.key()));
+        }
+        String sql = select + Owner.WHERE + " AND child_name IN (?" + ", ?".repeat(names.size() - 1) + ")";
+        return toMap(runner.query(sql, mapper, owner.key(), List.copyOf(names)));
+    }
+
+    private static <T> Map<String, T> toMap(List<Map.Entry<String, T>> rows) {
+        Map<String, T> byName = new HashMap<>();
+        rows.forEach(row -> byName.put(row.getKey(), row.getValue()));
+        return byName;
+    }
+
+    @Override
+    public boolean savesTogether() {
+        return writes.batches();
+    }
+
+    @Override
+    public int concurrentWrites() {
+        return statements.concurrentWrites();
+    }
+
+    @Override
     public List<Boolean> save(List<Row> rows) {
         return writes.save(rows);
     }
@@ -106,10 +158,8 @@ final class JdbcRowTable implements RowTable {
     @Override
     public List<Head> sleepingHeads(List<String> names) {
         // with a condition on the phase, the database might use the index that has all sleeping children
-        Map<String, Optional<Head>> found = JdbcChildStore.named(
-                statements.of(reads),
+        Map<String, Optional<Head>> found = named(
                 "SELECT child_name, incarnation, revision, due_at, phase FROM " + table,
-                owner,
                 names,
                 (row, number) -> Map.entry(
                         row.getString(1),

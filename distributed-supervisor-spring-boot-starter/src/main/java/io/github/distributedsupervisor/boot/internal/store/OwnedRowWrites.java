@@ -2,11 +2,11 @@ package io.github.distributedsupervisor.boot.internal.store;
 
 import io.github.distributedsupervisor.boot.internal.store.Statements.ArrayOf;
 import io.github.distributedsupervisor.internal.group.Group;
-import io.github.distributedsupervisor.internal.store.BatchStore.Version;
 import io.github.distributedsupervisor.internal.store.RowTable;
 import io.github.distributedsupervisor.internal.store.RowTable.Row;
 import io.github.distributedsupervisor.internal.store.RowTable.Take;
 import io.github.distributedsupervisor.internal.store.RowTable.Taken;
+import io.github.distributedsupervisor.internal.store.RowTable.Version;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -16,8 +16,12 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
-/** The SQL of saves and takes when the rows own the children. See {@link RowTable} for the conditions. */
-record OwnedRowWrites(Statements statements, Tables tables, Owner owner, String node, boolean upserts) {
+/**
+ * The SQL of saves and takes. See {@link RowTable} for the conditions.
+ *
+ * @param batches whether the table can take several rows in one statement
+ */
+record OwnedRowWrites(Statements statements, Tables tables, Owner owner, String node, boolean batches) {
 
     private static final List<String> COLUMNS =
             List.of("child_type", "phase", "removed", "content", "revision", "incarnation", "due_at");
@@ -43,8 +47,22 @@ record OwnedRowWrites(Statements statements, Tables tables, Owner owner, String 
     /** Stands for the version of a row that must not exist. */
     private static final Version NO_ROW = new Version(-1, -1, false);
 
+    /**
+     * A table of the application's own making may have another key. This is decided once: while a dump is loaded, the key is
+     * missing, and saves must then fail instead of inserting rows that the dump has too.
+     */
+    static boolean takesBatches(Statements statements, String table) {
+        String key =
+                "SELECT 1 FROM pg_index WHERE indrelid = to_regclass(?) AND indisunique AND indimmediate AND indpred IS NULL"
+                        + " AND ARRAY(SELECT attname::text FROM pg_attribute WHERE attrelid = indrelid AND attnum = ANY (indkey) ORDER BY 1)"
+                        + " = ARRAY['child_name', 'cluster_name', 'supervisor_name']";
+        return statements.dialect() == Dialect.MYSQL
+                || (statements.dialect() == Dialect.POSTGRESQL
+                        && statements.of(Purpose.READ).exists(key, table));
+    }
+
     boolean hasArrays() {
-        return upserts && statements.dialect() == Dialect.POSTGRESQL;
+        return batches && statements.dialect() == Dialect.POSTGRESQL;
     }
 
     private Statements.Runner writes() {

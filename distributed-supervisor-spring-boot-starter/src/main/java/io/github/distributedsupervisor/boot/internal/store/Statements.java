@@ -2,7 +2,7 @@ package io.github.distributedsupervisor.boot.internal.store;
 
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
 import io.github.distributedsupervisor.boot.internal.store.StoreConnections.Place;
-import io.github.distributedsupervisor.internal.store.BatchStore;
+import io.github.distributedsupervisor.internal.store.RowTable;
 import io.github.distributedsupervisor.internal.store.StoreBusyException;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -103,7 +103,7 @@ public final class Statements {
     }
 
     int concurrentWrites() {
-        return Math.min(BatchStore.CONCURRENT_WRITES, Purpose.WRITE.shareOf(connections.limit()));
+        return Math.min(RowTable.CONCURRENT_WRITES, Purpose.WRITE.shareOf(connections.limit()));
     }
 
     Runner of(Purpose purpose) {

@@ -66,13 +66,6 @@ public final class StoreDatabase implements AutoCloseable {
         new CommitCheck(statements(), parts().connector(), settings.table()).run();
     }
 
-    /** The children of one supervisor. Their table must exist. */
-    public JdbcChildStore childrenOf(Owner owner) {
-        Statements ready = statements();
-        return new JdbcChildStore(
-                ready, settings.table(), owner, Fence.NONE, RowSaves.canUpsert(ready, settings.table()));
-    }
-
     @Override
     public synchronized void close() {
         if (parts != null) {

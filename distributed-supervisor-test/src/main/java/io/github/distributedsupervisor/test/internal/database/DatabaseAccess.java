@@ -1,8 +1,9 @@
 package io.github.distributedsupervisor.test.internal.database;
 
+import io.github.distributedsupervisor.DistributedSupervisorBuilder;
+import io.github.distributedsupervisor.internal.store.DatabaseOfBuilder;
 import io.github.distributedsupervisor.internal.transactions.MessagePolicies;
 import io.github.distributedsupervisor.internal.transactions.Transactions;
-import io.github.distributedsupervisor.spi.ChildStore;
 import io.github.distributedsupervisor.test.internal.transactions.TransactionsWithoutSql;
 import java.nio.file.Path;
 import java.util.function.Supplier;
@@ -23,20 +24,14 @@ public final class DatabaseAccess {
         this.lockFolder = lockFolder;
     }
 
-    /** Returns the store that puts a supervisor into the database mode. */
-    public ChildStore storeOf(String supervisor, long toleranceMillis) {
-        return storeOf(supervisor, toleranceMillis, false);
+    /** Puts the supervisor of this builder into the database set-up. It must have its name. */
+    public void serve(DistributedSupervisorBuilder builder, long toleranceMillis) {
+        DatabaseOfBuilder.set(builder, storeOf(builder.name(), toleranceMillis));
     }
 
-    /** The same, with rows that own the children if the application or the test wants that. */
-    public ChildStore storeOf(String supervisor, long toleranceMillis, boolean rowsOwn) {
+    MemoryStore storeOf(String supervisor, long toleranceMillis) {
         database.register(supervisor);
-        return new MemoryStore(database, this, supervisor, toleranceMillis, lockFolder.get(), rowsOwn || rowsOwn());
-    }
-
-    /** Whether the test wants rows that own the children. */
-    public boolean rowsOwn() {
-        return database.rowsOwn;
+        return new MemoryStore(database, this, supervisor, toleranceMillis, lockFolder.get());
     }
 
     /** Lets the rows of transactional children follow the transactions of the application. */

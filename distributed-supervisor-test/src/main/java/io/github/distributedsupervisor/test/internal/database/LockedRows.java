@@ -6,7 +6,6 @@ import io.github.distributedsupervisor.internal.transactions.Transactions;
 import io.github.distributedsupervisor.spi.StoredChild;
 import io.github.distributedsupervisor.test.internal.transactions.MemoryTransactions;
 import java.util.List;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -16,12 +15,7 @@ final class LockedRows extends MemoryRows implements MemoryTransactions.RowLocks
     private final MemoryStore store;
 
     LockedRows(String node, MemoryStore store) {
-        super(node, new Access() {
-            @Override
-            public <T> T run(Function<Tables, T> statement) {
-                return store.run(rows -> statement.apply(new Tables(rows.children, rows.dueAt, rows.group)));
-            }
-        });
+        super(node, store);
         this.store = store;
     }
 
@@ -37,7 +31,7 @@ final class LockedRows extends MemoryRows implements MemoryTransactions.RowLocks
 
     private <T> T whenUnlocked(Stream<Row> changed, Supplier<T> statement) {
         List<String> names = changed.map(row -> row.child().name()).toList();
-        return store.run(rows -> {
+        return store.onRows(rows -> {
             store.database().awaitUnlocked(rows, names);
             return statement.get();
         });
@@ -45,13 +39,13 @@ final class LockedRows extends MemoryRows implements MemoryTransactions.RowLocks
 
     @Override
     public Transactions transactions() {
-        return new MemoryTransactions(store.access().transactions(), this, store.table());
+        return new MemoryTransactions(store.access().transactions(), this, store.messages());
     }
 
     @Override
     public boolean lock(StoredChild next) {
         try {
-            return store.run(rows -> {
+            return store.onRows(rows -> {
                 StoredChild row = rows.children.get(next.name());
                 return row != null
                         && row.incarnation() == next.incarnation()

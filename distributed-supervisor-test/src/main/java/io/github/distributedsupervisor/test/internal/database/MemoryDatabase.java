@@ -1,6 +1,6 @@
 package io.github.distributedsupervisor.test.internal.database;
 
-import io.github.distributedsupervisor.internal.group.Group;
+import io.github.distributedsupervisor.internal.records.rows.MemoryRows;
 import io.github.distributedsupervisor.spi.StoredChild;
 import io.github.distributedsupervisor.test.internal.transactions.MessageRows;
 import java.util.HashMap;
@@ -16,12 +16,9 @@ import java.util.function.Function;
 public final class MemoryDatabase implements AutoCloseable {
 
     /** The rows of one supervisor. */
-    static final class Rows {
-        final Map<String, StoredChild> children = new HashMap<>();
-        final Map<String, Long> dueAt = new HashMap<>();
+    static final class Rows extends MemoryRows.Tables {
         final Set<String> locked = new HashSet<>();
         final MessageRows messages = new MessageRows();
-        Group group = Group.NONE;
     }
 
     private static final long LOCK_NANOS = TimeUnit.SECONDS.toNanos(5);
@@ -32,12 +29,6 @@ public final class MemoryDatabase implements AutoCloseable {
     private final Set<Integer> paused = new HashSet<>();
     private final LockFolders lockFolders = new LockFolders();
     private boolean down;
-    volatile boolean rowsOwn;
-
-    /** Gives each node that starts from now on {@code cluster.records: database}. */
-    public void letRowsOwn() {
-        rowsOwn = true;
-    }
 
     /** Returns the access for a new process of a node. */
     public synchronized DatabaseAccess connect(int node) {

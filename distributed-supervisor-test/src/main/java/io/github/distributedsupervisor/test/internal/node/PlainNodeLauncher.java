@@ -54,7 +54,7 @@ public final class PlainNodeLauncher implements NodeLauncher {
             }
             setup.configurer().supervisor(builder, setup.index());
             if (tolerance != null) {
-                builder.store(setup.database().storeOf(builder.name(), tolerance.toMillis(), true));
+                setup.database().serve(builder, tolerance.toMillis());
             }
             return new PlainNode(hazelcast, builder.build());
         } catch (RuntimeException e) {

@@ -14,8 +14,7 @@ record SpringDatabaseMode(NodeSetup setup) implements DatabaseOfTest {
     public void installIn(DistributedSupervisorBuilder builder, long toleranceMillis, MessagePolicies policies) {
         Duration ofTest = setup.outageTolerance();
         setup.database().deliversMessages(policies);
-        builder.store(
-                setup.database().storeOf(builder.name(), ofTest == null ? toleranceMillis : ofTest.toMillis(), true));
+        setup.database().serve(builder, ofTest == null ? toleranceMillis : ofTest.toMillis());
     }
 
     @Override

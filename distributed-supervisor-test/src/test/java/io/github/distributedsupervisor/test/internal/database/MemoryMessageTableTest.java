@@ -8,7 +8,7 @@ import org.junit.jupiter.api.AfterEach;
 class MemoryMessageTableTest extends MessageTableContract {
 
     private final MemoryDatabase database = new MemoryDatabase();
-    private final MemoryStore store = (MemoryStore) database.connect(1).storeOf("rooms", 0, true);
+    private final MemoryStore store = database.connect(1).storeOf("rooms", 0);
 
     @AfterEach
     void close() {
@@ -17,11 +17,11 @@ class MemoryMessageTableTest extends MessageTableContract {
 
     @Override
     protected MessageTable table() {
-        return store.table();
+        return store.messages();
     }
 
     @Override
     protected void save(StoredChild child) {
-        store.run(rows -> rows.children.put(child.name(), child));
+        store.onRows(rows -> rows.children.put(child.name(), child));
     }
 }

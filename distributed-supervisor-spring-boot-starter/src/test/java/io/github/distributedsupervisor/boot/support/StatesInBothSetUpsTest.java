@@ -9,89 +9,32 @@ import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.ChildStatus;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.DistributedSupervisorBuilder;
-import io.github.distributedsupervisor.Quorum;
 import io.github.distributedsupervisor.Restart;
 import io.github.distributedsupervisor.boot.support.Carts.Cart;
 import io.github.distributedsupervisor.boot.support.Carts.Content;
-import io.github.distributedsupervisor.exception.ChildUnavailableException;
 import io.github.distributedsupervisor.exception.SupervisorException;
 import io.github.distributedsupervisor.operations.SavedState;
 import io.github.distributedsupervisor.operations.SupervisorOperations;
-import io.github.distributedsupervisor.spi.ChildStore;
-import io.github.distributedsupervisor.spi.StoredChild;
 import io.github.distributedsupervisor.test.ClusterConfigurer;
 import io.github.distributedsupervisor.test.SupervisorCluster;
 import io.github.distributedsupervisor.test.SupervisorClusterBuilder;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** With the records in memory, each operation on a state works, or is refused with the cause. */
+/** With and without a database, each operation on a state works, or is refused with the cause. */
 @Tag("slow")
-class OlderSetUpsTest {
+class StatesInBothSetUpsTest {
 
     private static final String NAME = "cart:ann";
     private static final String ADDRESS = "Elm Street";
 
     enum SetUp {
         MEMORY,
-        QUORUM,
-        QUORUM_AND_STORE,
-        DATABASE_MODE,
-        /** For comparison. */
-        ROWS
-    }
-
-    private final Store store = new Store();
-
-    private static final class Store implements ChildStore {
-        final Map<String, StoredChild> rows = new ConcurrentHashMap<>();
-        volatile boolean down;
-
-        @Override
-        public Set<String> names() {
-            return Set.copyOf(rows.keySet());
-        }
-
-        @Override
-        public Map<String, byte[]> load(Collection<String> names) {
-            Map<String, byte[]> found = new HashMap<>();
-            rows.forEach((name, row) -> found.put(name, row.content()));
-            found.keySet().retainAll(names);
-            return found;
-        }
-
-        @Override
-        public void save(StoredChild child) {
-            if (down) {
-                throw new IllegalStateException("the disk is full");
-            }
-            rows.merge(child.name(), child, (row, next) -> isNewer(row, next) ? row : next);
-        }
-
-        private static boolean isNewer(StoredChild one, StoredChild other) {
-            return one.incarnation() == other.incarnation()
-                    ? one.revision() > other.revision()
-                    : one.incarnation() > other.incarnation();
-        }
-
-        @Override
-        public void forget(String name) {
-            rows.computeIfPresent(name, (same, row) -> row.removed() ? null : row);
-        }
-
-        String text() {
-            return new String(rows.get(NAME).content(), StandardCharsets.ISO_8859_1);
-        }
+        DATABASE
     }
 
     private SupervisorCluster start(SetUp setUp, int nodes) {
@@ -102,18 +45,9 @@ class OlderSetUpsTest {
                     @Override
                     public void supervisor(DistributedSupervisorBuilder supervisor, int node) {
                         supervisor.startTimeout(Duration.ofSeconds(10));
-                        if (setUp == SetUp.QUORUM || setUp == SetUp.QUORUM_AND_STORE) {
-                            supervisor.quorum(Quorum.atLeast(2));
-                        }
-                        if (setUp == SetUp.QUORUM_AND_STORE) {
-                            supervisor.store(store);
-                        }
                     }
                 });
-        if (setUp == SetUp.DATABASE_MODE || setUp == SetUp.ROWS) {
-            builder.database(Duration.ofMinutes(2));
-        }
-        return (setUp == SetUp.ROWS ? builder.recordsInDatabase() : builder).start();
+        return (setUp == SetUp.DATABASE ? builder.database(Duration.ofMinutes(2)) : builder).start();
     }
 
     private static Cart quarantined(DistributedSupervisor supervisor) {
@@ -140,44 +74,20 @@ class OlderSetUpsTest {
             operations.replaceState(NAME, read.version(), repaired);
             supervisor.releaseFromQuarantine(NAME);
             assertThat(cart.content()).isEqualTo(repaired);
-            boolean hasReceipts = setUp != SetUp.MEMORY;
-            if (hasReceipts) {
-                assertThat(cart.checkOut("key")).isEqualTo(ADDRESS);
-            }
+            assertThat(cart.checkOut("key")).isEqualTo(ADDRESS);
 
             assertThat(operations.purge(NAME)).isTrue();
 
             assertThat(operations.state(NAME)).isEmpty();
             assertThat(operations.history(NAME)).isEmpty();
-            if (setUp == SetUp.QUORUM_AND_STORE) {
-                assertThat(store.text()).doesNotContain(ADDRESS);
-            }
-            assertThat(hasReceipts ? cart.checkOut("key") : cart.content().address())
-                    .isEmpty();
+            assertThat(cart.checkOut("key")).isEmpty();
             cluster.verify();
         }
     }
 
     @Test
-    void aPurgeIsNotDoneWhileTheStoreHasTheState() {
-        try (SupervisorCluster cluster = start(SetUp.QUORUM_AND_STORE, 2)) {
-            quarantined(cluster.supervisor());
-            await().until(() -> store.text().contains(ADDRESS));
-            store.down = true;
-
-            assertThatThrownBy(() -> cluster.supervisor().operations().purge(NAME))
-                    .isInstanceOf(ChildUnavailableException.class)
-                    .hasMessageContainingAll(NAME, "the disk is full");
-
-            store.down = false;
-            cluster.supervisor().operations().purge(NAME);
-            assertThat(store.text()).doesNotContain(ADDRESS);
-        }
-    }
-
-    @Test
     void nothingIsReadOrChangedWhileTheDatabaseWithTheRowsIsDown() {
-        try (SupervisorCluster cluster = start(SetUp.ROWS, 1)) {
+        try (SupervisorCluster cluster = start(SetUp.DATABASE, 1)) {
             SupervisorOperations operations = cluster.supervisor().operations();
             Cart cart = quarantined(cluster.supervisor());
             String version = operations.state(NAME).orElseThrow().version();
@@ -199,7 +109,7 @@ class OlderSetUpsTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"MEMORY", "ROWS"})
+    @EnumSource
     void anUnreadableEntryIsPurgedOnlyIfTheRowsOwnTheChildren(SetUp setUp) {
         try (SupervisorCluster cluster = start(setUp, 1)) {
             SupervisorOperations operations = cluster.supervisor().operations();
@@ -226,7 +136,7 @@ class OlderSetUpsTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"QUORUM", "DATABASE_MODE"})
+    @EnumSource
     void aNodeThatWasCutOffBringsNoReceiptBack(SetUp setUp) {
         try (SupervisorCluster cluster = start(setUp, 3)) {
             Cart cart = cluster.supervisor(0)
@@ -254,7 +164,7 @@ class OlderSetUpsTest {
 
     @Test
     void aTemporaryChildThatSleepsReturnsAfterAStopOfAllNodes() {
-        try (SupervisorCluster cluster = start(SetUp.DATABASE_MODE, 1)) {
+        try (SupervisorCluster cluster = start(SetUp.DATABASE, 1)) {
             ChildSpec temporary = ChildSpec.of("cart").restart(Restart.TEMPORARY);
             cluster.supervisor().startChild(temporary.name("cart:awake"));
             cluster.supervisor()
