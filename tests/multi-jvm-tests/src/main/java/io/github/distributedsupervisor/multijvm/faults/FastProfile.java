@@ -3,7 +3,6 @@ package io.github.distributedsupervisor.multijvm.faults;
 import com.hazelcast.config.Config;
 import com.hazelcast.config.JoinConfig;
 import io.github.distributedsupervisor.DistributedSupervisorBuilder;
-import io.github.distributedsupervisor.Quorum;
 import io.github.distributedsupervisor.RecommendedHazelcastSettings;
 import java.time.Duration;
 
@@ -53,6 +52,6 @@ final class FastProfile {
                 .sweepInterval(SWEEP)
                 .rebalance(STABLE_AFTER, MOVES)
                 .minResidency(Duration.ZERO);
-        builder.quorum(Quorum.majority()).lease(options.lease());
+        builder.lease(options.lease());
     }
 }

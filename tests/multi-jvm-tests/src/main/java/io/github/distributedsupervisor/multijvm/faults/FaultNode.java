@@ -40,6 +40,7 @@ final class FaultNode {
         this.hazelcast = FaultTls.newMember(FastProfile.hazelcast(options));
         DistributedSupervisorBuilder builder = DistributedSupervisor.builder(hazelcast)
                 .nodeName(options.node())
+                .lockDirectory(options.locks())
                 .messagePackage(CounterChild.class.getPackageName())
                 .childType(ChildSpec.typeOf(CounterChild.class), new Counters(services));
         if (!options.defaults()) {

@@ -14,6 +14,7 @@ import java.util.List;
  * @param members the addresses of all nodes, with their ports
  * @param directory where it writes its witness file
  * @param ledger the socket of the resource for {@link LateWrites}
+ * @param locks the directory of the lock files, which the nodes of one machine share
  * @param lease how long its children may run without an answer from a majority
  * @param declared how many children it starts by itself, if they do not run yet
  * @param tick the interval at which a child logs that it runs
@@ -28,6 +29,7 @@ public record NodeOptions(
         List<String> members,
         Path directory,
         Path ledger,
+        Path locks,
         Duration lease,
         int declared,
         Duration tick,
@@ -49,6 +51,7 @@ public record NodeOptions(
                 List.of(text("members").split(",")),
                 Path.of(text("directory")),
                 Path.of(text("ledger")),
+                Path.of(text("locks")),
                 Duration.ofMillis(Long.parseLong(text("lease"))),
                 Integer.parseInt(text("declared")),
                 Duration.ofMillis(Long.parseLong(text("tick"))),
@@ -74,6 +77,7 @@ public record NodeOptions(
                 "members=" + String.join(",", members),
                 "directory=" + directory,
                 "ledger=" + ledger,
+                "locks=" + locks,
                 "lease=" + lease.toMillis(),
                 "declared=" + declared,
                 "tick=" + tick.toMillis(),

@@ -18,10 +18,17 @@ final class ClassPaths {
     private static final String JPA =
             "(spring-boot-(data|hibernate|jpa)|spring-(aspects|data|orm)|aspectjweaver|hibernate|jakarta.persistence)-.*";
 
+    private static final String JDBC = "(spring-boot-(jdbc|sql|transaction)|spring-(jdbc|tx)|HikariCP|h2)-.*";
+
     private ClassPaths() {}
 
     static String ofTheBuild() {
         return join(entries());
+    }
+
+    /** Spring Boot finds no database and creates no data source. */
+    static String withoutJdbc() {
+        return join(entries().filter(each -> !new File(each).getName().matches(JDBC)));
     }
 
     static String withJpa() {

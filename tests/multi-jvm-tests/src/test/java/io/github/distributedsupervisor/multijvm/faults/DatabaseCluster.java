@@ -40,7 +40,7 @@ final class DatabaseCluster implements AutoCloseable {
     private Duration tolerance = DEFAULT_TOLERANCE;
     private int jobs;
     private int notLoaded;
-    private List<String> setUp = OF_LAST_RELEASE;
+    private List<String> setUp = List.of();
 
     private DatabaseCluster(Scenario scenario, FaultNetwork network, FaultDatabase database) throws IOException {
         this.scenario = scenario;
@@ -96,7 +96,7 @@ final class DatabaseCluster implements AutoCloseable {
 
     void useTheBuild() {
         processes.useTheBuild();
-        setUp = OF_LAST_RELEASE;
+        setUp = List.of();
     }
 
     /** Whether the list says that the rows own the children. */
@@ -124,6 +124,12 @@ final class DatabaseCluster implements AutoCloseable {
             launch(index, settings);
         }
         awaitReady(indexes);
+    }
+
+    /** Starts a node that has only these settings of the library, and its name. */
+    void startWith(int index, String... settings) throws Exception {
+        launch(index, List.of(settings));
+        awaitReady(index);
     }
 
     private void launch(int index, List<String> settings) throws IOException {

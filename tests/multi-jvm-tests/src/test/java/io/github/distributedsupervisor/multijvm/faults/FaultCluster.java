@@ -154,6 +154,7 @@ final class FaultCluster implements AutoCloseable {
                         .toList(),
                 directory,
                 ledgerSocket,
+                directory.resolve(scenario.oneMachine ? "locks" : "locks-" + index),
                 scenario.lease,
                 scenario.declared,
                 scenario.tick,

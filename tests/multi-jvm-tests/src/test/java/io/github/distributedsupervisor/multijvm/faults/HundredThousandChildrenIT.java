@@ -66,7 +66,7 @@ class HundredThousandChildrenIT {
 
     @BeforeAll
     static void startChildren() {
-        String cluster = "--distributed-supervisor.cluster.name=" + UUID.randomUUID();
+        String cluster = "--spring.application.name=" + UUID.randomUUID();
         String port = "--distributed-supervisor.cluster.port="
                 + (28_000 + 10 * ThreadLocalRandom.current().nextInt(200));
         for (int i = 0; i < 3; i++) {
@@ -75,7 +75,7 @@ class HundredThousandChildrenIT {
                             cluster,
                             port,
                             "--distributed-supervisor.backup-count=1",
-                            "--spring.autoconfigure.exclude=org.springframework.boot.hibernate.autoconfigure.HibernateJpaAutoConfiguration",
+                            "--spring.autoconfigure.exclude=org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration",
                             "--spring.data.jpa.repositories.enabled=false",
                             "--management.endpoints.web.exposure.include=supervisor",
                             "--server.port=0"));

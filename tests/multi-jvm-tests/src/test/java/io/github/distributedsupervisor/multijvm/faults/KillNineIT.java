@@ -7,16 +7,24 @@ import java.time.Duration;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** The children of a killed node return within five seconds, and none runs twice. */
+/** The children of a killed node return within seconds, and none runs twice. */
 class KillNineIT {
 
-    private static final int ROUNDS = Scenario.rounds(20);
-    private static final Duration BACK_AFTER = Duration.ofSeconds(5);
+    private static final int ROUNDS = Scenario.rounds(10);
 
     @Test
-    void killedChildrenReturnAndRunOnce() throws Exception {
+    void childrenOfAnotherMachineReturnAfterItsLease() throws Exception {
+        kill(Scenario.withDefaults("kill-nine"), Duration.ofSeconds(7));
+    }
+
+    @Test
+    void childrenOfTheSameMachineReturnSooner() throws Exception {
+        kill(Scenario.withDefaults("kill-nine-one-machine").onOneMachine(), Duration.ofSeconds(5));
+    }
+
+    private static void kill(Scenario scenario, Duration backAfter) throws Exception {
         Random random = new Random(Scenario.SEED);
-        try (FaultCluster cluster = Scenario.withDefaults("kill-nine").start()) {
+        try (FaultCluster cluster = scenario.start()) {
             cluster.startChildren();
             cluster.awaitFairShares(0, 1, 2);
             cluster.loadAll(random.nextLong());
@@ -38,7 +46,7 @@ class KillNineIT {
             Verdict verdict = Verdict.of(cluster, ROUNDS, gap -> true, "");
             verdict.assertOneInstanceOfEach();
             assertThat(verdict.gaps()).isNotEmpty();
-            TimeLimits.check("longest gap", verdict.gap(1), BACK_AFTER);
+            TimeLimits.check("longest gap", verdict.gap(1), backAfter);
             assertThat(verdict.calls().get("ok")).isPositive();
         }
     }

@@ -81,13 +81,14 @@ public final class NodeProcess {
     }
 
     /**
-     * Starts an application of Spring Boot as a node of a cluster with a quorum.
+     * Starts an application of Spring Boot with no setting of the library.
      *
      * @param prefix runs the command that follows it
      * @param more more arguments. The first one is always the path of a log, without its suffix
      */
     static NodeProcess launchApplication(
-            Class<?> application, int index, List<String> prefix, Path directory, String... more) throws IOException {
+            Class<?> application, String classPath, int index, List<String> prefix, Path directory, String... more)
+            throws IOException {
         String name = "node-" + index;
         List<String> command = new ArrayList<>(prefix);
         command.addAll(List.of(
@@ -96,15 +97,12 @@ public final class NodeProcess {
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
                 "-cp",
-                ClassPaths.ofTheBuild(),
+                classPath,
                 application.getName(),
                 directory.resolve(name).toString()));
         command.addAll(List.of(more));
         command.addAll(List.of(
-                "--spring.main.web-application-type=none",
-                "--distributed-supervisor.cluster.name=" + application.getSimpleName(),
-                "--distributed-supervisor.node-name=" + name,
-                "--distributed-supervisor.min-nodes=majority"));
+                "--spring.main.web-application-type=none", "--spring.application.name=" + application.getSimpleName()));
         return launch(name, command, directory);
     }
 

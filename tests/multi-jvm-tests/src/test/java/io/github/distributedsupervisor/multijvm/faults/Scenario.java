@@ -21,6 +21,7 @@ final class Scenario {
     int callsPerSecond = Integer.getInteger("faults.calls", 20);
     int tries = 3;
     boolean defaults;
+    boolean oneMachine;
     String heap = "160m";
 
     @Nullable
@@ -65,6 +66,12 @@ final class Scenario {
     /** At its start, each node starts all children that do not run yet. */
     Scenario declared() {
         declared = children;
+        return this;
+    }
+
+    /** The nodes see each other's lock files. Otherwise each stands for a machine of its own. */
+    Scenario onOneMachine() {
+        oneMachine = true;
         return this;
     }
 

@@ -18,7 +18,7 @@ import org.h2.tools.Server;
 import org.junit.jupiter.api.Test;
 
 /**
- * Scheduled methods run once in the cluster, although clocks are wrong and nodes are killed, stopped and paused. The
+ * Scheduled methods run once in a cluster in memory, although clocks are wrong and nodes are killed, stopped and paused. The
  * same methods run with ShedLock, to compare. {@code -Dfaults.jobs=10m} sets the duration.
  */
 class ScheduledJobsIT {
@@ -100,12 +100,14 @@ class ScheduledJobsIT {
     private void launch(int index) throws Exception {
         nodes[index] = NodeProcess.launchApplication(
                 JobNode.class,
+                ClassPaths.ofTheBuild(),
                 index,
                 clock(),
                 directory,
                 "--spring.datasource.url=" + database,
                 "--spring.datasource.username=sa",
                 "--spring.task.scheduling.pool.size=20",
+                "--distributed-supervisor.cluster.lock-directory=" + directory.resolve("locks-" + index),
                 "--distributed-supervisor.cluster.port=6701",
                 "--distributed-supervisor.cluster.members=127.0.0.1:6701,127.0.0.1:6702,127.0.0.1:6703");
     }

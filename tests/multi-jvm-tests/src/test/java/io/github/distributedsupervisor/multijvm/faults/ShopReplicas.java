@@ -20,10 +20,7 @@ final class ShopReplicas implements AutoCloseable {
 
     private static final int CLIENTS = 0;
     private static final List<String> SETTINGS = List.of(
-            "--distributed-supervisor.defaults=v0.6",
-            "--distributed-supervisor.store.initialize-schema=always",
-            "--distributed-supervisor.cluster.type=database",
-            "--distributed-supervisor.cluster.name=shop",
+            "--spring.application.name=shop",
             "--distributed-supervisor.cluster.interface=auto",
             "--management.endpoint.health.probes.enabled=true",
             "--management.endpoint.health.group.readiness.include=readinessState,supervisorReadiness",
