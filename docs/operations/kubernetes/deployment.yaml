@@ -48,16 +48,10 @@ spec:
             # Without MaxRAMPercentage, the heap gets only a quarter of the memory limit.
             - name: JAVA_TOOL_OPTIONS # ends the process when it is out of memory, so that Kubernetes starts it again
               value: -XX:MaxRAMPercentage=60 -XX:+ExitOnOutOfMemoryError
-            - name: SPRING_PROFILES_ACTIVE # lets the sample use a database, and create its tables
+            - name: SPRING_PROFILES_ACTIVE # lets the sample use PostgreSQL
               value: database
             - name: MANAGEMENT_ENDPOINT_HEALTH_GROUP_READINESS_INCLUDE
               value: readinessState,supervisorReadiness
-            - name: DISTRIBUTEDSUPERVISOR_DEFAULTS
-              value: v0.6
-            - name: DISTRIBUTEDSUPERVISOR_CLUSTER_TYPE
-              value: database
-            - name: DISTRIBUTEDSUPERVISOR_CLUSTER_NAME
-              value: ticker-wall
             - name: DISTRIBUTEDSUPERVISOR_CLUSTER_INTERFACE # the address of the pod, which need not be a private one
               valueFrom:
                 fieldRef:

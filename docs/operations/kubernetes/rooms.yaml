@@ -1,4 +1,4 @@
-# Runs an application with supervised children in three pods. Replace "rooms" and the image.
+# Runs an application with workers and jobs, but no database, in three pods. Replace "rooms" and the image.
 apiVersion: v1
 kind: Service
 metadata:
@@ -63,10 +63,6 @@ spec:
             # Without MaxRAMPercentage, the heap gets only a quarter of the memory limit.
             - name: JAVA_TOOL_OPTIONS # ends the process when it is out of memory, so that Kubernetes starts it again
               value: -XX:MaxRAMPercentage=60 -XX:+ExitOnOutOfMemoryError
-            - name: DISTRIBUTEDSUPERVISOR_DEFAULTS
-              value: v0.6
-            - name: DISTRIBUTEDSUPERVISOR_CLUSTER_NAME
-              value: rooms
             - name: DISTRIBUTEDSUPERVISOR_CLUSTER_KUBERNETES_SERVICEDNS
               value: rooms-members.default.svc.cluster.local
             - name: DISTRIBUTEDSUPERVISOR_MINNODES # more than half of the replicas

@@ -1,10 +1,4 @@
 # PostgreSQL instead of H2. Needs spring.datasource.url; see compose.yaml.
-distributed-supervisor:
-  store:
-    initialize-schema: always
-  cluster:
-    name: ticker-wall
-
 logging:
   level:
     # Tells which node is active and which waits.

@@ -34,8 +34,6 @@ management:
         include: health, supervisor
 
 distributed-supervisor:
-  defaults: v0.6
-  cluster.type: database
   name: ticker-wall
   console:
     enabled: true

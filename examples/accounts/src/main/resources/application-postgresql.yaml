@@ -1,7 +1,3 @@
 spring:
   datasource:
     url: jdbc:postgresql://localhost/accounts
-
-distributed-supervisor:
-  store.initialize-schema: always
-  cluster.name: accounts

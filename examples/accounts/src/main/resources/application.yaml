@@ -16,7 +16,3 @@ spring:
   mvc:
     problemdetails:
       enabled: true
-
-distributed-supervisor:
-  defaults: v0.6
-  cluster.type: database

@@ -12,8 +12,6 @@ server:
 management.endpoint.supervisor.access: unrestricted
 
 distributed-supervisor:
-  defaults: v0.6
-  cluster.type: database
   node-name: node-${server.port}
   console.enabled: true
   endpoint.hosts: localhost, 127.0.0.1
@@ -23,7 +21,3 @@ logging.level.com.hazelcast: error
 spring:
   config.activate.on-profile: postgresql
   datasource.url: jdbc:postgresql://localhost/chat
-
-distributed-supervisor:
-  store.initialize-schema: always
-  cluster.name: chat

@@ -9,7 +9,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
-/** Carts in the production set-up: the starter with the database mode, and rows that own the children. */
+/** Carts in the production set-up: the starter with a database. */
 final class SupervisedCarts implements Carts {
 
     final ConfigurableApplicationContext context = new SpringApplicationBuilder(Application.class)
@@ -18,11 +18,8 @@ final class SupervisedCarts implements Carts {
                     "logging.config=classpath:logback-warnings.xml",
                     "spring.datasource.url=" + System.getProperty(DatabaseServer.POSTGRESQL.property),
                     "spring.datasource.username=postgres",
-                    "distributed-supervisor.defaults=v0.6",
                     "distributed-supervisor.call-timeout=1m",
-                    "distributed-supervisor.cluster.type=database",
-                    "distributed-supervisor.cluster.name=carts",
-                    "distributed-supervisor.store.initialize-schema=always")
+                    "spring.application.name=carts")
             .run();
 
     final DistributedSupervisor supervisor = context.getBean(DistributedSupervisor.class);

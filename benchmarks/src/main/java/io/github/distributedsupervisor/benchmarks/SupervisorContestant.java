@@ -4,7 +4,7 @@ import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
 import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.DistributedSupervisor;
-import io.github.distributedsupervisor.Quorum;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
@@ -23,13 +23,17 @@ final class SupervisorContestant implements Contestant {
         this.supervisor = supervisor;
     }
 
+    /** Each process has its own lock files, so a failover waits for the lease, as it does between machines. */
     static SupervisorContestant inMemory() {
         HazelcastInstance hazelcast = Hazelcast.newHazelcastInstance(Loopback.config());
         return new SupervisorContestant(
                 hazelcast,
                 DistributedSupervisor.builder(hazelcast)
                         .childType(EchoChild.class)
-                        .quorum(Quorum.majority())
+                        .lockDirectory(Path.of(
+                                "target",
+                                "locks",
+                                hazelcast.getLocalEndpoint().getUuid().toString()))
                         .startTimeout(Duration.ofMinutes(3))
                         .build());
     }

@@ -109,13 +109,8 @@ public final class TransactionBenchmark {
                         "logging.config=classpath:logback-warnings.xml",
                         "spring.datasource.url=" + DatabaseServer.current().url(),
                         "spring.datasource.username=" + DatabaseServer.current().user,
-                        "distributed-supervisor.defaults=v0.6",
                         "distributed-supervisor.call-timeout=1m",
-                        "distributed-supervisor.cluster.type=database",
-                        "distributed-supervisor.cluster.records=database",
-                        "distributed-supervisor.cluster.name=transactions",
-                        "distributed-supervisor.store.type=jdbc",
-                        "distributed-supervisor.store.initialize-schema=always")
+                        "spring.application.name=transactions")
                 .run();
     }
 

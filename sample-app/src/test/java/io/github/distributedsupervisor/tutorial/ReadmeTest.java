@@ -30,7 +30,6 @@ class ReadmeTest {
     private static final Path README = Path.of("../README.md");
     private static final Path APPLICATION =
             Path.of("src/test/java/io/github/distributedsupervisor/tutorial/RoomApplication.java");
-    private static final Path CONFIGURATION = Path.of("src/test/resources/tutorial.yaml");
 
     private final String cluster = "tutorial-" + UUID.randomUUID();
 
@@ -40,16 +39,14 @@ class ReadmeTest {
     private ConfigurableApplicationContext node() {
         return new SpringApplicationBuilder(RoomApplication.class)
                 .web(WebApplicationType.NONE)
-                .properties("spring.config.name=tutorial", "distributed-supervisor.cluster.name=" + cluster)
+                .properties("spring.config.name=tutorial", "spring.application.name=" + cluster)
                 .run("--spring.datasource.url=jdbc:h2:file:" + folder.resolve("children"));
     }
 
     @Test
-    void showsCompiledApplicationAndConfiguration() throws IOException {
-        String readme = Files.readString(README);
+    void showsCompiledApplication() throws IOException {
         assertThat(Files.readString(Path.of("../docs/workers/children.md")))
                 .contains("```java\n" + application() + "```\n");
-        assertThat(readme).contains("```yaml\n" + Files.readString(CONFIGURATION) + "```\n");
     }
 
     @ParameterizedTest
@@ -79,8 +76,7 @@ class ReadmeTest {
     void wholeExampleNeedsAtMostFortyLines() throws IOException {
         String readme = Files.readString(README);
         int dependency = lines(readme, "```xml\n");
-        int yaml = lines(readme, "```yaml\n");
-        assertThat(application().lines().filter(line -> !line.isBlank()).count() + dependency + yaml)
+        assertThat(application().lines().filter(line -> !line.isBlank()).count() + dependency)
                 .isLessThanOrEqualTo(40);
     }
 

@@ -39,10 +39,9 @@ final class WallNode extends GenericContainer<WallNode> {
         withExposedPorts(PAGE);
         withEnv(discovery);
         withEnv("DISTRIBUTEDSUPERVISOR_NODENAME", name);
-        withEnv("DISTRIBUTEDSUPERVISOR_CLUSTER_NAME", "containers");
         withEnv("DISTRIBUTEDSUPERVISOR_CLUSTER_INTERFACE", network.address(number));
         withEnv("DISTRIBUTEDSUPERVISOR_CLUSTER_HEARTBEATTIMEOUT", "5s");
-        withEnv("DISTRIBUTEDSUPERVISOR_MINNODES", "majority");
+        withEnv("DISTRIBUTEDSUPERVISOR_MINNODES", "2"); // a headless service does not tell how many nodes to expect
         withEnv("LOGGING_LEVEL_COM_HAZELCAST", "info");
         withEnv("JAVA_TOOL_OPTIONS", "-Xmx256m");
         withCreateContainerCmdModifier(
