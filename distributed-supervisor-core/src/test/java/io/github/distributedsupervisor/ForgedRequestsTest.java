@@ -28,8 +28,7 @@ class ForgedRequestsTest {
     static void startTwoNodes() {
         cluster = TestCluster.of(2);
         supervisor = cluster.first();
-        forger = new HazelcastTransport(
-                cluster.nodes.get(1).hazelcast(), "default", new PlainCodec(), SizeLimits.NONE, null);
+        forger = TestTransports.of(cluster.nodes.get(1).hazelcast(), "default", new PlainCodec(), SizeLimits.NONE);
     }
 
     @AfterAll

@@ -16,7 +16,6 @@ import io.github.distributedsupervisor.internal.protocol.NodeRequest;
 import io.github.distributedsupervisor.internal.protocol.NodeRequest.MembershipRequest;
 import io.github.distributedsupervisor.internal.protocol.Reply;
 import io.github.distributedsupervisor.internal.support.SizeLimits;
-import io.github.distributedsupervisor.internal.transport.HazelcastTransport;
 import io.github.distributedsupervisor.internal.transport.Receiver;
 import io.github.distributedsupervisor.internal.transport.Transport;
 import io.github.distributedsupervisor.operations.ChildPage;
@@ -193,8 +192,7 @@ class OperationsOnChangingClusterTest {
         try (cluster) {
             String id = member.getCluster().getLocalMember().getUuid().toString();
             SilentNode silent = new SilentNode(id);
-            Transport transport =
-                    new HazelcastTransport(member, "default", new ForbiddenCodec(), SizeLimits.NONE, null);
+            Transport transport = TestTransports.of(member, "default", new ForbiddenCodec(), SizeLimits.NONE);
             transport.attach(silent);
             DistributedSupervisor first = cluster.first();
             // repeated as by a real node, because the other one may not know this member yet
@@ -246,7 +244,6 @@ class OperationsOnChangingClusterTest {
                     0,
                     Announcement.FORMAT,
                     null,
-                    false,
                     "");
         }
     }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.github.distributedsupervisor.internal.codec.DefaultCodec;
-import io.github.distributedsupervisor.internal.codec.ForyMessageCodec;
+import io.github.distributedsupervisor.internal.codec.EarlierBytes;
 import io.github.distributedsupervisor.spi.MessageCodec;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -69,11 +69,12 @@ class RecordConversionTest {
         List<String> texts = List.of("small", "large".repeat(1_000), "odd");
         // the arguments are in the new format already, so only the state shows that a record needs the conversion
         MessageCodec newest = new DefaultCodec(LOADER, PACKAGES);
-        MessageCodec earlier = new ForyMessageCodec(LOADER, PACKAGES);
         try (TestCluster cluster = start(new MessageCodec() {
             @Override
             public byte[] encode(Object value) {
-                return (value instanceof Bill ? earlier : newest).encode(value);
+                return value instanceof Bill bill
+                        ? EarlierBytes.all("bill").get(texts.indexOf(bill.text()))
+                        : newest.encode(value);
             }
 
             @Override

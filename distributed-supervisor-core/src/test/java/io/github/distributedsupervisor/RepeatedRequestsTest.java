@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.distributedsupervisor.BulkStartTest.HesitantChild;
 import io.github.distributedsupervisor.internal.child.PlainCodec;
-import io.github.distributedsupervisor.internal.codec.ForyMessageCodec;
+import io.github.distributedsupervisor.internal.codec.DefaultCodec;
 import io.github.distributedsupervisor.internal.protocol.NodeReply;
 import io.github.distributedsupervisor.internal.protocol.NodeRequest;
 import io.github.distributedsupervisor.internal.protocol.NodeRequest.ChildRequest;
@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Timeout;
 class RepeatedRequestsTest {
 
     private static final byte[] NO_ARGUMENTS =
-            new ForyMessageCodec(RepeatedRequestsTest.class.getClassLoader(), Set.of()).encode(new Object[0]);
+            new DefaultCodec(RepeatedRequestsTest.class.getClassLoader(), Set.of()).encode(new Object[0]);
 
     private static final TestDatabase DATABASE = new TestDatabase();
 
@@ -46,8 +46,7 @@ class RepeatedRequestsTest {
     static void startTwoNodes() {
         cluster = TestCluster.of(2, builder -> DATABASE.serve(builder).childType(HesitantChild.class));
         supervisor = cluster.first();
-        asker = new HazelcastTransport(
-                cluster.nodes.get(1).hazelcast(), "default", new PlainCodec(), SizeLimits.NONE, null);
+        asker = TestTransports.of(cluster.nodes.get(1).hazelcast(), "default", new PlainCodec(), SizeLimits.NONE);
     }
 
     @AfterAll

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.github.distributedsupervisor.exception.ChildStartException;
-import io.github.distributedsupervisor.internal.codec.ForyMessageCodec;
+import io.github.distributedsupervisor.internal.codec.DefaultCodec;
 import io.github.distributedsupervisor.spi.MessageCodec;
 import io.github.distributedsupervisor.spi.PlacementStrategy;
 import java.util.Set;
@@ -76,7 +76,7 @@ class ThreadsOfUserCodeTest {
 
     private static final class TellingCodec implements MessageCodec {
 
-        private final MessageCodec codec = new ForyMessageCodec(ThreadsOfUserCodeTest.class.getClassLoader(), Set.of());
+        private final MessageCodec codec = new DefaultCodec(ThreadsOfUserCodeTest.class.getClassLoader(), Set.of());
 
         @Override
         public byte[] encode(@Nullable Object value) {

@@ -38,8 +38,6 @@ public final class StreamEndedException extends SupervisorException {
         TOO_SLOW,
         /** A node has too many streams, or no memory left for them. */
         OVERLOADED,
-        /** The child's node runs a version without streams. A rolling update ends that. */
-        UNSUPPORTED,
         /** The subscriber's own node shuts down. */
         CLOSED
     }

@@ -247,7 +247,7 @@ public interface SupervisorOperations {
 
     /**
      * Counts the records whose arguments or state are still in the format of an earlier version: those of this node's
-     * children, and those that it coordinates and that run nowhere. They are converted once all nodes are upgraded. Do
+     * children, and those that it coordinates and that run nowhere. The nodes convert them in the background. Do
      * not reorder the constants of an enum, or rename a field, before this is 0 on all nodes.
      *
      * @return the number of records
@@ -287,7 +287,7 @@ public interface SupervisorOperations {
 
     /**
      * Lists the children and durable listeners that have been in the same method for more than 30 seconds. Nodes that
-     * do not answer in time, or have a release before 0.6.0, are left out.
+     * do not answer in time are left out.
      *
      * @return up to 100 of each node, the longest first
      * @since 0.6.0

@@ -235,11 +235,6 @@ final class LocalNode implements SendingNode {
     }
 
     @Override
-    public @Nullable String whoLacksFormat11() {
-        return null;
-    }
-
-    @Override
     public Runnable sending(MessageTable.NewMessage message, boolean creates) {
         return () -> {};
     }

@@ -13,12 +13,10 @@ import java.time.Duration;
 import java.util.List;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 
 /** What a test with a real node gets as its {@link TestSupervisor}. */
 @AutoConfiguration
-@ConditionalOnClass(NodeReset.class) // the tests of updates run this kit beside the core of an earlier release
 @ConditionalOnMissingBean(TestSupervisor.class)
 final class RealSupervisors implements TestSupervisor {
 

@@ -6,8 +6,6 @@ import io.github.distributedsupervisor.spi.MessageCodec;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * What travels between a caller and a child besides the message and its answer.
@@ -33,11 +31,6 @@ public record CallRules(
                 once);
     }
 
-    /** The same for a node of a cluster, whose search finds {@linkplain OnceRules#earlierNodes earlier nodes}. */
-    public CallRules inCluster(Supplier<@Nullable String> search) {
-        return new CallRules(answers, contexts, writer, reader, once.inCluster(search));
-    }
-
     /** Without limits and settings, for a child that runs outside a supervisor. */
     public static CallRules plain(ClassLoader loader, Set<String> packages, MessageCodec codec) {
         return of(
@@ -46,6 +39,6 @@ public record CallRules(
                 new ExceptionClasses(loader, packages, Map.of()),
                 codec,
                 SizeLimits.NONE,
-                new OnceRules(Integer.MAX_VALUE, null, () -> null));
+                new OnceRules(Integer.MAX_VALUE, null));
     }
 }

@@ -87,13 +87,13 @@ public record ExceptionReader(ExceptionClasses classes, MessageCodec codec) {
                         .anyMatch(each -> RuntimeException.class.isAssignableFrom(each) && each.isAssignableFrom(type));
     }
 
-    /** Nodes of the first release send only text. That is enough for a class without fields. */
+    /** For a failure that is sent only as text. That is enough for a class without fields. */
     private Thrown fromText(Failure failed, List<Class<?>> declared) {
         List<Thrown.Layer> layers = new ArrayList<>();
         Class<?> type = Objects.requireNonNullElse(classes.find(failed.type(), declared), Throwable.class);
         for (Class<?> each = type; each != Throwable.class; each = each.getSuperclass()) {
             boolean complete = ExceptionClasses.fieldsOf(each).isEmpty();
-            String problem = "the child's node has not sent its fields; update that node";
+            String problem = "the child's node has not sent its fields";
             layers.add(new Thrown.Layer(each.getName(), Map.of(), complete ? "" : problem));
         }
         return new Thrown(layers, failed.message(), failed.message(), null);

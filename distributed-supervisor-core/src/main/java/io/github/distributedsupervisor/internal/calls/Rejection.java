@@ -2,7 +2,6 @@ package io.github.distributedsupervisor.internal.calls;
 
 import io.github.distributedsupervisor.exception.AnswerNotKeptException;
 import io.github.distributedsupervisor.exception.MailboxFullException;
-import io.github.distributedsupervisor.exception.NodeUnavailableException;
 import io.github.distributedsupervisor.exception.OnceUnsupportedException;
 import io.github.distributedsupervisor.exception.OutcomeUnknownException;
 import io.github.distributedsupervisor.exception.RequestKeyException;
@@ -13,7 +12,6 @@ import org.jspecify.annotations.Nullable;
 /** Why a call that takes effect once gets no answer. Sent by name, in the place of the class of an exception. */
 public enum Rejection {
     UNSUPPORTED,
-    EARLIER_NODE,
     FULL,
     KEY_MISSING,
     KEY_REUSED,
@@ -27,7 +25,7 @@ public enum Rejection {
 
     /** Whether the child has refused a call without looking whether it was executed before. */
     public static boolean ignoresReceipts(ExceptionReader.Failure failed) {
-        return failed.type().equals(UNSUPPORTED.type()) || failed.type().equals(EARLIER_NODE.type());
+        return failed.type().equals(UNSUPPORTED.type());
     }
 
     /** Whether the child itself has asked for a later repetition. */
@@ -48,7 +46,6 @@ public enum Rejection {
     private SupervisorException toException(String message) {
         return switch (this) {
             case UNSUPPORTED -> new OnceUnsupportedException(message);
-            case EARLIER_NODE -> new NodeUnavailableException(message);
             case FULL -> new MailboxFullException(message);
             case KEY_MISSING, KEY_REUSED -> new RequestKeyException(message, this == KEY_REUSED);
             case INTERRUPTED -> new OutcomeUnknownException(message, null);

@@ -3,7 +3,6 @@ package io.github.distributedsupervisor.internal.child;
 import io.github.distributedsupervisor.internal.calls.CallNumber;
 import io.github.distributedsupervisor.internal.calls.DefaultMethods;
 import io.github.distributedsupervisor.internal.calls.OnceMethod;
-import io.github.distributedsupervisor.internal.calls.OnceRules;
 import io.github.distributedsupervisor.internal.calls.Rejection;
 import io.github.distributedsupervisor.internal.child.TurnRules.End;
 import io.github.distributedsupervisor.internal.child.TurnRules.Saved;
@@ -160,13 +159,11 @@ final class OnceCalls {
     }
 
     private @Nullable Reply refusalOf(OnceMethod method, @Nullable Object[] message) {
-        OnceRules rules = services.calls().once();
         String unsafe = parts.child().isDurable()
-                ? rules.whyUnsafe()
+                ? services.calls().once().whyUnsafe()
                 : "its state is not saved with each call. Annotate its class with @Durable";
-        String why = unsafe != null ? unsafe : rules.earlierNodes();
-        if (why != null) {
-            return cannotPromise(unsafe != null ? Rejection.UNSUPPORTED : Rejection.EARLIER_NODE, message[0], why);
+        if (unsafe != null) {
+            return cannotPromise(Rejection.UNSUPPORTED, message[0], unsafe);
         }
         String key = method.keyIn(message);
         boolean missing = key == null ? method.needsKey() : key.isBlank();

@@ -40,7 +40,6 @@ final class KnownNodes {
     private final NodeDirectory.Load load;
     private final Set<String> types;
     private final ClusterTime time;
-    private final FormatAgreement format = new FormatAgreement();
     private final ConcurrentMap<String, Announcement> others = new ConcurrentHashMap<>();
     private final Set<String> withoutSupervisor = ConcurrentHashMap.newKeySet();
     private final ConcurrentMap<String, Integer> placed = new ConcurrentHashMap<>();
@@ -118,14 +117,13 @@ final class KnownNodes {
                 identity.nameOf(local),
                 current,
                 count,
-                format.addTo(settings, standing != null && standing.row().marked()),
+                settings + Releases.notes(standing != null && standing.row().marked(), others.values()),
                 version,
                 guard.electorate(),
                 types,
                 current == NodeState.ABSENT ? 0 : time.epochMillis(),
-                FormatAgreement.NEWEST,
+                Announcement.FORMAT,
                 standing,
-                true,
                 bottleneck);
     }
 
@@ -157,7 +155,6 @@ final class KnownNodes {
             return fresh.version() >= old.version() ? fresh : old;
         });
         placed.remove(announcement.node());
-        format.heard(announcement);
         withoutSupervisor.remove(announcement.node());
         return known.get();
     }
@@ -192,32 +189,6 @@ final class KnownNodes {
     }
 
     // ---- all
-
-    /** Whether all nodes read the newest format of values. */
-    boolean allReadNewestFormat() {
-        if (format.isReached() || !hazelcast.getLifecycleService().isRunning()) {
-            return format.isReached();
-        }
-        Set<String> members = partitions.members();
-        boolean allAnswered =
-                members.stream().allMatch(id -> id.equals(self()) || others.containsKey(id) || isNoneAt(id));
-        return format.reach(others.values(), allAnswered);
-    }
-
-    @Nullable
-    String useFormat8() {
-        return format.useFormat8(others.values());
-    }
-
-    @Nullable
-    String useFormat9() {
-        return format.useFormat9(others.values());
-    }
-
-    @Nullable
-    String whoLacksFormat11() {
-        return FormatAgreement.whoLacksFormat11(others.values());
-    }
 
     /** Counts children that were assigned to a node, until that node announces its own number. */
     void placed(String node, int count) {
@@ -307,7 +278,7 @@ final class KnownNodes {
     private static Announcement nothingSaidBy(Member member) {
         String id = idOf(member);
         String name = NodeIdentity.addressOf(member);
-        return new Announcement(id, name, NodeState.ABSENT, 0, "", 0, Electorate.NONE, null, 0, 0, null, false, "");
+        return new Announcement(id, name, NodeState.ABSENT, 0, "", 0, Electorate.NONE, null, 0, 0, null, "");
     }
 
     private static String idOf(Member member) {

@@ -152,32 +152,6 @@ public class NodeDirectory {
         return time.epochMillis();
     }
 
-    /** Whether all nodes read the newest format of values. */
-    public boolean allReadNewestFormat() {
-        return known.allReadNewestFormat();
-    }
-
-    /** See {@link FormatAgreement#useFormat8}. */
-    public @Nullable String useFormat8() {
-        return known.useFormat8();
-    }
-
-    /** See {@link FormatAgreement#useFormat9}. */
-    public @Nullable String useFormat9() {
-        return known.useFormat9();
-    }
-
-    /** Names a node that knows neither format 11 nor paused types; null if there is none. */
-    public @Nullable String whoLacksFormat11() {
-        return known.whoLacksFormat11();
-    }
-
-    /** Whether a node has announced that it knows the operation for several messages. */
-    public boolean readsBatches(String node) {
-        Announcement announcement = known.of(node);
-        return announcement != null && announcement.readsBatches();
-    }
-
     public PartitionTable partitions() {
         return partitions;
     }
@@ -331,11 +305,14 @@ public class NodeDirectory {
         }
     }
 
-    /**
-     * Throws an exception when a ready node has different settings. Only logs a warning for settings that may differ
+    /** Throws an exception when a node has a release that is too old, or a ready node has different settings. Only logs a warning for settings that may differ
      * during a rolling restart.
      */
     public void requireSameSettings() {
+        Releases.tooOldAmong(known.others()).ifPresent(old -> {
+            throw new IllegalStateException("this node cannot join, because node '" + LogText.of(old.name())
+                    + "' has a release of this library before 0.6.0. " + Releases.REMEDY);
+        });
         for (Announcement other : known.others()) {
             List<Difference> differences =
                     other.state() == NodeState.READY ? identity.differencesFrom(other.settings()) : List.of();
@@ -357,10 +334,19 @@ public class NodeDirectory {
         if (announcement.node().equals(self()) || partitions.clients().contains(announcement.node())) {
             return;
         }
-        if (announcement.time() > 0 && announcement.state() != NodeState.ABSENT) { // older standbys announce theirs
+        if (announcement.time() > 0 && announcement.state() != NodeState.ABSENT) {
             time.heard(announcement.time());
         }
         Announcement before = known.learn(announcement);
+        if (Releases.isTooOld(announcement)
+                && announcement.state() != NodeState.ABSENT
+                && (before == null || before.state() == NodeState.ABSENT)) {
+            // the merge of a split cluster passes no check of settings
+            LOG.error(
+                    "node '{}' has a release of this library before 0.6.0, and must not run in this cluster. {}",
+                    announcement.name(),
+                    Releases.REMEDY);
+        }
         guard.learn(announcement, isMember(announcement.node()));
         if (before == null || !before.settings().equals(announcement.settings())) {
             guard.waitsForLeasesOf(NodeIdentity.leaseIn(announcement.settings()));

@@ -66,11 +66,7 @@ public record NodeIdentity(@Nullable String name, Map<String, String> settings) 
         Map<String, String> there = parse(settingsText);
         Set<String> all = new TreeSet<>(settings.keySet());
         all.addAll(there.keySet());
-        all.removeAll(Set.of(
-                FormatAgreement.SETTING,
-                FormatAgreement.ENTITIES,
-                FormatAgreement.TRANSACTIONS,
-                FormatAgreement.RECORDS)); // meant for earlier versions
+        all.removeAll(Releases.NOTES);
         return all.stream()
                 .map(setting -> new Difference(
                         setting, settings.getOrDefault(setting, NONE), there.getOrDefault(setting, NONE)))

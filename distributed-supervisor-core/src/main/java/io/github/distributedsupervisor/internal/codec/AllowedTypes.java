@@ -125,7 +125,7 @@ public final class AllowedTypes {
     private final Predicate<String> more;
     private final ConcurrentMap<String, Boolean> cache = new ConcurrentHashMap<>();
 
-    /** What the earlier format allows. It must not grow, because nodes of an earlier version would refuse the rest. */
+    /** What the earlier format allows.  */
     AllowedTypes(Set<String> packages) {
         this(packages, name -> false);
     }

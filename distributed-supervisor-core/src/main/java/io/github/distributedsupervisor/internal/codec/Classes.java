@@ -104,7 +104,7 @@ final class Classes {
         Stream.of(mapping.losses).filter(Objects::nonNull).forEach(losses);
         String problem =
                 mapping.problemWithoutFormerNames("it was written in the format of an earlier release; keep the"
-                        + " old name until all nodes are upgraded and all records are converted");
+                        + " old name until all records are converted");
         if (problem == null && !mapping.added.isEmpty() && !mapping.layout.hasPlainConstructor() && warned.add(type)) {
             mapping.added.forEach(member -> warnOfZero(type, member));
         }

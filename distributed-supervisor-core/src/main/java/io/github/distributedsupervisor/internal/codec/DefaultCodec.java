@@ -16,23 +16,20 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import org.apache.fory.type.Descriptor;
 import org.jspecify.annotations.Nullable;
 
-/** Reads both formats of values, and writes the one that all nodes can read: format 7, or Fory's own bytes. */
+/** Writes values in format 7. It also reads the earlier format, which consists of Fory's own bytes. */
 public final class DefaultCodec implements StateCodec, SavedClasses, DurableCodec {
 
-    /** The newest format of values, which nodes announce. */
+    /** The format in which values are written. */
     public static final int FORMAT = GraphCodec.FORMAT;
 
     private final ForyMessageCodec earlier;
     private final GraphCodec graphs;
     private final DurableRules durable;
     private final Set<Class<?>> inspected = ConcurrentHashMap.newKeySet();
-    private volatile BooleanSupplier allReadNewest = () -> true;
     private volatile SizeLimits limits = SizeLimits.NONE;
 
     /** Allows value types and collections of the JDK, and the classes in the given packages and their subpackages. */
@@ -68,15 +65,6 @@ public final class DefaultCodec implements StateCodec, SavedClasses, DurableCode
         return graphs.classes().loadedFor(savedName);
     }
 
-    /** Sets the function that tells whether all nodes read {@link #FORMAT}. It is called for each value. */
-    public void writesNewestWhen(BooleanSupplier allRead) {
-        this.allReadNewest = allRead;
-    }
-
-    public boolean writesNewest() {
-        return allReadNewest.getAsBoolean();
-    }
-
     /** Whether the value that begins at this position is in the earlier format. */
     public static boolean isEarlier(byte[] bytes, int start) {
         return start >= 0 && start < bytes.length && bytes[start] >= 0;
@@ -95,22 +83,14 @@ public final class DefaultCodec implements StateCodec, SavedClasses, DurableCode
     @Override
     public byte[] encode(@Nullable Object value) {
         byte[] simple = SimpleValues.encode(value);
-        if (simple != null) {
-            return simple;
-        }
-        return writesNewest()
-                ? encodeNewest(Objects.requireNonNull(value), Purpose.MESSAGE)
-                : WriteLimit.apply(limits, () -> encodeEarlier(value));
+        return simple != null ? simple : encodeNewest(Objects.requireNonNull(value), Purpose.MESSAGE);
     }
 
     @Override
     public byte @Nullable [] encodeAndReadBack(Object state, Type expected, Predicate<byte[]> checked) {
-        return writesNewest() && !Types.isSimple(state)
-                ? encodeNewest(state, new Purpose(true, expected, checked, null))
-                : null;
+        return Types.isSimple(state) ? null : encodeNewest(state, new Purpose(true, expected, checked, null));
     }
 
-    /** Writes the newest format, which each release with durable messages reads. */
     @Override
     public byte[] encodeDurable(@Nullable Object[] arguments, List<Class<?>> ownClasses) {
         try {
@@ -127,30 +107,6 @@ public final class DefaultCodec implements StateCodec, SavedClasses, DurableCode
 
     private byte[] encodeNewest(Object value, Purpose purpose) {
         return WriteLimit.apply(limits, () -> graphs.encode(value, purpose, limits));
-    }
-
-    private byte[] encodeEarlier(@Nullable Object value) {
-        try {
-            return earlier.encode(value);
-        } catch (InvalidMessageException e) {
-            // it explains better what can never be encoded
-            graphs.encode(Objects.requireNonNull(value), Purpose.MESSAGE, limits);
-            throw new InvalidMessageException(
-                    "this " + value.getClass().getTypeName() + " needs format " + FORMAT + ", which the cluster does"
-                            + " not write until all its nodes are upgraded. In the earlier format: " + e.getMessage(),
-                    e);
-        }
-    }
-
-    @Override
-    public Supplier<byte[]> encodeAhead(Object value) {
-        byte[] newest = encodeNewest(value, Purpose.MESSAGE);
-        try {
-            byte[] old = earlier.encode(value);
-            return () -> writesNewest() ? newest : old;
-        } catch (InvalidMessageException e) {
-            return () -> newest; // nodes of an earlier version cannot have such a child
-        }
     }
 
     @Override
@@ -186,12 +142,7 @@ public final class DefaultCodec implements StateCodec, SavedClasses, DurableCode
 
     @Override
     public Decoded decodeLeniently(byte[] bytes, Type expected) {
-        return Types.fitted(inspect(bytes), expected);
-    }
-
-    @Override
-    public Decoded inspect(byte[] bytes) {
-        return read(bytes, Changes.OF_STATE);
+        return Types.fitted(read(bytes, Changes.OF_STATE), expected);
     }
 
     private Decoded read(byte[] bytes, Changes changes) {

@@ -1,11 +1,9 @@
 package io.github.distributedsupervisor.internal.codec;
 
 import io.github.distributedsupervisor.exception.InvalidMessageException;
-import io.github.distributedsupervisor.spi.MessageCodec;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
@@ -19,18 +17,16 @@ import org.apache.fory.type.Descriptor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The format before 7: the bytes of Apache Fory 1.6 in compatible mode. It is always read, and written while a node of an
- * earlier version is in the cluster, so its settings never change.
+ * The format before 7: the bytes of Apache Fory 1.6 in compatible mode. Stored records can have it, so the settings of its
+ * reader never change.
  */
-public final class ForyMessageCodec implements MessageCodec {
+final class ForyMessageCodec {
 
     private static final int DEEPEST = 100;
 
     private final ClassLoader classLoader;
     private final AllowedTypes allowedTypes;
     private final ThreadSafeFory reader;
-    /** A Fory that has read an earlier version of a class would describe the elements that it writes by that version. */
-    private final ThreadSafeFory writer;
 
     private final ClassValue<Boolean> alwaysAllowed = new ClassValue<>() {
         @Override
@@ -40,11 +36,10 @@ public final class ForyMessageCodec implements MessageCodec {
     };
 
     /** Allows value types and collections of the JDK, and the classes in the given packages and their subpackages. */
-    public ForyMessageCodec(ClassLoader classLoader, Set<String> packages) {
+    ForyMessageCodec(ClassLoader classLoader, Set<String> packages) {
         this.classLoader = classLoader;
         this.allowedTypes = new AllowedTypes(packages);
         this.reader = newFory(classLoader, allowedTypes);
-        this.writer = newFory(classLoader, allowedTypes);
     }
 
     private static ThreadSafeFory newFory(ClassLoader classLoader, AllowedTypes allowed) {
@@ -55,7 +50,7 @@ public final class ForyMessageCodec implements MessageCodec {
     }
 
     /** The settings that all formats share. Call {@link #refuseOthers} with what it builds. */
-    public static ForyBuilder builder(ClassLoader classLoader, AllowedTypes allowed) {
+    static ForyBuilder builder(ClassLoader classLoader, AllowedTypes allowed) {
         return new ForyBuilder()
                 .withLanguage(Language.JAVA)
                 .withClassLoader(classLoader)
@@ -69,41 +64,12 @@ public final class ForyMessageCodec implements MessageCodec {
     }
 
     /** Applies the list also to the classes that Fory knows by a number. */
-    public static void refuseOthers(Fory fory, AllowedTypes allowed) {
+    static void refuseOthers(Fory fory, AllowedTypes allowed) {
         RefusingSerializer.replaceIn(fory, allowed);
     }
 
-    @Override
-    public byte[] encode(@Nullable Object value) {
-        byte[] simple = SimpleValues.encode(value);
-        if (simple != null) {
-            return simple;
-        }
-        if (!allowedTypes.allows(Objects.requireNonNull(value).getClass().getName())) {
-            throw new InvalidMessageException(Refusals.ofClass(value.getClass().getName()), null);
-        }
-        try {
-            return withClassLoader(() -> writer.serialize(value));
-        } catch (Throwable e) {
-            writer.execute(each -> {
-                each.getWriteContext().getGenerics().reset(); // Fory would apply them to the next value
-                return null;
-            });
-            rethrowIfFatal(e);
-            throw new InvalidMessageException(
-                    "cannot encode " + value.getClass().getName() + ": " + Refusals.reasonOf(value, e), e);
-        }
-    }
-
-    @Override
-    public void check(Object immutable) {
-        if (!isAlwaysAllowed(immutable.getClass())) {
-            encode(immutable);
-        }
-    }
-
     /** Whether each object of an immutable class can be encoded. */
-    public boolean isAlwaysAllowed(Class<?> immutable) {
+    boolean isAlwaysAllowed(Class<?> immutable) {
         return alwaysAllowed.get(immutable);
     }
 
@@ -118,13 +84,9 @@ public final class ForyMessageCodec implements MessageCodec {
                                 .allMatch(component -> isAllowed(component.getType(), seen)));
     }
 
-    @Override
-    public @Nullable Object decode(byte[] bytes) {
-        return decode(bytes, (type, fields) -> {});
-    }
-
     /** @param check gets the fields that the bytes have for each class */
-    public @Nullable Object decode(byte[] bytes, BiConsumer<Class<?>, List<Descriptor>> check) {
+    @Nullable
+    Object decode(byte[] bytes, BiConsumer<Class<?>, List<Descriptor>> check) {
         try {
             return SimpleValues.isOne(bytes)
                     ? SimpleValues.decode(bytes)
@@ -168,7 +130,7 @@ public final class ForyMessageCodec implements MessageCodec {
         return value;
     }
 
-    public static void rethrowIfFatal(Throwable e) {
+    static void rethrowIfFatal(Throwable e) {
         if (e instanceof VirtualMachineError fatal && !(e instanceof StackOverflowError)) {
             throw fatal;
         }

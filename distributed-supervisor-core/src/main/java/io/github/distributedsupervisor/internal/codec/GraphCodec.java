@@ -3,7 +3,6 @@ package io.github.distributedsupervisor.internal.codec;
 import io.github.distributedsupervisor.internal.codec.Worker.Written;
 import io.github.distributedsupervisor.internal.state.StateCodec.Decoded;
 import io.github.distributedsupervisor.internal.support.SizeLimits;
-import io.github.distributedsupervisor.internal.support.ValueFormat;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Set;
@@ -18,7 +17,7 @@ final class GraphCodec implements Copies {
     /** Stands for this codec. Fory's own bytes begin with a small number, and simple values with 0xF0 to 0xF5. */
     static final byte MARK = (byte) 0xF7;
 
-    static final byte FORMAT = ValueFormat.NEWEST;
+    static final byte FORMAT = 7;
 
     private static final int KEPT_WORKERS = 32;
     /** So that no two places share a cache line. */

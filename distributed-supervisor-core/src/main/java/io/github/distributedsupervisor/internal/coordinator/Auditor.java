@@ -127,9 +127,7 @@ public final class Auditor {
             if (reply.status() == NodeReply.Status.RETRY) {
                 return null;
             }
-            Map<String, Long> found = new HashMap<>(reply.incarnations());
-            found.keySet().removeIf(name -> !isIn(partitions, name)); // an earlier version answers for all partitions
-            differences.put(each.getKey(), found);
+            differences.put(each.getKey(), reply.incarnations());
         }
         Set<Audit.Sighting> seen = Audit.compare(view, records, differences);
         for (Audit.Sighting found : round(seen, partitions)) {

@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.internal.declarations;
 
-import io.github.distributedsupervisor.exception.OutcomeUnknownException;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.decisions.Declarations;
 import io.github.distributedsupervisor.internal.protocol.NodeReply;
@@ -35,10 +34,9 @@ public final class DeclarationPolls {
      *
      * @param declarations by the ids of their content, so nodes that declare the same have one entry
      * @param complete whether each member has answered
-     * @param earlierVersions the members that do not know the question
      */
-    public record Result(Map<Long, Declarations> declarations, boolean complete, Set<String> earlierVersions) {
-        static final Result NONE = new Result(Map.of(), false, Set.of());
+    public record Result(Map<Long, Declarations> declarations, boolean complete) {
+        static final Result NONE = new Result(Map.of(), false);
 
         boolean saysTheSameAs(Result other) {
             return complete == other.complete && declarations.keySet().equals(other.declarations.keySet());
@@ -84,7 +82,6 @@ public final class DeclarationPolls {
         known.keySet().retainAll(members);
         Set<String> silent = new HashSet<>(members);
         silent.remove(context.directory().self());
-        Set<String> earlier = new HashSet<>();
         List<CompletableFuture<?>> answers = new ArrayList<>();
         for (String member : List.copyOf(silent)) {
             Known before = known.get(member);
@@ -92,9 +89,7 @@ public final class DeclarationPolls {
                     .answer(member, new Query.Declared(before == null ? 0 : before.id()), ANSWER_MILLIS)
                     .handleAsync(
                             (reply, failure) -> {
-                                if (failure instanceof OutcomeUnknownException) {
-                                    earlier.add(member);
-                                } else if (reply != null && learn(member, reply)) {
+                                if (reply != null && learn(member, reply)) {
                                     silent.remove(member);
                                 }
                                 return member;
@@ -102,14 +97,14 @@ public final class DeclarationPolls {
                             thread));
         }
         return CompletableFuture.allOf(answers.toArray(CompletableFuture<?>[]::new))
-                .thenApplyAsync(all -> resultOf(members, silent, earlier), thread);
+                .thenApplyAsync(all -> resultOf(members, silent), thread);
     }
 
-    private Result resultOf(Set<String> asked, Set<String> silent, Set<String> earlier) {
+    private Result resultOf(Set<String> asked, Set<String> silent) {
         Map<Long, Declarations> declarations = new TreeMap<>();
         known.values().forEach(each -> declarations.put(each.id(), each.declarations()));
         boolean complete = silent.isEmpty() && asked.equals(context.directory().members());
-        return new Result(declarations, complete, earlier);
+        return new Result(declarations, complete);
     }
 
     /** Returns whether the member has answered the question. */

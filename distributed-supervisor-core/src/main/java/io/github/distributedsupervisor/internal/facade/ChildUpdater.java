@@ -1,10 +1,8 @@
 package io.github.distributedsupervisor.internal.facade;
 
 import io.github.distributedsupervisor.ChildFailure;
-import io.github.distributedsupervisor.SupervisorNode;
 import io.github.distributedsupervisor.exception.CallCycleException;
 import io.github.distributedsupervisor.exception.ChildStartException;
-import io.github.distributedsupervisor.exception.NodeUnavailableException;
 import io.github.distributedsupervisor.exception.UnknownChildTypeException;
 import io.github.distributedsupervisor.internal.decisions.DeclarationRules;
 import io.github.distributedsupervisor.internal.decisions.SpecChanges;
@@ -19,7 +17,6 @@ import io.github.distributedsupervisor.internal.support.CurrentChild;
 import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.support.Time;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** Gives existing children another spec. Runs on the thread of the caller. */
@@ -34,7 +31,7 @@ record ChildUpdater(
     /** Returns false when there is no such child. */
     boolean update(StoredSpec spec) {
         long deadline = Time.SYSTEM.millis() + settings.startTimeout().toMillis();
-        DeclarationRules rules = askNodes(spec.name());
+        DeclarationRules rules = askNodes();
         while (true) {
             ChildRecord seen =
                     operations.record(spec.name(), left(spec, deadline)).orElse(null);
@@ -60,17 +57,9 @@ record ChildUpdater(
         }
     }
 
-    private DeclarationRules askNodes(String name) {
+    private DeclarationRules askNodes() {
         DeclarationWatch watch = parts.declarations();
         DeclarationPolls.Result poll = DefaultSupervisor.join(coordinators.untilClosed(watch.polls.poll()));
-        List<String> earlier = parts.directory().nodes().stream()
-                .filter(node -> poll.earlierVersions().contains(node.id()))
-                .map(SupervisorNode::name)
-                .toList();
-        if (!earlier.isEmpty()) {
-            throw new NodeUnavailableException("child '" + name + "' stays as it is: the nodes " + earlier
-                    + " have an earlier version of this library, which cannot update children. Upgrade them first");
-        }
         return watch.rules(poll);
     }
 

@@ -13,7 +13,6 @@ import io.github.distributedsupervisor.exception.ChildNotFoundException;
 import io.github.distributedsupervisor.exception.ChildUnavailableException;
 import io.github.distributedsupervisor.exception.NodeUnavailableException;
 import io.github.distributedsupervisor.exception.SupervisorException;
-import io.github.distributedsupervisor.internal.calls.OnceRules;
 import io.github.distributedsupervisor.internal.cluster.LeaseKeeper;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
@@ -112,16 +111,12 @@ public final class DefaultSupervisor implements DistributedSupervisor {
         this.parts = parts;
         this.settings = parts.context().settings();
         this.coordinators = parts.coordinators();
-        OnceRules once = parts.messenger().calls.once();
 
         this.starter = new ChildStarter(
                 coordinators,
                 parts.types(),
                 this::specIfHere,
-                child -> {
-                    once.requireNodesFor(child, false);
-                    return ref(child);
-                },
+                this::ref,
                 parts.channels().capacity().space(),
                 settings.startTimeout());
         this.descriptions = new ChildDescriptions(

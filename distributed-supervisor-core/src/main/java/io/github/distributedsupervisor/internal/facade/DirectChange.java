@@ -12,8 +12,7 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An operator's change to the record of a child that no node runs. This node makes the compare-and-set itself, so the
- * coordinator of the name may have an earlier version. All steps share the start timeout. Runs on the thread of the caller.
+ * An operator's change to the record of a child that no node runs. This node makes the compare-and-set itself. All steps share the start timeout. Runs on the thread of the caller.
  */
 final class DirectChange {
 

@@ -29,7 +29,7 @@ final class StartBatches {
 
     /**
      * Adds a start to the next request for a node. The answer is RETRY when the child starts more slowly than the others,
-     * or when that request fails, for example because the node has an older version.
+     * or when that request fails.
      */
     CompletableFuture<NodeReply> add(String node, ChildRequest.Start start) {
         int bytes = start.spec().arguments().length;

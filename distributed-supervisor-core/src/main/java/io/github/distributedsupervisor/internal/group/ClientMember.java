@@ -2,7 +2,6 @@ package io.github.distributedsupervisor.internal.group;
 
 import com.hazelcast.cluster.Member;
 import com.hazelcast.core.HazelcastInstance;
-import org.jspecify.annotations.Nullable;
 
 /** What a process that hosts nothing gives a builder in the place of Hazelcast. Its lite member starts at the first call. */
 public interface ClientMember {
@@ -16,8 +15,4 @@ public interface ClientMember {
 
     /** Always the same member, once its cluster has a node. Blocks while it joins, and fails with the cause if it cannot. */
     HazelcastInstance joined();
-
-    /** Names a running node that does not read format 11; null if there is none. Asks only the database. */
-    @Nullable
-    String whoLacksFormat11();
 }

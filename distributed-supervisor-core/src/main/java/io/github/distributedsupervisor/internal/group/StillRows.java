@@ -15,11 +15,8 @@ public final class StillRows {
 
     private static final int RENEWALS = 2;
 
-    /** Early releases renew their rows every five seconds. */
-    private static final int RENEWALS_FOR_EARLY_RELEASES = 7;
-
     /** The row of another process. */
-    public record Row(String address, Instant renewedAt, boolean renewsEachSecond) {}
+    public record Row(String address, Instant renewedAt) {}
 
     /** For how many of this node's renewals each row has been the same. */
     private Map<Row, Integer> unchanged = Map.of();
@@ -32,8 +29,7 @@ public final class StillRows {
         for (Row row : rows) {
             int count = unchanged.getOrDefault(row, -1) + 1;
             counts.put(row, count);
-            int needed = row.renewsEachSecond() ? RENEWALS : RENEWALS_FOR_EARLY_RELEASES;
-            (count >= needed ? still : renewed).add(row.address());
+            (count >= RENEWALS ? still : renewed).add(row.address());
         }
         unchanged = counts;
         still.removeAll(renewed);

@@ -12,7 +12,6 @@ import io.github.distributedsupervisor.internal.decisions.Declarations;
 import io.github.distributedsupervisor.internal.decisions.SpecChanges;
 import io.github.distributedsupervisor.internal.records.SpecNotes.Origin;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
-import io.github.distributedsupervisor.internal.state.StateCodec;
 import io.github.distributedsupervisor.internal.support.SizeLimits;
 import io.github.distributedsupervisor.internal.transactions.ChildClass;
 import io.github.distributedsupervisor.internal.transactions.DurableListener;
@@ -41,7 +40,7 @@ public final class ChildTypes {
     private final Map<String, ChildFactory> factories;
     private final Map<String, ChildSpec> onDemand = new HashMap<>();
     /** Encoded in advance, because the threads that look for the child of a message must not run user code. */
-    private final Map<String, Supplier<byte[]>> argumentsOnDemand = new HashMap<>();
+    private final Map<String, byte[]> argumentsOnDemand = new HashMap<>();
 
     private final MessageCodec codec;
     private final SizeLimits limits;
@@ -77,7 +76,7 @@ public final class ChildTypes {
             }
         });
         onDemand.forEach((type, template) -> this.onDemand.put(type, completed(template)));
-        onDemand.forEach((type, template) -> argumentsOnDemand.put(type, encodeAhead(type, template.arguments())));
+        onDemand.forEach((type, template) -> argumentsOnDemand.put(type, encode(type, template.arguments())));
     }
 
     private ChildSpec completed(ChildSpec spec) {
@@ -103,11 +102,6 @@ public final class ChildTypes {
                 && spec.notes().origin().isDeployed()
                 && (wanted.notes().expireMillis() == 0
                         || wanted.notes().expireMillis() > spec.notes().expireMillis());
-    }
-
-    private Supplier<byte[]> encodeAhead(String type, List<@Nullable Object> arguments) {
-        byte[] bytes = encode(type, arguments);
-        return codec instanceof StateCodec formats ? formats.encodeAhead(arguments.toArray()) : () -> bytes;
     }
 
     public MessageCodec codec() {
@@ -198,10 +192,10 @@ public final class ChildTypes {
     /** The spec of the child that a message to this name starts; null when it starts none. */
     public @Nullable StoredSpec onDemand(String name) {
         ChildSpec template = templateFor(name);
-        Supplier<byte[]> arguments = template == null ? null : argumentsOnDemand.get(template.type());
+        byte[] arguments = template == null ? null : argumentsOnDemand.get(template.type());
         return template == null || arguments == null
                 ? null
-                : StoredSpec.of(template, name, arguments.get(), usual).from(Origin.TEMPLATE);
+                : StoredSpec.of(template, name, arguments, usual).from(Origin.TEMPLATE);
     }
 
     private @Nullable ChildSpec templateFor(String name) {

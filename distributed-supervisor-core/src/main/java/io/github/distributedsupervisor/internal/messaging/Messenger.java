@@ -323,7 +323,6 @@ public final class Messenger {
         try {
             CurrentChild.requireNoTransaction(name, !pending.callers.isEmpty());
             channels.whereabouts.requireAccess();
-            calls.once().requireNodesFor(name, pending.repeatable != null);
             pending.creates = creates;
             channels.send(name, pending);
         } catch (RuntimeException e) {

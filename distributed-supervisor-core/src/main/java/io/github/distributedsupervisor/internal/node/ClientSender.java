@@ -61,11 +61,6 @@ record ClientSender(
     }
 
     @Override
-    public @Nullable String whoLacksFormat11() {
-        return member.whoLacksFormat11();
-    }
-
-    @Override
     public Runnable sending(MessageTable.NewMessage message, boolean creates) {
         return () -> {};
     }

@@ -54,13 +54,8 @@ record ClusterAssembly(
             memberListeners.add(recordingNodes(recorder, base.links()));
         }
         EventDispatcher events = new EventDispatcher(listeners, threads.named("listener"));
-        HazelcastTransport transport = new HazelcastTransport(
-                hazelcast,
-                plan.name(),
-                plan.codec(),
-                settings.sizeLimits(),
-                new HazelcastTransport.Batching(
-                        to -> base.links().context().directory().readsBatches(to), threads.timer()));
+        HazelcastTransport transport =
+                new HazelcastTransport(hazelcast, plan.name(), plan.codec(), settings.sizeLimits(), threads.timer());
         MapAccess maps = new MapOperations(threads.control(), threads::isControl);
         Registry registry = new Registry(
                 new Registry.Place(hazelcast, maps, plan.name(), settings.backupCount(), plan.database() != null),
@@ -93,7 +88,6 @@ record ClusterAssembly(
                 new NodeContext(hazelcast, directory, records, transport, threads, guard, base.time(), settings);
         if (plan.codec() instanceof DefaultCodec own) { // the builder has created it, before there was a node
             own.limitTo(settings.sizeLimits());
-            own.writesNewestWhen(directory::allReadNewestFormat);
         }
         return new ClusterAssembly(context, records, transport, events, recorder);
     }

@@ -38,7 +38,7 @@ record HostAssembly(
         ThreadPools threads = base.threads();
         NodeContext context = cluster.context();
         NodeDirectory directory = context.directory();
-        CallRules calls = plan.calls().inCluster(directory::useFormat8);
+        CallRules calls = plan.calls();
         Observing observing = plan.observing();
         SharedSpace space = new SharedSpace(settings.messageMemory());
         Streams streams = new Streams(new Streams.Parts(

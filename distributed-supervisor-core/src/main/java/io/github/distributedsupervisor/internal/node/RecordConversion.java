@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
- * Rewrites arguments and states that are in the earlier format, once all nodes read the new one. A node converts the
+ * Rewrites arguments and states that are in the earlier format. A node converts the
  * records of its own children, and those that it coordinates and that have no host. The passes of the reconcile loop
  * find them, so one that fails for now is tried again.
  */
@@ -69,7 +69,7 @@ final class RecordConversion {
         left.removeIf(name -> !found.contains(name) && compared.contains(name));
         left.addAll(found);
         refused.keySet().retainAll(left);
-        if (codec.writesNewest() && !left.isEmpty()) {
+        if (!left.isEmpty()) {
             thread.execute(this::begin);
         }
     }
@@ -93,7 +93,7 @@ final class RecordConversion {
     }
 
     private void next() {
-        if (!round.hasNext() || !codec.writesNewest() || !context.leases().holds()) {
+        if (!round.hasNext() || !context.leases().holds()) {
             if (--underWay == 0 && converted > 0) {
                 LOG.info(
                         "this node has converted {} records to format {}; {} are left",

@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.internal.outbox;
 
-import io.github.distributedsupervisor.exception.NodeUnavailableException;
 import io.github.distributedsupervisor.exception.SupervisorException;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.transactions.DelayedMessages;
@@ -120,10 +119,6 @@ public record DefaultMessages(MessageSender.Parts parts) implements MessageOpera
 
     @Override
     public void pause(String type) {
-        String earlier = parts.context().directory().whoLacksFormat11();
-        if (earlier != null) {
-            throw new NodeUnavailableException("messages cannot be paused, because " + earlier);
-        }
         setPaused(type, true);
     }
 

@@ -5,7 +5,6 @@ import io.github.distributedsupervisor.EntityName;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.exception.InvalidMessageException;
 import io.github.distributedsupervisor.exception.MessageTooLargeException;
-import io.github.distributedsupervisor.exception.NodeUnavailableException;
 import io.github.distributedsupervisor.exception.UnknownChildTypeException;
 import io.github.distributedsupervisor.internal.calls.CallerContexts;
 import io.github.distributedsupervisor.internal.calls.ChildMethods;
@@ -80,11 +79,6 @@ public record MessageSender(SendingNode parts, Duration delay) implements Durabl
         @Override
         public boolean isKnownElsewhere(String type) {
             return !context.directory().view().nodesFor(type).isEmpty();
-        }
-
-        @Override
-        public @Nullable String whoLacksFormat11() {
-            return context.directory().whoLacksFormat11();
         }
 
         @Override
@@ -199,19 +193,11 @@ public record MessageSender(SendingNode parts, Duration delay) implements Durabl
 
     /** See {@link MessageContent#onlyFor()}. */
     private @Nullable UUID onlyFor(String receiver, boolean creates) {
-        boolean endsWithSender = receiver.equals(CurrentChild.name());
-        HostedChild self = endsWithSender ? parts.find(receiver) : null;
-        if (creates && self == null) {
-            return null;
+        HostedChild self = receiver.equals(CurrentChild.name()) ? parts.find(receiver) : null;
+        if (self != null) {
+            return self.record().startId();
         }
-        String earlier = parts.whoLacksFormat11();
-        if (earlier != null && !creates) {
-            throw new NodeUnavailableException(
-                    "nothing was sent to child '" + receiver + "' with toExisting, because " + earlier);
-        }
-        return earlier != null
-                ? null
-                : self == null ? MessageContent.ANY_LIFE : self.record().startId();
+        return creates ? null : MessageContent.ANY_LIFE;
     }
 
     private void send(String receiver, Method method, @Nullable Object[] arguments, @Nullable UUID onlyFor) {

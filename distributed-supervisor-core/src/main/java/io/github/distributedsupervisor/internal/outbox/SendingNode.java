@@ -36,10 +36,6 @@ public interface SendingNode {
 
     boolean isKnownElsewhere(String type);
 
-    /** Null when all nodes read that format. */
-    @Nullable
-    String whoLacksFormat11();
-
     /** Called before each insert. Returns what follows its commit. */
     Runnable sending(MessageTable.NewMessage message, boolean creates);
 }

@@ -3,7 +3,6 @@ package io.github.distributedsupervisor.internal.protocol;
 import io.github.distributedsupervisor.internal.decisions.Electorate;
 import io.github.distributedsupervisor.internal.decisions.NodeState;
 import io.github.distributedsupervisor.internal.group.Standing;
-import io.github.distributedsupervisor.internal.support.ValueFormat;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -19,9 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param electorate the nodes that a majority is calculated from, as this node knows them
  * @param types the types of children that it can run; null for all types
  * @param time the cluster time in epoch millis; 0 when the node has no cluster time yet
- * @param format the newest format of values that it reads; 0 for a node from before format 7
+ * @param format the newest format that it reads
  * @param standing null unless a database decides which nodes run children
- * @param readsBatches whether it knows the operation for several messages
  * @param bottleneck what its children may be waiting for, such as a connection; empty for nothing
  */
 public record Announcement(
@@ -36,11 +34,10 @@ public record Announcement(
         long time,
         int format,
         @Nullable Standing standing,
-        boolean readsBatches,
         String bottleneck) {
 
-    /** The newest format of values that this version reads. */
-    public static final int FORMAT = ValueFormat.NEWEST;
+    /** What this node announces: the newest format of durable messages. Nodes of 0.6.0 need this number. */
+    public static final int FORMAT = 11;
 
     /** A shorter copy for a receiver that knows the electorate already. It changes nothing in that of the receiver. */
     public Announcement withoutElectorate() {
@@ -56,7 +53,6 @@ public record Announcement(
                 time,
                 format,
                 standing,
-                readsBatches,
                 bottleneck);
     }
 }

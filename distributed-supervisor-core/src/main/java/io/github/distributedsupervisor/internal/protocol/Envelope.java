@@ -67,7 +67,7 @@ public record Envelope(
         SUBSCRIBE,
         /** Asks for elements, or cancels. The node handles it, so it never enters a mailbox. */
         STREAM_SIGNAL,
-        /** A method call that its sender may repeat. An earlier version cannot read it, and so never executes it twice. */
+        /** A method call that its sender may repeat.  */
         INVOKE_ONCE;
 
         /** Whether the sender gets the answer of the child. */

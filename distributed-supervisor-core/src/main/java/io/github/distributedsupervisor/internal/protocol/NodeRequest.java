@@ -87,7 +87,7 @@ public sealed interface NodeRequest {
                 StartReason reason,
                 @Nullable ChildRecord asleep) implements Named {
 
-            /** Without the record of a sleeping child, the receiver reads it. Versions before 0.4 always do. */
+            /** Without the record of a sleeping child, the receiver reads it.  */
             public Claim(String name, long incarnation, StartReason reason) {
                 this(name, incarnation, reason, null);
             }

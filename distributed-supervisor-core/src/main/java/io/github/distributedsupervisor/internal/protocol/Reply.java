@@ -23,7 +23,7 @@ public sealed interface Reply {
      *
      * @param crashed false when the exception is an answer
      * @param refused whether the caller gets it as itself: an interceptor threw it, or it is a business exception of an entity
-     * @param thrown null for an error, and from a node of the first release
+     * @param thrown null when only the text is sent, as for an error
      */
     record Failed(
             String type,

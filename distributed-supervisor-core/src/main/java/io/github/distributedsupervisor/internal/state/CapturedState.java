@@ -189,7 +189,9 @@ public record CapturedState(byte[] newest, byte @Nullable [] other) {
     /** Decodes as much as possible of the newest state, without a child. */
     public Decoded inspect(MessageCodec codec) {
         byte[] content = Arrays.copyOfRange(newest, Integer.BYTES, newest.length);
-        return codec instanceof StateCodec own ? own.inspect(content) : new Decoded(codec.decode(content), null);
+        return codec instanceof StateCodec own
+                ? own.decodeLeniently(content, Object.class)
+                : new Decoded(codec.decode(content), null);
     }
 
     /** Encodes a value as a state of this child, and restores the child from it. Throws any exception of the codec or the child. */

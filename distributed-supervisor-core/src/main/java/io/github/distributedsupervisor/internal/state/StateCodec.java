@@ -4,7 +4,6 @@ import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.spi.MessageCodec;
 import java.lang.reflect.Type;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** What the default codec can do for states and arguments in addition. */
@@ -21,19 +20,13 @@ public interface StateCodec extends MessageCodec {
     /** Decodes as much as possible. The value is expected to have this type. */
     Decoded decodeLeniently(byte[] bytes, Type expected);
 
-    /** Decodes a state for an operator. A change that a child would only report is a problem here, and no listener hears of it. */
-    Decoded inspect(byte[] bytes);
-
     /**
      * Encodes a state, and checks with a single reading that it arrives equal and has the expected type.
      *
      * @param checked whether these bytes were checked before
-     * @return null for a simple value and in the earlier format, for which the caller has to encode and read it
+     * @return null for a simple value , for which the caller has to encode and read it
      */
     byte @Nullable [] encodeAndReadBack(Object state, Type expected, Predicate<byte[]> checked);
-
-    /** Encodes a value now. The result gives its bytes in the format that the cluster writes at that later time. */
-    Supplier<byte[]> encodeAhead(Object value);
 
     /**
      * Looks at the state of a child that has started, if it is the first of its class. Returns why it cannot be saved;

@@ -10,7 +10,7 @@ final class CallIds {
     static final long NONE = 0;
     /** The call was cancelled before it left. It is still sent, because the mailbox expects each number of a channel. */
     static final long CANCELLED = -1;
-    /** Named like a part of the caller's context, so that observers do not get it and earlier versions ignore it. */
+    /** Named like a part of the caller's context, so that observers do not get it . */
     private static final String HEADER = "context:#call";
 
     private CallIds() {}

@@ -94,7 +94,6 @@ final class Frames {
         String advice = switch (reason) {
             case TERMINATED -> "Do not subscribe again";
             case CLOSED -> "Subscribe again on another node";
-            case UNSUPPORTED -> "Upgrade that node, then subscribe again";
             case OVERLOADED -> "Subscribe again later";
             default -> "Subscribe again";
         };

@@ -165,13 +165,7 @@ public final class Streams {
         if (node.equals(parts.nodes().self())) {
             receive(sent, replyTo, mailboxes);
         } else {
-            parts.nodes()
-                    .deliver(
-                            node,
-                            sent,
-                            sent.kind() == Envelope.Kind.SUBSCRIBE
-                                    ? reply -> replyTo.accept(OpeningFailures.forChannel(reply))
-                                    : replyTo);
+            parts.nodes().deliver(node, sent, replyTo);
         }
         if (route != null && !routes.containsKey(id)) {
             route.signal(Signal.Type.CANCEL, 0, reply -> {}); // the first one may have overtaken the call

@@ -4,9 +4,7 @@
  * <h2>Opening and pulling</h2>
  *
  * <p>A subscription is an ordinary call through the child's channel, so it wakes the child, follows moves and keeps its
- * place among the caller's messages. It has a kind of its own, which an earlier version cannot read and therefore never
- * executes. A header carries a number by which both nodes know it. A cancellable call has only the header, so an
- * earlier version runs it to its end.
+ * place among the caller's messages. It has a kind of its own. A header carries a number by which both nodes know it. A cancellable call has only the header.
  *
  * <p>After the answer, {@code ReadStream} pulls frames from {@code ServedStream} on the node that has answered. Pulls
  * share the operations of calls, but bypass the channel and the mailbox. A pull that waited in the channel would hold

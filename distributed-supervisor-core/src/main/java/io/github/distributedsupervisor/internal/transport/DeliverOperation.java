@@ -9,11 +9,10 @@ import io.github.distributedsupervisor.internal.support.FailureText;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Delivers one message to a node that does not know {@link BatchOperation}, or has not said so yet. */
+/** One message from a node of 0.6.0, which sends a {@link BatchOperation} only to a node whose announcement it has. */
 final class DeliverOperation extends SupervisorOperation {
 
     private Message message = new Message(null, "");
@@ -51,14 +50,6 @@ final class DeliverOperation extends SupervisorOperation {
         }
     }
 
-    DeliverOperation() {}
-
-    /** @param envelope its payload must be encoded */
-    DeliverOperation(String supervisor, Envelope envelope) {
-        super(supervisor);
-        this.message = new Message(envelope, "");
-    }
-
     @Override
     void handOver(MessagingService service, String toSupervisor) {
         message.deliver(service, toSupervisor, reply -> respond(new WireReply(reply)));
@@ -67,12 +58,6 @@ final class DeliverOperation extends SupervisorOperation {
     @Override
     public int getClassId() {
         return MessagingSerializerHook.DELIVER;
-    }
-
-    @Override
-    protected void writeInternal(ObjectDataOutput out) throws IOException {
-        super.writeInternal(out);
-        writeEnvelope(Objects.requireNonNull(message.envelope()), out);
     }
 
     static void writeEnvelope(Envelope e, ObjectDataOutput out) throws IOException {

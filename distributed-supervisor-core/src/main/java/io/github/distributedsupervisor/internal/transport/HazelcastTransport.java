@@ -38,7 +38,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
@@ -61,22 +60,11 @@ public final class HazelcastTransport implements Transport {
     private final int partitionCount;
     private final Set<UUID> foreign = ConcurrentHashMap.newKeySet();
     private final ConcurrentMap<String, Outbox> outboxes = new ConcurrentHashMap<>();
-    private final @Nullable Batching batching;
+    private final Timer timer;
 
-    /**
-     * Sends batches to the nodes that have announced that they read them. The first batch may overtake single messages;
-     * the mailbox then refuses what comes too early, and its channel sends that again.
-     */
-    public record Batching(Predicate<String> readsBatches, Timer timer) {}
-
-    /** @param batching null to send each message alone */
     public HazelcastTransport(
-            HazelcastInstance hazelcast,
-            String supervisor,
-            MessageCodec codec,
-            SizeLimits limits,
-            @Nullable Batching batching) {
-        this.batching = batching;
+            HazelcastInstance hazelcast, String supervisor, MessageCodec codec, SizeLimits limits, Timer timer) {
+        this.timer = timer;
         this.nodeEngine = Util.getNodeEngine(hazelcast);
         this.service = nodeEngine.getService(MessagingService.NAME);
         this.supervisor = supervisor;
@@ -126,33 +114,18 @@ public final class HazelcastTransport implements Transport {
         }
         byte[] bytes = limits.checkMessage(
                 "a message", envelope.name(), envelope.payload().bytes(codec));
-        Envelope encoded = envelope.with(Payload.ofBytes(bytes));
-        Outbox outbox = outboxOf(node);
-        if (outbox != null) {
-            outbox.send(encoded, replyTo);
-            return;
-        }
-        DeliverOperation operation = new DeliverOperation(supervisor, encoded);
-        operation.setPartitionId(Math.floorMod(envelope.name().hashCode(), partitionCount));
-        InternalCompletableFuture<WireReply> future = invoke(operation, member.getAddress());
-        // runs on Hazelcast's thread, because it only takes a lock; the default executor could create a thread for each
-        // reply
-        future.whenCompleteAsync(
-                (reply, failure) -> replyTo.accept(failure == null ? reply.reply() : replyFor(failure)), Runnable::run);
+        outboxOf(node).send(envelope.with(Payload.ofBytes(bytes)), replyTo);
     }
 
-    /** Null for a node that gets single messages. */
-    private @Nullable Outbox outboxOf(String node) {
+    private Outbox outboxOf(String node) {
         Outbox known = outboxes.get(node);
-        Batching setup = batching;
-        if (known != null || setup == null || !setup.readsBatches().test(node)) {
+        if (known != null) {
             return known;
         }
         outboxes.keySet().removeIf(other -> member(other) == null); // their open messages end by themselves
         return outboxes.computeIfAbsent(
                 node,
-                each -> new Outbox(
-                        UUID.randomUUID().getLeastSignificantBits(), new LineTo(each, setup.timer()), Time.SYSTEM));
+                each -> new Outbox(UUID.randomUUID().getLeastSignificantBits(), new LineTo(each, timer), Time.SYSTEM));
     }
 
     private final class LineTo implements Outbox.Line {

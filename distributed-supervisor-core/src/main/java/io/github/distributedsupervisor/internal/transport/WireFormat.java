@@ -26,7 +26,7 @@ final class WireFormat {
 
     private static final int ABSENT = -1;
 
-    /** Marks an optional field at the end of an announcement, which earlier versions skip. */
+    /** Marks an optional field at the end of an announcement. */
     private static final byte BOTTLENECK = 1;
 
     private WireFormat() {}
@@ -146,20 +146,18 @@ final class WireFormat {
         out.writeInt(announcement.format());
         if (announcement.standing() != null) {
             writeStanding(announcement.standing(), out);
-        } else if (announcement.readsBatches()) {
+        } else {
             out.writeString("");
         }
-        if (announcement.readsBatches()) {
-            out.writeBoolean(true);
-            Standing standing = announcement.standing();
-            boolean more = !announcement.bottleneck().isEmpty();
-            if (standing != null && (more || standing.rows() != Standing.Rows.UNWANTED)) {
-                out.writeByte(standing.rows().ordinal());
-            }
-            if (more) {
-                out.writeByte(BOTTLENECK);
-                out.writeString(announcement.bottleneck());
-            }
+        out.writeBoolean(true); // nodes of 0.6.0 send batches only to a node that says this
+        Standing standing = announcement.standing();
+        boolean more = !announcement.bottleneck().isEmpty();
+        if (standing != null && (more || standing.rows() != Standing.Rows.UNWANTED)) {
+            out.writeByte(standing.rows().ordinal());
+        }
+        if (more) {
+            out.writeByte(BOTTLENECK);
+            out.writeString(announcement.bottleneck());
         }
     }
 
@@ -204,7 +202,7 @@ final class WireFormat {
         return values == null ? null : Set.of(values);
     }
 
-    /** Reads what {@link #writeNested} has written. An announcement of an earlier version is shorter. */
+    /** Reads what {@link #writeNested} has written. The shorter announcement of an early release is read too, so that its node can be refused. */
     static @Nullable Announcement readNestedAnnouncement(ObjectDataInput in) throws IOException {
         BufferObjectDataInput buffer = (BufferObjectDataInput) in;
         int end = buffer.position() + Integer.BYTES + buffer.readInt(buffer.position());
@@ -223,24 +221,14 @@ final class WireFormat {
         long time = in.readLong();
         int format = in.position() < end ? in.readInt() : 0;
         Standing standing = in.position() < end ? readStanding(in) : null;
-        boolean batches = in.position() < end && in.readBoolean();
+        if (in.position() < end) {
+            in.readBoolean(); // whether it reads batches, which each node does that may take part
+        }
         if (standing != null && in.position() < end) {
             standing = standing.with(Standing.Rows.values()[in.readByte()]);
         }
         String bottleneck = in.position() < end && in.readByte() == BOTTLENECK ? readText(in) : "";
         return new Announcement(
-                node,
-                name,
-                state,
-                children,
-                settings,
-                version,
-                electorate,
-                types,
-                time,
-                format,
-                standing,
-                batches,
-                bottleneck);
+                node, name, state, children, settings, version, electorate, types, time, format, standing, bottleneck);
     }
 }

@@ -262,7 +262,6 @@ final class WireNodeRequest {
         announcement = WireFormat.readNestedAnnouncement(in);
         listing = WireFormat.readNested(in, WireFormat::readListing);
         states = WireFormat.readList(in, WireFormat::readBytes);
-        // an older version ends before the starts
         starts = kind == Kind.START_MANY ? WireFormat.readList(in, WireNodeRequest::readStart) : List.of();
     }
 

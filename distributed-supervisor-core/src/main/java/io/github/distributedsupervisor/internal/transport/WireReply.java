@@ -8,7 +8,6 @@ import io.github.distributedsupervisor.internal.protocol.Reply;
 import io.github.distributedsupervisor.internal.records.RegistrySerialization;
 import io.github.distributedsupervisor.internal.support.FailureText;
 import java.io.IOException;
-import java.io.InputStream;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -50,7 +49,7 @@ final class WireReply implements RegistrySerialization.Numbered {
             out.writeString(failed.message());
             out.writeString(failed.stack());
             out.writeBoolean(failed.crashed());
-            out.writeBoolean(failed.refused()); // nodes of the first release stop reading before this
+            out.writeBoolean(failed.refused());
             WireFormat.writeNested(out, failed.thrown(), WireReply::writeThrown);
         } else if (r instanceof Reply.Invalid invalid) {
             out.writeByte(INVALID);
@@ -102,9 +101,6 @@ final class WireReply implements RegistrySerialization.Numbered {
         String message = WireFormat.readText(in);
         String stack = WireFormat.readText(in);
         boolean crashed = in.readBoolean();
-        if (((InputStream) in).available() == 0) { // from a node of the first release
-            return new Reply.Failed(type, message, stack, crashed, false, null);
-        }
         return new Reply.Failed(type, message, stack, crashed, in.readBoolean(), readThrown(in, 1));
     }
 

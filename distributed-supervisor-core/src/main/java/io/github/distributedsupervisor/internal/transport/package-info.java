@@ -42,7 +42,6 @@
  *
  * <p>A timeout is explained from what the caller's node already knows, because the child's node may not answer. So each
  * node looks at its connection pools four times a second, and adds an exhausted one to its announcement for 5 s.
- * Earlier versions skip that field.
  */
 @NullMarked
 package io.github.distributedsupervisor.internal.transport;

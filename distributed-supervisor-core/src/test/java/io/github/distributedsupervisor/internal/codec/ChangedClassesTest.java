@@ -7,6 +7,7 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.exception.InvalidMessageException;
 import io.github.distributedsupervisor.internal.state.CapturedState;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -38,7 +39,8 @@ class ChangedClassesTest {
                 arguments(
                         "rollback after the old name was used again",
                         "record A(@FormerName(\"cents\") long balance, long cents) {}",
-                        "new A(500, 0)", "record A(long cents) {}",
+                        "new A(500, 0)",
+                        "record A(long cents) {}",
                         "new A(500)"),
                 arguments(
                         "constructor for a framework",
@@ -92,7 +94,8 @@ class ChangedClassesTest {
                 arguments(
                         "unlike fields removed and added",
                         "record A(String note) {}",
-                        "new A(\"x\")", "@RemovedFields(\"note\") record A(int n) {}",
+                        "new A(\"x\")",
+                        "@RemovedFields(\"note\") record A(int n) {}",
                         "new A(0)"),
                 arguments(
                         "components reordered",
@@ -139,7 +142,8 @@ class ChangedClassesTest {
                 arguments(
                         "fields removed with their classes",
                         "enum E {X} record G(E e) implements Comparable<G> { public int compareTo(G g) { return 0; } } record A(int n, G g, E e, G[] a, Set<G> s, Map<E, G> m, Optional<G> o, List<G> l, Class<?> c) {}",
-                        "new A(1, new G(E.X), E.X, new G[] {new G(null)}, Collections.unmodifiableSortedSet(new TreeSet<>(Set.of(new G(null)))), new EnumMap<>(Map.of(E.X, new G(null))), Optional.of(new G(null)), Arrays.asList(new G(null)), G.class)", "@RemovedFields({\"g\", \"e\", \"a\", \"s\", \"m\", \"o\", \"l\", \"c\"}) record A(int n) {}",
+                        "new A(1, new G(E.X), E.X, new G[] {new G(null)}, Collections.unmodifiableSortedSet(new TreeSet<>(Set.of(new G(null)))), new EnumMap<>(Map.of(E.X, new G(null))), Optional.of(new G(null)), Arrays.asList(new G(null)), G.class)",
+                        "@RemovedFields({\"g\", \"e\", \"a\", \"s\", \"m\", \"o\", \"l\", \"c\"}) record A(int n) {}",
                         "new A(1)"),
                 arguments(
                         "shared with a removed field",
@@ -221,11 +225,13 @@ class ChangedClassesTest {
                 arguments(
                         "record A(int a, String b) {}",
                         "new HashSet<>(Set.of(new A(1, \"x\"), new A(1, \"y\")))",
-                        "@RemovedFields(\"b\") record A(int a) {}", List.of("equal now")),
+                        "@RemovedFields(\"b\") record A(int a) {}",
+                        List.of("equal now")),
                 arguments(
                         "record A(int a, String b) {}",
                         "Set.of(new A(1, \"x\"), new A(1, \"y\"))",
-                        "@RemovedFields(\"b\") record A(int a) {}", List.of("Set.of")),
+                        "@RemovedFields(\"b\") record A(int a) {}",
+                        List.of("Set.of")),
                 arguments(CENTS, "new A()", "abstract static class A { long cents; }", List.of("abstract")),
                 arguments(
                         "static class A extends ArrayList<String> { int cents; }",
@@ -275,9 +281,7 @@ class ChangedClassesTest {
     /** The classes are public, because the earlier format fails on others in a class loader like this one. */
     @Test
     void renameIsAlsoRefusedInTheEarlierFormat() {
-        Versions old = version("public record L(int n) {} public " + CENTS, "List.of(new L(1), new A())");
-        old.codec().writesNewestWhen(() -> false);
-        byte[] bytes = old.write();
+        byte[] bytes = EarlierBytes.of("list-with-cents"); // List.of(new L(1), new A()), where A has the field cents
 
         assertThatThrownBy(() -> version("public record L(int n) {} public static class A { long balance; }", "null")
                         .codec()
@@ -338,8 +342,15 @@ class ChangedClassesTest {
                 .isEqualTo("Cart[skus=[A7], e=X]");
         assertThatThrownBy(() -> restored(old, child(today, "Cart", 2, "null", "")))
                 .hasMessageContainingAll("upgradeState", "SavedObject", "shop.App$Old");
-        old.codec().writesNewestWhen(() -> false);
-        assertThat(restored(old, child(today, "Cart", 2, "null", "return new Cart(Set.of(), null);")))
+        Versions discarding = child(today, "Cart", 2, "null", "return new Cart(Set.of(), null);");
+        Stateful<?> child = discarding.get("value");
+        byte[] lines = EarlierBytes.of("lines");
+        byte[] ofVersion1 = ByteBuffer.allocate(Integer.BYTES + lines.length)
+                .putInt(1)
+                .put(lines)
+                .array();
+        CapturedState.restore(child, ofVersion1, true, discarding.codec());
+        assertThat(child.captureState().toString())
                 .as("the earlier format can still be discarded")
                 .isEqualTo("Cart[skus=[], e=null]");
     }

@@ -79,11 +79,10 @@ class DroppedFieldsTest {
 
     @Test
     void earlierFormatFollowsTheSameRule() {
-        Versions old = version("public static class A { int n; long cents = 500; }", "new A()");
-        old.codec().writesNewestWhen(() -> false);
         Versions next = version("public static class A { int n; }", "null");
 
-        assertThatThrownBy(() -> next.codec().decode(old.write())).hasMessageContaining("'cents'");
+        assertThatThrownBy(() -> next.codec().decode(EarlierBytes.of("n-and-cents")))
+                .hasMessageContaining("'cents'");
     }
 
     @Test

@@ -25,12 +25,6 @@ class ForyFaultsTest {
 
     public record Sample(int number) {}
 
-    private Versions inEarlierFormat(String body) {
-        Versions version = Versions.compile(folder, body);
-        version.codec().writesNewestWhen(() -> false);
-        return version;
-    }
-
     @ParameterizedTest
     @ValueSource(
             strings = {"", "private void readObject(ObjectInputStream in) throws Exception { in.defaultReadObject(); }"
@@ -38,10 +32,6 @@ class ForyFaultsTest {
     void fieldNeverHoldsAnObjectOfAnotherType(String reading) {
         String classes = "static class Box implements Serializable { %s content; " + reading + " }"
                 + " public record Outer(Object inner) {}";
-        Versions before = inEarlierFormat(
-                classes.formatted("Object")
-                        + " static List<Object> values() { Box box = new Box(); box.content = \"text\";"
-                        + " return List.of(box, List.of(box), Map.of(1, box), Optional.of(box), new Object[] {box}, new Outer(box)); }");
         DefaultCodec after =
                 Versions.compile(folder, classes.formatted("Number")).codec();
 
@@ -50,8 +40,8 @@ class ForyFaultsTest {
                 ? "'content' of shop.App$Box cannot hold a java.lang.String"
                 : "Cannot cast java.lang.String to java.lang.Number";
 
-        for (Object value : before.<List<Object>>get("values")) {
-            byte[] bytes = before.codec().encode(value);
+        // the box was written with a text in a field of the type Object: alone, and in five kinds of holders
+        for (byte[] bytes : EarlierBytes.all(reading.isEmpty() ? "box" : "box-with-readObject")) {
             assertThatThrownBy(() -> after.decodeLeniently(bytes, Object.class))
                     .isInstanceOf(InvalidMessageException.class)
                     .hasMessageContainingAll(cause, "give it its earlier type again");
@@ -64,16 +54,16 @@ class ForyFaultsTest {
                 + " static Object value() { Box box = new Box(); box.content = \"tea\"; return box; }";
         ClassLoader own = Thread.currentThread().getContextClassLoader();
 
-        byte[] bytes = inEarlierFormat(body).write();
+        byte[] bytes = EarlierBytes.of("box-of-tea");
 
-        assertThat(inEarlierFormat(body).codec().decode(bytes)).hasToString("tea");
+        assertThat(Versions.compile(folder, body).codec().decode(bytes)).hasToString("tea");
         assertThat(Thread.currentThread().getContextClassLoader()).isSameAs(own);
     }
 
     @Test
     void worksOnAThreadThatRefusesAnotherClassLoader() throws Exception {
-        ForyMessageCodec codec = new ForyMessageCodec(getClass().getClassLoader(), Set.of());
-        FutureTask<Object> copy = new FutureTask<>(() -> codec.decode(codec.encode(List.of("tea"))));
+        DefaultCodec codec = new DefaultCodec(getClass().getClassLoader(), Set.of());
+        FutureTask<Object> copy = new FutureTask<>(() -> codec.decode(EarlierBytes.of("next")));
 
         new Thread(copy) {
             @Override
@@ -82,30 +72,13 @@ class ForyFaultsTest {
             }
         }.start();
 
-        assertThat(copy.get()).isEqualTo(List.of("tea"));
-    }
-
-    @Test
-    void whatIsWrittenDoesNotDependOnWhatWasRead() {
-        String order =
-                " static Object value() { Line line = new Line(); line.change(); return new ArrayList<>(List.of(line)); }";
-        Versions before =
-                inEarlierFormat("public static class Line { public int count = 1; void change() {} }" + order);
-        String changed = "public static class Line { public int count = 1; public long cents;"
-                + " void change() { cents = 250; } public String toString() { return count + \"/\" + cents; } }"
-                + order;
-        Versions after = inEarlierFormat(changed);
-
-        after.codec().decode(before.write());
-
-        assertThat(inEarlierFormat(changed).codec().decode(after.write())).hasToString("[1/250]");
+        assertThat(copy.get()).isEqualTo(List.of("next"));
     }
 
     @Test
     void compressedDescriptionOfAClassIsNotInflatedWithoutLimit() throws Exception {
         DefaultCodec codec =
                 new DefaultCodec(getClass().getClassLoader(), Set.of(getClass().getPackageName()));
-        codec.writesNewestWhen(() -> false);
         ByteArrayOutputStream packed = new ByteArrayOutputStream();
         try (DeflaterOutputStream zeros = new DeflaterOutputStream(packed)) {
             zeros.write(new byte[200_000]);
@@ -115,7 +88,7 @@ class ForyFaultsTest {
         assertThat(packed.size()).isLessThan(0xff);
         byte[] bytes = ByteBuffer.allocate(beforeDescription + Long.BYTES + packed.size())
                 .order(ByteOrder.LITTLE_ENDIAN)
-                .put(codec.encode(new Sample(1)), 0, beforeDescription)
+                .put(EarlierBytes.of("sample"), 0, beforeDescription)
                 .putLong(compressed | packed.size())
                 .put(packed.toByteArray())
                 .array();

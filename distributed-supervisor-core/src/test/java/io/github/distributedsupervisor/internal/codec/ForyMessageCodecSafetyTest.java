@@ -4,15 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.distributedsupervisor.exception.InvalidMessageException;
-import java.io.File;
-import java.io.Serializable;
-import java.lang.reflect.Proxy;
-import java.math.BigInteger;
-import java.net.URI;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,7 +17,6 @@ import java.util.Vector;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.fory.Fory;
@@ -35,16 +28,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Shows that the codec refuses forbidden classes and handles damaged messages safely. */
+/** Shows that the reader of the earlier format refuses forbidden classes and handles damaged messages safely. */
 @Timeout(120)
 class ForyMessageCodecSafetyTest {
 
     private static final String ALLOWED = "io.github.distributedsupervisor.internal.codec";
     private static final int SEEDS = 1_000;
-    private static final int LARGEST_DEPTH = 100_000;
 
-    private final ForyMessageCodec codec = codec(ALLOWED);
-    private final ForyMessageCodec strict = codec("com.acme");
+    private final DefaultCodec codec = codec(ALLOWED);
+    private final DefaultCodec strict = codec("com.acme");
 
     record Witness(int number) {
         static final AtomicInteger MADE = new AtomicInteger();
@@ -64,46 +56,8 @@ class ForyMessageCodecSafetyTest {
 
     record Order(UUID id, String title, Color color, List<Anything> lines, Map<String, Object> named, byte[] content) {}
 
-    private static ForyMessageCodec codec(String packageName) {
-        return new ForyMessageCodec(ForyMessageCodecSafetyTest.class.getClassLoader(), Set.of(packageName));
-    }
-
-    static Stream<Arguments> foreign() {
-        ClassLoader loader = ForyMessageCodecSafetyTest.class.getClassLoader();
-        return Stream.<Object>of(
-                        new File("x"),
-                        new ProcessBuilder("x"),
-                        new Thread("x"),
-                        new Random(1),
-                        Thread.State.NEW,
-                        new File[0],
-                        new Thread[][] {{}},
-                        Proxy.newProxyInstance(
-                                loader, new Class<?>[] {Runnable.class}, (proxy, method, arguments) -> null))
-                .map(each -> Arguments.of(each));
-    }
-
-    @ParameterizedTest
-    @MethodSource("foreign")
-    void encodesNoForeignClass(Object value) {
-        assertThatThrownBy(() -> codec.encode(value))
-                .isInstanceOf(InvalidMessageException.class)
-                .hasMessageContaining(value.getClass().getName().replaceAll("^\\[+L|;$", ""));
-    }
-
-    @ParameterizedTest
-    @MethodSource("foreign")
-    void encodesNoNestedForeignClass(Object value) {
-        Stream.of(
-                        List.of(value),
-                        new ArrayList<>(List.of("a", value)),
-                        Map.of("a", value),
-                        Optional.of(value),
-                        new Object[] {value},
-                        new Anything(value),
-                        List.of(new Anything(Map.of(1, List.of(value)))))
-                .forEach(each ->
-                        assertThatThrownBy(() -> codec.encode(each)).isInstanceOf(InvalidMessageException.class));
+    private static DefaultCodec codec(String packageName) {
+        return new DefaultCodec(ForyMessageCodecSafetyTest.class.getClassLoader(), Set.of(packageName));
     }
 
     /** JDK classes that Fory registers itself and creates without calling its type checker. */
@@ -133,75 +87,36 @@ class ForyMessageCodecSafetyTest {
         for (Object each : List.of(value, List.of(value), new Anything(value), new Object[] {value})) {
             byte[] bytes = trusting.serialize(each);
             assertThatThrownBy(() -> codec.decode(bytes)).isInstanceOf(InvalidMessageException.class);
-            assertThatThrownBy(() -> codec.encode(each))
-                    .isInstanceOf(InvalidMessageException.class)
-                    .hasMessageContaining(value.getClass().getName());
         }
     }
 
-    static Stream<Arguments> witnesses() {
-        Witness witness = new Witness(1);
-        return Stream.<Object>of(
-                        witness,
-                        List.of(witness),
-                        List.of("a", witness, 3),
-                        Arrays.asList(1, witness),
-                        new ArrayList<>(List.of(witness, witness)),
-                        Set.of(witness),
-                        Map.of("a", witness),
-                        new HashMap<>(Map.of(witness, "a")),
-                        Map.of("a", List.of(Optional.of(witness))),
-                        Optional.of(witness),
-                        new Object[] {witness},
-                        new Witness[] {witness},
-                        new Witness[0],
-                        new Witness[][] {{witness}},
-                        new Anything(witness),
-                        Color.RED,
-                        List.of(Color.RED),
-                        List.of(Witness.class),
-                        (Supplier<String> & Serializable) () -> "x")
-                .map(each -> Arguments.of(each));
+    /** A witness, a constant, a class or a lambda: alone, and in collections, maps, arrays and records. */
+    static List<byte[]> witnesses() {
+        return EarlierBytes.all("witness");
     }
 
     @ParameterizedTest
     @MethodSource("witnesses")
-    void receiverInstantiatesNoForbiddenClass(Object value) {
-        byte[] bytes = codec.encode(value);
+    void receiverInstantiatesNoForbiddenClass(byte[] bytes) {
         int made = Witness.MADE.get();
 
         assertThatThrownBy(() -> strict.decode(bytes)).isInstanceOf(InvalidMessageException.class);
         assertThat(Witness.MADE).hasValue(made);
-        assertThat(strict.decode(strict.encode(List.of("next")))).isEqualTo(List.of("next"));
+        assertThat(strict.decode(EarlierBytes.of("next"))).isEqualTo(List.of("next"));
     }
 
     @Test
     void refusesTooDeeplyNestedMessages() {
-        for (int depth = 1; depth <= LARGEST_DEPTH; depth *= 10) {
-            for (Object value : List.of(chain(depth), lists(depth))) {
-                if (depth < 100) {
-                    codec.decode(codec.encode(value));
-                } else if (depth > 100) {
-                    assertThatThrownBy(() -> codec.decode(codec.encode(value)))
-                            .isInstanceOf(InvalidMessageException.class);
-                }
-            }
+        for (byte[] bytes : EarlierBytes.all("too-deep")) {
+            assertThatThrownBy(() -> codec.decode(bytes)).isInstanceOf(InvalidMessageException.class);
         }
-        assertThat(codec.decode(codec.encode(chain(90)))).isEqualTo(chain(90));
-    }
-
-    @Test
-    void refusesACollectionThatHoldsItself() {
-        List<Object> list = new ArrayList<>();
-        list.add(list);
-
-        assertThatThrownBy(() -> codec.encode(list)).isInstanceOf(InvalidMessageException.class);
+        assertThat(codec.decode(EarlierBytes.of("chain-of-90"))).isEqualTo(chain(90));
+        assertThat(codec.decode(EarlierBytes.of("lists-of-90"))).isEqualTo(lists(90));
     }
 
     @Test
     void refusesTruncatedMessages() {
-        for (Object value : sound()) {
-            byte[] bytes = codec.encode(value);
+        for (byte[] bytes : EarlierBytes.all("sound")) {
             for (int length = 0; length < bytes.length; length++) {
                 byte[] cut = Arrays.copyOf(bytes, length);
                 assertThatThrownBy(() -> codec.decode(cut)).isInstanceOf(InvalidMessageException.class);
@@ -213,14 +128,13 @@ class ForyMessageCodecSafetyTest {
     void changedBytesAreDecodedOrRefused() {
         for (int seed = 0; seed < SEEDS; seed++) {
             Random random = new Random(seed);
-            for (Object value : sound()) {
-                decodeOrRefuse(changed(codec.encode(value), random), seed);
+            for (byte[] bytes : EarlierBytes.all("sound")) {
+                decodeOrRefuse(changed(bytes, random), seed);
             }
         }
-        Object intact = sound().get(0);
-        assertThat(codec.decode(codec.encode(intact)))
+        assertThat(codec.decode(EarlierBytes.of("sound.0")))
                 .usingRecursiveComparison()
-                .isEqualTo(intact);
+                .isEqualTo(order());
     }
 
     @Test
@@ -268,23 +182,14 @@ class ForyMessageCodecSafetyTest {
         return bytes;
     }
 
-    private static List<Object> sound() {
-        return List.of(
-                new Order(
-                        new UUID(1, 2),
-                        "title",
-                        Color.RED,
-                        List.of(new Anything(1), new Anything("b")),
-                        Map.of("a", Optional.of(2L)),
-                        new byte[9]),
-                "text",
-                new long[] {1, 2, 3},
-                new String[][] {{"a"}, {}},
-                List.of(1, "b", 2.0),
-                new ArrayList<>(List.of("a", "b")),
-                Map.of("a", 1, "b", 2),
-                BigInteger.ONE.shiftLeft(100),
-                URI.create("http://a/b"));
+    private static Order order() {
+        return new Order(
+                new UUID(1, 2),
+                "title",
+                Color.RED,
+                List.of(new Anything(1), new Anything("b")),
+                Map.of("a", Optional.of(2L)),
+                new byte[9]);
     }
 
     private static Chain chain(int depth) {

@@ -49,16 +49,15 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
+/** The reader of the earlier format opens what was written in it. The order of the values is that of their fixture. */
 @Timeout(60)
 class ForyMessageCodecTest {
 
     private static final String INTERNAL = "io.github.distributedsupervisor.internal";
 
-    private final ForyMessageCodec codec =
-            new ForyMessageCodec(getClass().getClassLoader(), Set.of(INTERNAL + ".codec", INTERNAL + ".protocol"));
+    private final DefaultCodec codec =
+            new DefaultCodec(getClass().getClassLoader(), Set.of(INTERNAL + ".codec", INTERNAL + ".protocol"));
 
     enum Color {
         RED,
@@ -202,36 +201,42 @@ class ForyMessageCodecTest {
                 new Reply.Lost("cause"));
     }
 
-    @ParameterizedTest
-    @MethodSource("values")
-    void decodedValueEqualsOriginal(Object value) {
-        assertThat(copyOf(value)).isEqualTo(value);
+    @Test
+    void decodedValueEqualsOriginal() {
+        assertThat(values())
+                .zipSatisfy(
+                        EarlierBytes.all("value"),
+                        (value, bytes) ->
+                                assertThat(codec.decode(bytes)).isEqualTo(value).hasSameClassAs(value));
     }
 
     @Test
     void supportsNull() {
-        assertThat(codec.decode(codec.encode(null))).isNull();
+        assertThat(codec.decode(EarlierBytes.of("null"))).isNull();
     }
 
     @Test
     void supportsArrays() {
-        assertThat(copyOf(new byte[] {1, -1})).isEqualTo(new byte[] {1, -1});
-        assertThat(copyOf(new int[0])).isEqualTo(new int[0]);
-        assertThat(copyOf(new long[][] {{1}, {}, {2, 3}})).isEqualTo(new long[][] {{1}, {}, {2, 3}});
-        assertThat(copyOf(new String[] {"a", null})).isEqualTo(new String[] {"a", null});
-        assertThat(copyOf(new Object[] {1, "b", List.of()})).isEqualTo(new Object[] {1, "b", List.of()});
-        assertThat(copyOf(new Point[] {new Point(1, 2)})).isEqualTo(new Point[] {new Point(1, 2)});
+        assertThat(EarlierBytes.all("array").stream().map(codec::decode))
+                .containsExactly(
+                        new byte[] {1, -1},
+                        new int[0],
+                        new long[][] {{1}, {}, {2, 3}},
+                        new String[] {"a", null},
+                        new Object[] {1, "b", List.of()},
+                        new Point[] {new Point(1, 2)});
     }
 
     @Test
     void keepsOrderOfQueuesAndSortedCollections() {
-        ArrayDeque<?> queue = (ArrayDeque<?>) copyOf(new ArrayDeque<>(List.of(1, 2)));
+        ArrayDeque<?> queue = (ArrayDeque<?>) codec.decode(EarlierBytes.of("queue"));
         assertThat(queue.toArray()).containsExactly(1, 2);
 
         TreeSet<Integer> descending = new TreeSet<>(Comparator.reverseOrder());
         descending.addAll(List.of(1, 2, 3));
-        assertThat((TreeSet<?>) copyOf(descending)).isEqualTo(descending);
-        assertThat(((TreeSet<?>) copyOf(descending)).first()).isEqualTo(3);
+        assertThat((TreeSet<?>) codec.decode(EarlierBytes.of("descending"))).isEqualTo(descending);
+        assertThat(((TreeSet<?>) codec.decode(EarlierBytes.of("descending"))).first())
+                .isEqualTo(3);
     }
 
     @Test
@@ -239,12 +244,8 @@ class ForyMessageCodecTest {
         Account account = new Account();
         account.entries.add(new Point(1, 2));
 
-        assertThat(copyOf(account)).usingRecursiveComparison().isEqualTo(account);
-    }
-
-    private Object copyOf(Object value) {
-        Object copy = codec.decode(codec.encode(value));
-        assertThat(copy).hasSameClassAs(value);
-        return copy;
+        assertThat(codec.decode(EarlierBytes.of("account")))
+                .usingRecursiveComparison()
+                .isEqualTo(account);
     }
 }

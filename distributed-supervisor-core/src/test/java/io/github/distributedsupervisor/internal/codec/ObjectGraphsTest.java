@@ -307,8 +307,7 @@ class ObjectGraphsTest {
 
         assertThat(copy(Only.INSTANCE)).isSameAs(Only.INSTANCE);
         assertThat(((Parent) copy(hiding)).number).isEqualTo(3);
-        codec.writesNewestWhen(() -> false);
-        assertThat(((Parent) copy(hiding)).number).isEqualTo(3);
+        assertThat(((Parent) codec.decode(EarlierBytes.of("hiding"))).number).isEqualTo(3);
     }
 
     @Test

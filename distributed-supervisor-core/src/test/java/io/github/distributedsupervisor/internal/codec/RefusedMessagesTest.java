@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.github.distributedsupervisor.exception.InvalidMessageException;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -14,12 +15,18 @@ class RefusedMessagesTest {
     private static final String HERE = "io.github.distributedsupervisor.internal.codec";
 
     private final ClassLoader usual = Thread.currentThread().getContextClassLoader();
-    private final ForyMessageCodec sender = new ForyMessageCodec(usual, Set.of(HERE));
-    private final ForyMessageCodec receiver = new ForyMessageCodec(usual, Set.of("com.acme"));
+    private final DefaultCodec sender = new DefaultCodec(usual, Set.of(HERE));
+    private final DefaultCodec receiver = new DefaultCodec(usual, Set.of("com.acme"));
 
     record Price(int cents) {}
 
     record Anything(Object value) {}
+
+    private List<byte[]> inBothFormats(String fixture, Object... values) {
+        return Stream.concat(
+                        EarlierBytes.all(fixture).stream(), Stream.of(values).map(sender::encode))
+                .toList();
+    }
 
     @AfterEach
     void restoreClassLoader() {
@@ -52,8 +59,7 @@ class RefusedMessagesTest {
 
     @Test
     void receiverNamesWhatItDoesNotAllow() {
-        for (Object value : List.of(new Price(1), List.of(new Price(1)), new Price[0])) {
-            byte[] bytes = sender.encode(value);
+        for (byte[] bytes : inBothFormats("price", new Price(1), List.of(new Price(1)), new Price[0])) {
 
             assertThatThrownBy(() -> receiver.decode(bytes))
                     .isInstanceOf(InvalidMessageException.class)
@@ -75,9 +81,9 @@ class RefusedMessagesTest {
             }
         };
         Thread.currentThread().setContextClassLoader(older);
-        ForyMessageCodec codec = new ForyMessageCodec(older, Set.of(HERE));
-        for (Object value : List.of(new Price(1), List.of(new Price(1)), new Anything(new Price(1)))) {
-            byte[] bytes = sender.encode(value);
+        DefaultCodec codec = new DefaultCodec(older, Set.of(HERE));
+        for (byte[] bytes :
+                inBothFormats("nested-price", new Price(1), List.of(new Price(1)), new Anything(new Price(1)))) {
 
             assertThatThrownBy(() -> codec.decode(bytes))
                     .isInstanceOf(InvalidMessageException.class)

@@ -120,7 +120,7 @@ class ValueTreeTest {
     private Decoded changed(Object value, String from, String to) {
         String bytes = new String(codec.encode(value), StandardCharsets.ISO_8859_1);
         assertThat(bytes).contains(from);
-        return codec.inspect(bytes.replace(from, to).getBytes(StandardCharsets.ISO_8859_1));
+        return codec.decodeLeniently(bytes.replace(from, to).getBytes(StandardCharsets.ISO_8859_1), Object.class);
     }
 
     private Decoded cartAs(String today) {

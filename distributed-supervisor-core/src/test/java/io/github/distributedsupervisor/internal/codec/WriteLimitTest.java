@@ -12,8 +12,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.api.Test;
 
 /** A value of 200 MB that takes little heap is not written to its end. */
 class WriteLimitTest {
@@ -27,13 +26,11 @@ class WriteLimitTest {
         List<String> more = new ArrayList<>();
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void writingStopsAtTheLimit(boolean newestFormat) {
+    @Test
+    void writingStopsAtTheLimit() {
         DefaultCodec codec =
                 new DefaultCodec(getClass().getClassLoader(), Set.of(getClass().getPackageName()));
         codec.limitTo(LIMITS);
-        codec.writesNewestWhen(() -> newestFormat);
         String text = "x".repeat(20_000);
         Notes notes = new Notes();
         notes.more.addAll(Collections.nCopies(10_000, text));

@@ -6,20 +6,17 @@ import io.github.distributedsupervisor.internal.group.StillRows.Row;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 class StillRowsTest {
 
-    private static final Row DEAD = new Row("a:5701", Instant.EPOCH, true);
+    private static final Row DEAD = new Row("a:5701", Instant.EPOCH);
 
     private final StillRows rows = new StillRows();
 
-    @ParameterizedTest
-    @CsvSource({"true, 2", "false, 7"})
-    void rowStandsStillAfterTheRenewalsOfItsRelease(boolean eachSecond, int renewals) {
-        List<Row> same = List.of(new Row("a:5701", Instant.EPOCH, eachSecond));
-        for (int i = 0; i < renewals; i++) {
+    @Test
+    void rowStandsStillAfterTwoRenewals() {
+        List<Row> same = List.of(new Row("a:5701", Instant.EPOCH));
+        for (int i = 0; i < 2; i++) {
             assertThat(rows.see(same)).isEmpty();
         }
         assertThat(rows.see(same)).containsExactly("a:5701");
@@ -37,7 +34,7 @@ class StillRowsTest {
     @Test
     void rowOfAnEarlierProcessDoesNotCountAgainstItsSuccessor() {
         for (int second = 1; second < 5; second++) {
-            assertThat(rows.see(List.of(DEAD, new Row("a:5701", Instant.ofEpochSecond(second), true))))
+            assertThat(rows.see(List.of(DEAD, new Row("a:5701", Instant.ofEpochSecond(second)))))
                     .isEmpty();
         }
     }

@@ -44,7 +44,7 @@ final class SimulatedMemberTable {
             watch.interrupt();
             return;
         }
-        rows.put(node, new StillRows.Row(node.process(), Instant.ofEpochMilli(simulation.now()), true));
+        rows.put(node, new StillRows.Row(node.process(), Instant.ofEpochMilli(simulation.now())));
         Set<String> still = watch.see(rows.values());
         SimulatedCluster cluster = simulation.grid.clusterOf(node);
         for (SimulatedNode member : cluster == null ? List.<SimulatedNode>of() : cluster.members()) {

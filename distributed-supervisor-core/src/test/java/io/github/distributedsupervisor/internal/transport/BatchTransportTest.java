@@ -7,6 +7,7 @@ import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.jet.impl.util.Util;
 import io.github.distributedsupervisor.TestCluster;
+import io.github.distributedsupervisor.TestTransports;
 import io.github.distributedsupervisor.internal.child.PlainCodec;
 import io.github.distributedsupervisor.internal.protocol.Envelope;
 import io.github.distributedsupervisor.internal.protocol.NodeReply;
@@ -24,7 +25,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -39,13 +39,8 @@ class BatchTransportTest {
     private final HazelcastInstance there = Hazelcast.newHazelcastInstance(TestCluster.config(cluster));
     private final String target = there.getCluster().getLocalMember().getUuid().toString();
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
-    private final AtomicBoolean readsBatches = new AtomicBoolean(true);
-    private final HazelcastTransport sender = new HazelcastTransport(
-            here,
-            "s",
-            new PlainCodec(),
-            SizeLimits.NONE,
-            new HazelcastTransport.Batching(node -> readsBatches.get(), new Timer(timer)));
+    private final HazelcastTransport sender =
+            new HazelcastTransport(here, "s", new PlainCodec(), SizeLimits.NONE, new Timer(timer));
     private final List<Long> arrived = Collections.synchronizedList(new ArrayList<>());
     private final List<Consumer<Reply>> slow = new CopyOnWriteArrayList<>();
 
@@ -53,22 +48,23 @@ class BatchTransportTest {
     void attach() {
         assertThat(here.getCluster().getMembers()).hasSize(2);
 
-        new HazelcastTransport(there, "s", new PlainCodec(), new SizeLimits(100, 100), null).attach(new Receiver() {
-            @Override
-            public void deliver(Envelope envelope, Consumer<Reply> replyTo) {
-                if (envelope.name().equals("slow")) {
-                    slow.add(replyTo);
-                } else {
-                    arrived.add(envelope.sequence());
-                    replyTo.accept(new Reply.Answer(envelope.payload()));
-                }
-            }
+        TestTransports.of(there, "s", new PlainCodec(), new SizeLimits(100, 100))
+                .attach(new Receiver() {
+                    @Override
+                    public void deliver(Envelope envelope, Consumer<Reply> replyTo) {
+                        if (envelope.name().equals("slow")) {
+                            slow.add(replyTo);
+                        } else {
+                            arrived.add(envelope.sequence());
+                            replyTo.accept(new Reply.Answer(envelope.payload()));
+                        }
+                    }
 
-            @Override
-            public void control(NodeRequest request, Consumer<NodeReply> replyTo) {
-                replyTo.accept(NodeReply.NONE);
-            }
-        });
+                    @Override
+                    public void control(NodeRequest request, Consumer<NodeReply> replyTo) {
+                        replyTo.accept(NodeReply.NONE);
+                    }
+                });
     }
 
     @AfterEach
@@ -93,13 +89,10 @@ class BatchTransportTest {
     }
 
     @Test
-    void usesBatchesOnlyOnceTheNodeReadsThemAndKeepsTheirOrder() {
-        readsBatches.set(false);
-        CompletableFuture<Reply> single = send("slow", 0, new byte[0]);
+    void batchesKeepTheOrderOfTheirMessages() {
+        CompletableFuture<Reply> first = send("slow", 0, new byte[0]);
         await().until(() -> slow.size() == 1);
-        assertThat(receiverKnowsAnOutbox()).isFalse();
 
-        readsBatches.set(true);
         CompletableFuture<Reply> batched = send("slow", 1, new byte[0]);
         List<CompletableFuture<Reply>> replies = IntStream.range(0, 5_000)
                 .mapToObj(i -> send("fast", i, new byte[] {(byte) i}))
@@ -116,8 +109,8 @@ class BatchTransportTest {
 
         Reply failed = new Reply.Failed("type", "message", "stack", true, false, null);
         slow.forEach(replyTo -> replyTo.accept(failed));
-        await().until(() -> single.isDone() && batched.isDone());
-        assertThat(List.of(single.join(), batched.join())).containsOnly(failed);
+        await().until(() -> first.isDone() && batched.isDone());
+        assertThat(List.of(first.join(), batched.join())).containsOnly(failed);
     }
 
     @Test

@@ -14,6 +14,7 @@ import com.hazelcast.nio.serialization.IdentifiedDataSerializable;
 import com.hazelcast.spi.impl.InternalCompletableFuture;
 import com.hazelcast.spi.impl.operationservice.Operation;
 import io.github.distributedsupervisor.TestCluster;
+import io.github.distributedsupervisor.TestTransports;
 import io.github.distributedsupervisor.exception.ChildInvocationException;
 import io.github.distributedsupervisor.internal.calls.CallRules;
 import io.github.distributedsupervisor.internal.calls.ExceptionReader;
@@ -27,6 +28,7 @@ import io.github.distributedsupervisor.internal.protocol.Announcement;
 import io.github.distributedsupervisor.internal.protocol.Envelope;
 import io.github.distributedsupervisor.internal.protocol.NodeReply;
 import io.github.distributedsupervisor.internal.protocol.NodeRequest;
+import io.github.distributedsupervisor.internal.protocol.Payload;
 import io.github.distributedsupervisor.internal.protocol.Reply;
 import io.github.distributedsupervisor.internal.records.RegistrySerialization;
 import io.github.distributedsupervisor.internal.support.SizeLimits;
@@ -60,7 +62,7 @@ class OtherVersionsTest {
         here = Hazelcast.newHazelcastInstance(TestCluster.config(cluster));
         there = Hazelcast.newHazelcastInstance(TestCluster.config(cluster));
         assertThat(here.getCluster().getMembers()).hasSize(2);
-        new HazelcastTransport(there, "s", new PlainCodec(), SizeLimits.NONE, null).attach(new Receiver() {
+        TestTransports.of(there, "s", new PlainCodec(), SizeLimits.NONE).attach(new Receiver() {
             @Override
             public void deliver(Envelope envelope, Consumer<Reply> replyTo) {
                 replyTo.accept(Reply.Accepted.INSTANCE);
@@ -134,29 +136,38 @@ class OtherVersionsTest {
         assertThat(reply.reply()).isInstanceOf(Reply.Invalid.class);
     }
 
-    /** An earlier version ignores what follows the fields that it knows, and sends nothing of that. */
     @Test
-    void onlyANodeThatSaysSoReadsBatches() {
-        for (boolean reads : new boolean[] {false, true}) {
-            Announcement announcement = new Announcement(
-                    "id",
-                    "name",
-                    NodeState.READY,
-                    3,
-                    "",
-                    7,
-                    Electorate.NONE,
-                    null,
-                    0,
-                    Announcement.FORMAT,
-                    null,
-                    reads,
-                    "");
-            WireNodeReply reply = received(
-                    MessagingSerializerHook.NODE_REPLY,
-                    new WireNodeReply(NodeReply.announced(announcement))::writeData);
-            assertThat(reply.reply().announcement()).isEqualTo(announcement);
-        }
+    void takesASingleMessageOutsideABatch() throws Exception {
+        Envelope envelope = new Envelope(
+                "child",
+                Envelope.Kind.CAST,
+                Payload.ofBytes(new byte[0]),
+                1_000,
+                List.of(),
+                UUID.randomUUID().toString(),
+                1,
+                0,
+                Map.of());
+
+        WireReply reply = send(new SupervisorOperation("s") {
+            @Override
+            void handOver(MessagingService service, String toSupervisor) {
+                throw new UnsupportedOperationException("sent only");
+            }
+
+            @Override
+            public int getClassId() {
+                return MessagingSerializerHook.DELIVER;
+            }
+
+            @Override
+            protected void writeInternal(ObjectDataOutput out) throws IOException {
+                super.writeInternal(out);
+                DeliverOperation.writeEnvelope(envelope, out);
+            }
+        });
+
+        assertThat(reply.reply()).isEqualTo(Reply.Accepted.INSTANCE);
     }
 
     private interface Content {
@@ -199,32 +210,25 @@ class OtherVersionsTest {
         assertThat(reply.reply()).isInstanceOf(Reply.Lost.class);
     }
 
-    private static Reply.Failed failureOfFirstRelease(Class<?> type, String message) {
-        WireReply reply = received(MessagingSerializerHook.REPLY, out -> {
-            out.writeByte(2);
-            out.writeString(type.getName());
-            out.writeString(message);
-            out.writeString("stack");
-            out.writeBoolean(false);
-        });
-        return (Reply.Failed) reply.reply();
-    }
-
     @Test
-    void exceptionFromTheFirstReleaseIsCreatedIfItsTextIsEnough() {
+    void exceptionThatIsSentAsTextIsCreatedIfThatIsEnough() {
         ExceptionReader reader = CallRules.plain(getClass().getClassLoader(), Set.of(), new PlainCodec())
                 .reader();
         List<Class<?>> declared = List.of(IOException.class, SQLException.class);
 
-        assertThat(reader.read("c", failureOfFirstRelease(IOException.class, "full"), declared))
+        assertThat(reader.read("c", asText(IOException.class, "full"), declared))
                 .isExactlyInstanceOf(IOException.class)
                 .hasMessage("full");
-        assertThat(reader.read("c", failureOfFirstRelease(FileNotFoundException.class, "gone"), declared))
+        assertThat(reader.read("c", asText(FileNotFoundException.class, "gone"), declared))
                 .isExactlyInstanceOf(FileNotFoundException.class)
                 .hasMessage("gone");
-        assertThat(reader.read("c", failureOfFirstRelease(SQLException.class, "locked"), declared))
+        assertThat(reader.read("c", asText(SQLException.class, "locked"), declared))
                 .isInstanceOf(ChildInvocationException.class)
-                .hasMessageContaining("update that node");
+                .hasMessageContaining("has not sent its fields");
+    }
+
+    private static Reply.Failed asText(Class<?> type, String message) {
+        return new Reply.Failed(type.getName(), message, "stack", false, false, null);
     }
 
     /** Also shows that a reply may be longer than what a node reads of it. */
@@ -260,19 +264,7 @@ class OtherVersionsTest {
                 new Standing("id", Group.of(1, 2, "", 3, 4, 5), null, false, true, true, 6, 7, Standing.Rows.UNWANTED);
         for (Standing each : Arrays.asList(null, standing, standing.with(Standing.Rows.READY))) {
             Announcement plain = new Announcement(
-                    "id",
-                    "name",
-                    NodeState.READY,
-                    3,
-                    "",
-                    7,
-                    Electorate.NONE,
-                    null,
-                    0,
-                    Announcement.FORMAT,
-                    each,
-                    true,
-                    "");
+                    "id", "name", NodeState.READY, 3, "", 7, Electorate.NONE, null, 0, Announcement.FORMAT, each, "");
             Announcement announcement = new Announcement(
                     "id",
                     "name",
@@ -285,7 +277,6 @@ class OtherVersionsTest {
                     0,
                     Announcement.FORMAT,
                     each,
-                    true,
                     "the pool");
 
             assertThat(bytesOf(announcement)).startsWith(bytesOf(plain));
@@ -316,7 +307,6 @@ class OtherVersionsTest {
                 0,
                 Announcement.FORMAT,
                 null,
-                true,
                 "");
         WireNodeReply reply = received(MessagingSerializerHook.NODE_REPLY, out -> {
             out.writeByte(NodeReply.Status.OK.ordinal());

@@ -43,19 +43,7 @@ class RequestBytesTest {
     private static final StoredSpec SPEC =
             new StoredSpec("type", "child", new byte[] {1, 2}, Restart.PERMANENT, Shutdown.infinity());
     private static final Announcement SENDER = new Announcement(
-            "id",
-            "name",
-            NodeState.READY,
-            3,
-            "settings",
-            7,
-            new Electorate(2, Map.of()),
-            null,
-            9,
-            Announcement.FORMAT,
-            null,
-            false,
-            "");
+            "id", "name", NodeState.READY, 3, "settings", 7, new Electorate(2, Map.of()), null, 9, 7, null, "");
 
     /** @param variant tells samples of the same kind apart */
     record Sample(NodeRequest request, String variant) {
@@ -177,8 +165,11 @@ class RequestBytesTest {
 
     private static byte[] pinned(Sample sample) throws IOException {
         Properties all = new Properties();
-        for (String file :
-                List.of("node-requests.properties", "node-requests-0.3.properties", "node-requests-0.4.properties")) {
+        for (String file : List.of(
+                "node-requests.properties",
+                "node-requests-0.3.properties",
+                "node-requests-0.4.properties",
+                "node-requests-0.6.properties")) {
             try (InputStream in = RequestBytesTest.class.getResourceAsStream("/fixtures/" + file)) {
                 all.load(in);
             }

@@ -162,8 +162,6 @@ class ClientTest {
                         "insert into supervisor_member values (?, 'id', 'shop-hz5.5', '127.0.0.1:24709', current_timestamp + interval '1' minute)",
                         client.getEnvironment().getProperty("distributed-supervisor.cluster.name"));
 
-        assertThatThrownBy(of(client).messages().toExisting(Shop.Order.class, "1")::mail)
-                .hasMessageContaining("127.0.0.1:24709 has an earlier version");
         assertThatThrownBy(of(client).entity(Shop.Order.class, "1")::mail)
                 .hasMessageContainingAll("shop-hz5.5", "version of Hazelcast");
 
@@ -172,7 +170,7 @@ class ClientTest {
                         "update supervisor_member set hazelcast_name = ? where process_id = 'id'",
                         client.getBean(Config.class).getClusterName());
         assertThatThrownBy(of(client).entity(Shop.Order.class, "1")::mail)
-                .hasMessageContainingAll("cannot join", "earlier version");
+                .hasMessageContainingAll("cannot join", "127.0.0.1:24709", "stop all nodes");
     }
 
     @Test

@@ -320,10 +320,6 @@ public class RowRecords extends RecordsInMap implements GroupRecords {
 
     @Override
     public Transactions transactions() {
-        String why = parts.node().context().directory().useFormat9();
-        if (why != null) {
-            throw new NotCommittedException("a transactional child cannot start yet, because " + why);
-        }
         return parts.rows().transactions();
     }
 

@@ -191,17 +191,12 @@ public final class JoiningClient implements ClientMember {
         }
     }
 
-    @Override
-    public @Nullable String whoLacksFormat11() {
-        return earlierAmong(running());
-    }
-
     private static @Nullable String earlierAmong(List<MemberTable.Node> nodes) {
         return nodes.stream()
                 .filter(node -> !node.readsFormat11())
                 .findFirst()
                 .map(node -> "the node at " + LogText.of(node.address())
-                        + " has an earlier version of this library. Upgrade all nodes first")
+                        + " has a release of this library before 0.6.0. To upgrade from it, stop all nodes first")
                 .orElse(null);
     }
 

@@ -141,7 +141,7 @@ final class Presence implements DiscoveryService {
             }
             failing = false;
             return stillRows.see(rows.stream()
-                    .map(row -> new StillRows.Row(row.address(), row.seenAt(), row.renewsEachSecond()))
+                    .map(row -> new StillRows.Row(row.address(), row.seenAt()))
                     .toList());
         } catch (RuntimeException e) {
             if (!failing) {

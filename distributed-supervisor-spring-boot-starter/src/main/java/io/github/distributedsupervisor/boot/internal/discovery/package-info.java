@@ -11,7 +11,7 @@
  * replica from a restored snapshot.
  *
  * <p>A node removes a member at once if it has no connection to it, and the member's row has stood still during two
- * renewals of its own row ({@code StillRows}). Members before 0.5 get seven renewals. The row alone must not decide: a
+ * renewals of its own row ({@code StillRows}).  The row alone must not decide: a
  * paused process stops renewing too, but keeps its connections, and its removal would turn a short pause into a
  * failover and a merge. A wrong removal is safe, because the leases decide.
  *

@@ -27,7 +27,7 @@ public final class MemberTable {
     /** Follows the id of a client, and its Hazelcast name, which hides the row from earlier releases. */
     private static final String OF_CLIENT = "~client";
 
-    /** Follows the id of a process. It tells a client which has not joined what it may write. */
+    /** Follows the id of a process. Releases before 0.5.0 lack it, and nodes of 0.6.0 look for it. */
     private static final String READS_11 = "/11";
 
     private final Statements.Runner runner;
@@ -88,11 +88,6 @@ public final class MemberTable {
 
     /** The row of a member, and its age by the clock of the database. */
     public record Row(String process, String address, Instant seenAt, Duration age) {
-
-        /** Whether its release is known to renew the row each second. */
-        public boolean renewsEachSecond() {
-            return process.contains(READS_11);
-        }
 
         public boolean isClient() {
             return process.endsWith(OF_CLIENT);

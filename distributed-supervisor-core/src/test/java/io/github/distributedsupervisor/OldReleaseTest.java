@@ -1,0 +1,91 @@
+package io.github.distributedsupervisor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import com.hazelcast.core.Hazelcast;
+import com.hazelcast.core.HazelcastInstance;
+import io.github.distributedsupervisor.internal.child.PlainCodec;
+import io.github.distributedsupervisor.internal.decisions.Electorate;
+import io.github.distributedsupervisor.internal.decisions.NodeState;
+import io.github.distributedsupervisor.internal.protocol.Announcement;
+import io.github.distributedsupervisor.internal.protocol.Envelope;
+import io.github.distributedsupervisor.internal.protocol.NodeReply;
+import io.github.distributedsupervisor.internal.protocol.NodeRequest;
+import io.github.distributedsupervisor.internal.protocol.NodeRequest.MembershipRequest;
+import io.github.distributedsupervisor.internal.protocol.Reply;
+import io.github.distributedsupervisor.internal.support.SizeLimits;
+import io.github.distributedsupervisor.internal.transport.Receiver;
+import io.github.distributedsupervisor.internal.transport.Transport;
+import java.util.Objects;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** A node does not share a cluster with one that announces the formats of an early release. */
+class OldReleaseTest {
+
+    private static final int OF_0_4 = 9;
+    private static final int OF_0_6 = 11;
+
+    private final TestCluster cluster = TestCluster.of(1);
+    private final HazelcastInstance member = Hazelcast.newHazelcastInstance(TestCluster.config(cluster.name()));
+    private final Transport other = TestTransports.of(member, "default", new PlainCodec(), SizeLimits.NONE);
+
+    @AfterEach
+    void stop() {
+        member.getLifecycleService().terminate();
+        cluster.close();
+    }
+
+    private Announcement announcement(NodeState state, int format, String settings) {
+        String id = member.getCluster().getLocalMember().getUuid().toString();
+        return new Announcement(id, "old", state, 0, settings, 1, Electorate.NONE, null, 0, format, null, "");
+    }
+
+    /** What a node sees that is about to join. */
+    private String settingsShownTo(int format) {
+        NodeRequest greeting = new MembershipRequest.Announce(announcement(NodeState.ABSENT, format, ""));
+        return await().ignoreExceptions()
+                .until(
+                        () -> other.control(cluster.nodes.get(0).id(), greeting)
+                                .join()
+                                .announcement(),
+                        Objects::nonNull)
+                .settings();
+    }
+
+    @Test
+    void aNodeOfTheLastReleaseSeesOnlyTheNotesThatItKnows() {
+        assertThat(settingsShownTo(OF_0_6).lines())
+                .contains(
+                        "format=7 (the cluster is upgraded, and earlier versions cannot join it)",
+                        "entities=in use (versions before 0.3 cannot join this cluster)",
+                        "transactions=in use (versions before 0.4 cannot join this cluster)")
+                .noneMatch(line -> line.startsWith("release="));
+    }
+
+    @Test
+    void anOldNodeSeesASettingThatItLacksAndSoDoesNotJoin() {
+        assertThat(settingsShownTo(OF_0_4)).containsPattern("(?m)^release=.*stop all nodes");
+    }
+
+    @Test
+    void aNewNodeDoesNotJoinAnOldOne() {
+        other.attach(new Receiver() {
+            @Override
+            public void deliver(Envelope envelope, Consumer<Reply> replyTo) {}
+
+            @Override
+            public void control(NodeRequest request, Consumer<NodeReply> replyTo) {
+                if (request instanceof MembershipRequest.Announce announce) {
+                    replyTo.accept(NodeReply.announced(announcement(
+                            NodeState.READY, OF_0_4, announce.sender().settings())));
+                }
+            }
+        });
+
+        assertThatThrownBy(cluster::add).hasMessageContainingAll("node 'old'", "before 0.6.0", "stop all nodes");
+    }
+}
