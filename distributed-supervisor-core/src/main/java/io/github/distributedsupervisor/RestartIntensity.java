@@ -17,13 +17,12 @@ public record RestartIntensity(int maxRestarts, Duration within) {
     public static final int MOST = 1_000;
 
     /**
-     * The default: ten restarts in ten minutes. With the default {@link RestartBackOff}, a child that always fails at
-     * once is restarted for more than eight minutes before it is quarantined, so a short outage of a database does not
-     * quarantine it. A child whose start takes several seconds until it fails never restarts that often. It is
-     * restarted about every five minutes, without an end.
+     * Ten restarts in ten minutes. If the application sets no limit, these values quarantine only a child whose state
+     * cannot be read. After other failures the restarts go on, and an entity sleeps and waits for its next message.
      *
-     * <p>A limit with these two values quarantines only a child whose state cannot be read.
-     * After other failures the restarts go on, and an entity sleeps and waits for its next message.
+     * <p>A limit that the application sets always quarantines, also if it has these values. With the default {@link
+     * RestartBackOff}, a child that always fails at once then restarts for more than eight minutes. A child whose start takes
+     * several seconds until it fails never restarts that often.
      */
     public static final RestartIntensity DEFAULT = new RestartIntensity(10, Duration.ofMinutes(10));
 

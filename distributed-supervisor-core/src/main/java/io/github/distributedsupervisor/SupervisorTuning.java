@@ -83,8 +83,8 @@ abstract class SupervisorTuning<B extends SupervisorTuning<B>> extends Superviso
     private int childThreads = DEFAULT_CHILD_THREADS;
     private boolean virtualThreads;
     private int backupCount = DEFAULT_BACKUP_COUNT;
-    private RestartIntensity restartIntensity = RestartIntensity.DEFAULT;
-    private RestartBackOff restartBackOff = RestartBackOff.DEFAULT;
+    private @Nullable RestartIntensity restartIntensity;
+    private @Nullable RestartBackOff restartBackOff;
     private Set<String> nodes = Set.of();
     private PlacementStrategy placement = PlacementStrategy.partitionOwner();
     private Quorum quorum = Quorum.majority();
@@ -376,7 +376,7 @@ abstract class SupervisorTuning<B extends SupervisorTuning<B>> extends Superviso
      * Limits how often a child may be restarted when its spec has no limit of its own. The limit is stored with the
      * child when it is started, so it also applies on other nodes later.
      *
-     * @param intensity by default {@link RestartIntensity#DEFAULT}
+     * @param intensity a child that exceeds it is quarantined. Without one, see {@link RestartIntensity#DEFAULT}
      * @return this
      * @see ChildSpec#intensity(int, Duration)
      */
@@ -388,7 +388,7 @@ abstract class SupervisorTuning<B extends SupervisorTuning<B>> extends Superviso
     /**
      * Sets how long children of this node wait before they are restarted.
      *
-     * @param backOff by default {@link RestartBackOff#DEFAULT}
+     * @param backOff by default {@link RestartBackOff#DEFAULT}, except that an entity waits at most ten seconds
      * @return this
      */
     public B restartBackOff(RestartBackOff backOff) {

@@ -2,7 +2,6 @@ package io.github.distributedsupervisor.test;
 
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.ChildSpec;
-import io.github.distributedsupervisor.RestartIntensity;
 import io.github.distributedsupervisor.internal.calls.CallRules;
 import io.github.distributedsupervisor.internal.child.InstanceMaker;
 import io.github.distributedsupervisor.internal.child.ReflectiveChildFactory;
@@ -66,7 +65,7 @@ final class LoneChild implements InstanceMaker {
                 ChildTypes.completed(spec, times::passivateAfter, times::expireAfter),
                 spec.name().orElse("probe"),
                 new byte[0],
-                RestartIntensity.DEFAULT);
+                /* usual= */ null);
         this.life = new ProbedLife(world, ProbedLife.created(stored, null, time), any -> this, type, null);
     }
 

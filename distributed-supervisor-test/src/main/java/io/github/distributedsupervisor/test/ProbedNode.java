@@ -2,8 +2,6 @@ package io.github.distributedsupervisor.test;
 
 import io.github.distributedsupervisor.DistributedSupervisorBuilder;
 import io.github.distributedsupervisor.Quorum;
-import io.github.distributedsupervisor.RestartBackOff;
-import io.github.distributedsupervisor.RestartIntensity;
 import io.github.distributedsupervisor.internal.host.HostParts;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
@@ -36,8 +34,8 @@ final class ProbedNode implements HostParts.Node {
             /* childThreads= */ 1,
             /* virtualThreads= */ false,
             /* backupCount= */ 0,
-            RestartIntensity.DEFAULT,
-            RestartBackOff.DEFAULT,
+            /* restartIntensity= */ null,
+            /* restartBackOff= */ null,
             Set.of(),
             PlacementStrategy.partitionOwner(),
             Quorum.majority(),

@@ -129,6 +129,7 @@ public record DeclarationRules(List<Declarations> nodes, boolean complete, BiPre
                     wanted.notes().origin(),
                     SpecChanges.comparedPin(current, wanted),
                     wanted.notes().chosenShutdown(),
+                    current.notes().chosenIntensity(),
                     false,
                     current.notes().expireMillis()));
         }

@@ -37,9 +37,7 @@ public final class SpecChanges {
         if (choiceDiffers || !inMillis(current.shutdown()).equals(inMillis(wanted.shutdown()))) {
             compare(found, "shutdown", shutdownOf(current), shutdownOf(wanted));
         }
-        if (!current.intensity().equals(wanted.intensity())) {
-            compare(found, "intensity", intensityOf(current), intensityOf(wanted));
-        }
+        compare(found, "intensity", limitOf(current), limitOf(wanted));
         compare(found, "node", comparedPin(current, wanted), wanted.pin());
         compare(found, "passivateAfter", timeOf(current.passivateMillis()), timeOf(wanted.passivateMillis()));
         compare(
@@ -97,6 +95,10 @@ public final class SpecChanges {
                 : shutdown.mode().name();
     }
 
+    private static String limitOf(StoredSpec spec) {
+        return spec.hasOwnIntensity() ? intensityOf(spec) : "by default";
+    }
+
     private static String intensityOf(StoredSpec spec) {
         return spec.intensity().maxRestarts() + " in "
                 + Duration.ofMillis(spec.intensity().within().toMillis());
@@ -126,7 +128,7 @@ public final class SpecChanges {
                         intensityOf(spec),
                         spec.pin(),
                         spec.passivateMillis(),
-                        new TreeSet<>(spec.notes().expiryAmong(spec.answers())),
+                        new TreeSet<>(spec.notes().newerAmong(spec.answers())),
                         schedulesOf(spec),
                         spec.notes().origin(),
                         spec.notes().declaredPin(),

@@ -44,7 +44,7 @@ public final class ChildTypes {
 
     private final MessageCodec codec;
     private final SizeLimits limits;
-    private final RestartIntensity usual;
+    private final @Nullable RestartIntensity usual;
     private volatile Map<String, StoredSpec> declared = Map.of();
     private final Map<Class<?>, List<String>> byInterface = new ConcurrentHashMap<>();
     private final Map<String, TypeKind> kinds = new HashMap<>();
@@ -55,14 +55,14 @@ public final class ChildTypes {
 
     /**
      * @param onDemand by type, the specs of children that start with their first message
-     * @param usual the restart intensity for specs that do not set one
+     * @param usual the restart intensity for specs that do not set one; null if the application has set none
      */
     public ChildTypes(
             Map<String, ChildFactory> factories,
             Map<String, ChildSpec> onDemand,
             MessageCodec codec,
             SizeLimits limits,
-            RestartIntensity usual) {
+            @Nullable RestartIntensity usual) {
         this.factories = Map.copyOf(factories);
 
         this.codec = codec;

@@ -18,10 +18,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides when a child restarts that has crashed or stopped by itself. The delay grows with each crash. A child that
- * restarts too often goes into quarantine. The default limit does so only for a state that cannot be
- * read, because other causes, such as a provider that is down, end without an operator.
+ * exceeds a limit that the application has set goes into quarantine. Without such a limit, it does so only for a state that
+ * cannot be read, because other causes, such as a provider that is down, end without an operator.
+ *
+ * @param chosenBackOff null if the application has set none
  */
-record CrashRestarts(RestartBackOff backOff, Time time) {
+record CrashRestarts(@Nullable RestartBackOff chosenBackOff, Time time) {
 
     /** Slows a child down that sends itself a failing message in {@code onStart}. */
     private static final long SHORTEST_LIFE_MILLIS = 50;
@@ -109,13 +111,14 @@ record CrashRestarts(RestartBackOff backOff, Time time) {
     private Decision counted(
             ChildRecord record, boolean isEntity, Life life, @Nullable ChildFailure failure, long ranMillis) {
         RestartIntensity intensity = record.spec().intensity();
+        RestartBackOff backOff = chosenBackOff != null ? chosenBackOff : RestartBackOff.DEFAULT;
         int failures = RestartDelay.failuresAfter(backOff, record.history().failures(), ranMillis);
         ChildFailure ofStart = life.inStart() && failure != null ? FailedStarts.marked(failure) : null;
         RestartHistory history = record.history()
                 .restarted(failures, ofStart != null ? ofStart : failure, intensity, time.epochMillis());
         long delay = RestartDelay.millis(backOff, record.name(), failures);
         boolean unreadable = FailedStarts.isUnreadable(failure);
-        boolean endless = intensity.equals(RestartIntensity.DEFAULT) && !unreadable;
+        boolean endless = !record.spec().hasOwnIntensity() && !unreadable;
         if (endangersNodes(failure, history) || (history.exceeds(intensity) && !endless)) {
             return new Decision(history, Next.QUARANTINE, 0, Rollbacks.NONE);
         }
@@ -123,7 +126,7 @@ record CrashRestarts(RestartBackOff backOff, Time time) {
             if (history.exceeds(intensity) && record.spec().passivateMillis() > 0) {
                 return new Decision(history, Next.SLEEP, 0, Rollbacks.NONE);
             }
-            delay = backOff.equals(RestartBackOff.DEFAULT) ? Math.min(delay, LONGEST_ENTITY_DELAY_MILLIS) : delay;
+            delay = chosenBackOff == null ? Math.min(delay, LONGEST_ENTITY_DELAY_MILLIS) : delay;
         }
         return new Decision(
                 // a failed start says nothing about what the child does to a node where it starts

@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.internal.records;
 
 import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.NodePin;
+import io.github.distributedsupervisor.RestartIntensity;
 import io.github.distributedsupervisor.Shutdown;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,16 +23,23 @@ import org.jspecify.annotations.Nullable;
  * @param origin where the spec comes from
  * @param declaredPin the node in the declaration or template. The child's own pin differs after an operator's move
  * @param chosenShutdown whether the shutdown was set explicitly, although it equals the default
+ * @param chosenIntensity the same for the restart limit, which then quarantines like any other
  * @param suspended whether the child must not start, because its declaration was removed
  * @param expireMillis how long the child must be idle before it is removed; 0 for never
  */
 public record SpecNotes(
-        Origin origin, @Nullable NodePin declaredPin, boolean chosenShutdown, boolean suspended, long expireMillis) {
+        Origin origin,
+        @Nullable NodePin declaredPin,
+        boolean chosenShutdown,
+        boolean chosenIntensity,
+        boolean suspended,
+        long expireMillis) {
 
-    public static final SpecNotes NONE = new SpecNotes(Origin.UNKNOWN, null, false, false, 0);
+    public static final SpecNotes NONE = new SpecNotes(Origin.UNKNOWN, null, false, false, false, 0);
 
     private static final String MARK = ";";
     private static final String CHOSEN_SHUTDOWN = ";shutdown";
+    private static final String CHOSEN_INTENSITY = ";intensity";
     private static final String SUSPENDED = ";suspended";
     private static final String PREFERRED = ";preferred=";
     private static final String REQUIRED = ";required=";
@@ -52,13 +60,15 @@ public record SpecNotes(
         }
     }
 
-    static SpecNotes of(ChildSpec spec) {
+    /** @param intensity null if the application has set no restart limit */
+    static SpecNotes of(ChildSpec spec, @Nullable RestartIntensity intensity) {
         return WireValues.shared(
                 NONE,
                 new SpecNotes(
                         Origin.UNKNOWN,
                         null,
                         spec.hasOwnShutdown() && isDefault(spec.shutdown()),
+                        RestartIntensity.DEFAULT.equals(intensity),
                         false,
                         spec.expireAfter().map(Duration::toMillis).orElse(0L)));
     }
@@ -71,7 +81,7 @@ public record SpecNotes(
         if (equals(NONE)) {
             return answers;
         }
-        List<String> texts = new ArrayList<>(expiryAmong(answers));
+        List<String> texts = new ArrayList<>(newerAmong(answers));
         if (origin != Origin.UNKNOWN) {
             texts.add(MARK + origin.name());
         }
@@ -87,13 +97,18 @@ public record SpecNotes(
         return texts;
     }
 
-    /** The answers as version 0.2 sees them, which knows all notes but the expiry. */
-    public Set<String> expiryAmong(Set<String> answers) {
-        if (expireMillis == 0) {
+    /** The answers with the notes that came after the first ones. A release that lacks a note takes it for an answer. */
+    public Set<String> newerAmong(Set<String> answers) {
+        if (expireMillis == 0 && !chosenIntensity) {
             return answers;
         }
         Set<String> texts = new TreeSet<>(answers);
-        texts.add(EXPIRES + expireMillis);
+        if (expireMillis != 0) {
+            texts.add(EXPIRES + expireMillis);
+        }
+        if (chosenIntensity) {
+            texts.add(CHOSEN_INTENSITY);
+        }
         return texts;
     }
 
@@ -120,8 +135,13 @@ public record SpecNotes(
                 answers.remove(text);
             }
         }
-        SpecNotes notes =
-                new SpecNotes(origin, pin, answers.remove(CHOSEN_SHUTDOWN), answers.remove(SUSPENDED), expireMillis);
+        SpecNotes notes = new SpecNotes(
+                origin,
+                pin,
+                answers.remove(CHOSEN_SHUTDOWN),
+                answers.remove(CHOSEN_INTENSITY),
+                answers.remove(SUSPENDED),
+                expireMillis);
         return read.with(Set.copyOf(answers), WireValues.shared(NONE, notes));
     }
 }

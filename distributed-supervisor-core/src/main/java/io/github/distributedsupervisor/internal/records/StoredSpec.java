@@ -141,22 +141,23 @@ public record StoredSpec(
             @Nullable String failure) {}
 
     /**
-     * @param usual the restart intensity for a spec that has none
+     * @param usual the restart intensity for a spec that has none; null if the application has set none
      */
-    public static StoredSpec of(ChildSpec spec, String name, byte[] arguments, RestartIntensity usual) {
+    public static StoredSpec of(ChildSpec spec, String name, byte[] arguments, @Nullable RestartIntensity usual) {
+        RestartIntensity chosen = spec.intensity().orElse(usual);
         return new StoredSpec(
                 spec.type(),
                 name,
                 arguments,
                 spec.restart(),
                 spec.shutdown(),
-                spec.intensity().orElse(usual),
+                chosen != null ? chosen : RestartIntensity.DEFAULT,
                 spec.pin().orElse(null),
                 sleepMillisOf(spec),
                 spec.answers(),
                 runsOf(spec.schedules()),
                 false,
-                SpecNotes.of(spec));
+                SpecNotes.of(spec, chosen));
     }
 
     /** Only a sleeping child expires, and each move begins the idle time of an awake one anew. So it sleeps soon. */
@@ -221,13 +222,23 @@ public record StoredSpec(
     /** A copy of a new spec that says where it comes from. */
     public StoredSpec from(SpecNotes.Origin origin) {
         return with(new SpecNotes(
-                origin, origin.isDeployed() ? pin : null, notes.chosenShutdown(), false, notes.expireMillis()));
+                origin,
+                origin.isDeployed() ? pin : null,
+                notes.chosenShutdown(),
+                notes.chosenIntensity(),
+                false,
+                notes.expireMillis()));
     }
 
     /** A copy whose child must not start, or may start again. */
     public StoredSpec suspended(boolean suspended) {
         return with(new SpecNotes(
-                notes.origin(), notes.declaredPin(), notes.chosenShutdown(), suspended, notes.expireMillis()));
+                notes.origin(),
+                notes.declaredPin(),
+                notes.chosenShutdown(),
+                notes.chosenIntensity(),
+                suspended,
+                notes.expireMillis()));
     }
 
     public StoredSpec with(SpecNotes newNotes) {
@@ -270,6 +281,11 @@ public record StoredSpec(
     /** Whether the application has said how long the stop of this child may take. */
     public boolean hasOwnShutdown() {
         return notes.chosenShutdown() || !SpecNotes.isDefault(shutdown);
+    }
+
+    /** Whether the application has limited the restarts of this child. */
+    public boolean hasOwnIntensity() {
+        return notes.chosenIntensity() || !intensity.equals(RestartIntensity.DEFAULT);
     }
 
     /** A copy with other planned runs. */

@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
  * The settings of a supervisor. The builder has checked them.
  *
  * @param lockDirectory null for the default
+ * @param restartIntensity null if the application has set none, which differs from setting the default values
+ * @param restartBackOff the same
  * @param failoverSlice how many records a node reads or claims at a time after the loss of another node
  * @param directNodes up to this number of members, each node asks all others for its lease
  */
@@ -32,8 +34,8 @@ public record Settings(
         int childThreads,
         boolean virtualThreads,
         int backupCount,
-        RestartIntensity restartIntensity,
-        RestartBackOff restartBackOff,
+        @Nullable RestartIntensity restartIntensity,
+        @Nullable RestartBackOff restartBackOff,
         Set<String> nodes,
         PlacementStrategy placement,
         Quorum quorum,

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.NodePin;
 import io.github.distributedsupervisor.Restart;
-import io.github.distributedsupervisor.RestartIntensity;
 import io.github.distributedsupervisor.Schedule;
 import io.github.distributedsupervisor.Shutdown;
 import io.github.distributedsupervisor.internal.decisions.DeclarationRules.Verdict;
@@ -35,6 +34,7 @@ class DeclarationRulesTest {
             PLAIN.shutdown(Shutdown.infinity()),
             PLAIN.shutdown(Shutdown.timeout(Shutdown.DEFAULT_TIMEOUT)),
             PLAIN.intensity(1, Duration.ofSeconds(1)),
+            PLAIN.intensity(10, Duration.ofMinutes(10)),
             PLAIN.preferredNode("a=b"),
             PLAIN.requiredNode("a=b"),
             PLAIN.passivateAfter(Duration.ofSeconds(1)),
@@ -42,7 +42,7 @@ class DeclarationRulesTest {
             PLAIN.schedule("daily", Schedule.every(Duration.ofDays(1))));
 
     private static StoredSpec stored(ChildSpec spec, Origin origin) {
-        return StoredSpec.of(spec, "room:1", new byte[spec.arguments().size()], RestartIntensity.DEFAULT)
+        return StoredSpec.of(spec, "room:1", new byte[spec.arguments().size()], null)
                 .from(origin);
     }
 
@@ -55,6 +55,33 @@ class DeclarationRulesTest {
 
     private static Verdict verdict(StoredSpec current, Declarations... nodes) {
         return new DeclarationRules(List.of(nodes), true, Arrays::equals).about(current);
+    }
+
+    /** Release 0.6.0 does not know the note, so it keeps it among the answers, and must find the same fingerprint. */
+    @Test
+    void aChosenLimitWithTheDefaultValuesSurvivesAVisitToTheLastRelease() throws IOException {
+        StoredSpec chosen = stored(PLAIN.intensity(10, Duration.ofMinutes(10)), Origin.DECLARATION);
+        StoredSpec plain = stored(PLAIN, Origin.DECLARATION);
+        StoredSpec there = new StoredSpec(
+                plain.type(),
+                plain.name(),
+                plain.arguments(),
+                plain.restart(),
+                plain.shutdown(),
+                plain.intensity(),
+                null,
+                0,
+                Set.of(";intensity"),
+                List.of(),
+                false,
+                plain.notes());
+
+        assertThat(SpecChanges.fingerprint(there)).isEqualTo(SpecChanges.fingerprint(chosen));
+        assertThat(written(there).hasOwnIntensity()).isTrue();
+        assertThat(written(there).answers()).isEmpty();
+        assertThat(written(plain).hasOwnIntensity()).isFalse();
+        assertThat(SpecChanges.differences(plain, chosen))
+                .containsExactly("it has intensity by default instead of 10 in PT10M");
     }
 
     private static StoredSpec written(StoredSpec spec) throws IOException {

@@ -6,12 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.distributedsupervisor.ChildFailure;
 import io.github.distributedsupervisor.Restart;
 import io.github.distributedsupervisor.RestartBackOff;
+import io.github.distributedsupervisor.RestartIntensity;
 import io.github.distributedsupervisor.Shutdown;
 import io.github.distributedsupervisor.internal.child.InstanceEnd;
 import io.github.distributedsupervisor.internal.host.CrashRestarts.Life;
 import io.github.distributedsupervisor.internal.host.CrashRestarts.Rollbacks;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.PoisonSuspicion;
+import io.github.distributedsupervisor.internal.records.RestartHistory;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.support.Time;
 import java.time.Duration;
@@ -21,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What a restart does to the suspicion that a child has killed its last node. */
+/** What a restart does to the suspicion that a child has killed its last node, and how long it is delayed. */
 class CrashRestartsTest {
 
     private static final ChildFailure FAILURE = new ChildFailure(Instant.EPOCH, 1, "a.B", "failed", "at a.B.c");
@@ -47,6 +49,25 @@ class CrashRestartsTest {
 
         assertThat(suspicion.deaths()).isOne();
         assertThat(suspicion.trusted()).isFalse();
+    }
+
+    @Test
+    void aChosenBackOffWithTheDefaultValuesAppliesToAnEntity() {
+        assertThat(delayOfEighthRestart(null)).isEqualTo(10_000);
+        assertThat(delayOfEighthRestart(RestartBackOff.DEFAULT)).isEqualTo(64_000);
+    }
+
+    private static long delayOfEighthRestart(RestartBackOff chosen) {
+        RestartHistory history = RestartHistory.NONE.restarted(7, FAILURE, RestartIntensity.DEFAULT, 1);
+        return new CrashRestarts(chosen, Time.SYSTEM)
+                .decide(
+                        SUSPECT.quarantined(history, 5),
+                        true,
+                        new Life(false, 1, 1),
+                        InstanceEnd.CRASH,
+                        FAILURE,
+                        Rollbacks.NONE)
+                .delayMillis();
     }
 
     private static PoisonSuspicion after(Life life, InstanceEnd end) {
