@@ -110,10 +110,8 @@ public interface ChildContext {
      * @return cancels the subscription
      * @throws IllegalStateException when this is not called on the child's own thread
      */
-    default <T> Consumption consume(
-            Flow.Publisher<T> source, Consumer<? super T> onNext, Consumer<Throwable> onError, Runnable onComplete) {
-        throw new UnsupportedOperationException(getClass().getName() + " cannot consume a publisher");
-    }
+    <T> Consumption consume(
+            Flow.Publisher<T> source, Consumer<? super T> onNext, Consumer<Throwable> onError, Runnable onComplete);
 
     /**
      * Hands the result of a future to this child as if it were a message. The future keeps the child awake, and is
@@ -126,10 +124,7 @@ public interface ChildContext {
      * @return cancels the future
      * @throws IllegalStateException when this is not called on the child's own thread
      */
-    default <T> Consumption consume(
-            CompletionStage<T> source, Consumer<? super T> onResult, Consumer<Throwable> onError) {
-        throw new UnsupportedOperationException(getClass().getName() + " cannot consume a future");
-    }
+    <T> Consumption consume(CompletionStage<T> source, Consumer<? super T> onResult, Consumer<Throwable> onError);
 
     /**
      * Runs {@link Child#onSchedule} once, after some time. Unlike a {@linkplain #schedule timer}, a reminder belongs to
@@ -203,9 +198,7 @@ public interface ChildContext {
      * @return a UUID
      * @throws IllegalStateException when the child is not handling such a message
      */
-    default String messageId() {
-        throw new IllegalStateException("child '" + name() + "' is not handling a durable message");
-    }
+    String messageId();
 
     /**
      * Stops this child normally after the current message. A {@linkplain Restart#PERMANENT permanent} child is then
@@ -219,9 +212,7 @@ public interface ChildContext {
      * that wait behind it go to a new child if the type starts on demand. A crash in the same message cancels the request.
      * It has no effect while the child is already being stopped, as in {@link Child#onStop}.
      */
-    default void terminate() {
-        throw new UnsupportedOperationException(getClass().getName() + " cannot terminate its child");
-    }
+    void terminate();
 
     /**
      * Stops this child after the current message. This counts as a crash.

@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor;
 
-import io.github.distributedsupervisor.spi.LaterAnswer;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -33,9 +32,7 @@ public interface ChildRef {
      *
      * @return a changed copy, equal to this reference
      */
-    default ChildRef existing() {
-        throw new UnsupportedOperationException(getClass().getName() + " cannot be limited to existing children");
-    }
+    ChildRef existing();
 
     /**
      * Lets callers use the child through an interface that its class implements. Each method call is sent to the child
@@ -46,7 +43,7 @@ public interface ChildRef {
      *   <li>A method that returns a {@link CompletableFuture} or {@link java.util.concurrent.CompletionStage} does not
      *       wait. The future completes like that of {@link #callAsync}.
      *   <li>With the Spring Boot starter and Reactor, a method may return a {@code Mono}. Each subscription sends one
-     *       message; without a subscription the child is not called. Other types need a {@link LaterAnswer}.
+     *       message; without a subscription the child is not called.
      *   <li>A {@code void} method with {@link Cast} does not wait and gets no answer.
      *   <li>A default method is sent like the others: the child's version of it is executed, not the caller's.
      *   <li>{@code equals}, {@code hashCode} and {@code toString} use this reference and send no message.

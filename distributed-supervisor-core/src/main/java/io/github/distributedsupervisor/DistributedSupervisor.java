@@ -207,9 +207,7 @@ public interface DistributedSupervisor extends AutoCloseable {
      * @throws ChildUnavailableException when this was not done in time; it may still happen
      * @throws IllegalArgumentException when the spec has no name, or contradicts a declaration that is applied
      */
-    default ChildRef update(ChildSpec spec) {
-        throw new UnsupportedOperationException(getClass().getName() + " cannot update children");
-    }
+    ChildRef update(ChildSpec spec);
 
     /**
      * Lets a quarantined child start again, and resets its count of restarts. Does not wait for the start. Call this
@@ -350,18 +348,14 @@ public interface DistributedSupervisor extends AutoCloseable {
      * @throws IllegalArgumentException if no type has the interface, or several have
      * @since 0.5.0
      */
-    default <T> T entity(Class<T> api, String id) {
-        throw new UnsupportedOperationException(getClass().getName() + " cannot find a type by its interface");
-    }
+    <T> T entity(Class<T> api, String id);
 
     /**
      * Sends messages that commit with a transaction, and take effect once.
      *
      * @return the sender
      */
-    default DurableMessages messages() {
-        throw new UnsupportedOperationException("this supervisor has no durable messages");
-    }
+    DurableMessages messages();
 
     /**
      * Like {@link #entity(String, String, Class)}, but calls only an {@linkplain ChildRef#existing existing} child.
@@ -386,9 +380,7 @@ public interface DistributedSupervisor extends AutoCloseable {
      * @throws IllegalArgumentException if no type has the interface, or several have
      * @since 0.5.0
      */
-    default <T> T existingEntity(Class<T> api, String id) {
-        throw new UnsupportedOperationException(getClass().getName() + " cannot find a type by its interface");
-    }
+    <T> T existingEntity(Class<T> api, String id);
 
     /**
      * Looks up a child.

@@ -108,9 +108,7 @@ public interface DurableMessages {
      * @param <T> the interface
      * @return the proxy
      */
-    default <T> T toExisting(String type, String id, Class<T> api) {
-        throw new UnsupportedOperationException(getClass().getName() + " does not implement toExisting");
-    }
+    <T> T toExisting(String type, String id, Class<T> api);
 
     /**
      * Like {@link #to(String, String, Class)}, for the one type of this node whose class has the interface.
@@ -122,9 +120,7 @@ public interface DurableMessages {
      * @throws IllegalArgumentException if no type has the interface, or several have
      * @since 0.5.0
      */
-    default <T> T to(Class<T> api, String id) {
-        throw new UnsupportedOperationException(getClass().getName() + " cannot find a type by its interface");
-    }
+    <T> T to(Class<T> api, String id);
 
     /**
      * Like {@link #toExisting(String, String, Class)}, for the one type of this node whose class has the interface.
@@ -136,9 +132,7 @@ public interface DurableMessages {
      * @throws IllegalArgumentException if no type has the interface, or several have
      * @since 0.5.0
      */
-    default <T> T toExisting(Class<T> api, String id) {
-        throw new UnsupportedOperationException(getClass().getName() + " cannot find a type by its interface");
-    }
+    <T> T toExisting(Class<T> api, String id);
 
     /**
      * Lets messages wait. They arrive up to a sweep late, and in no order with other messages. A failing message that was

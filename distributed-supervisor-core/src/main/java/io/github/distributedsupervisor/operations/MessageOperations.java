@@ -8,26 +8,19 @@ import org.jspecify.annotations.Nullable;
 /** Shows and repairs the durable messages of a supervisor. The methods ask the database, except where noted. */
 public interface MessageOperations {
 
-    /** For a supervisor without durable messages. */
-    MessageOperations NONE = new MessageOperations() {};
-
     /**
      * Counts the messages. This reads all of them.
      *
      * @return the numbers
      */
-    default MessageBacklog backlog() {
-        return MessageBacklog.NONE;
-    }
+    MessageBacklog backlog();
 
     /**
      * The numbers as this node has counted them last, usually within a sweep. Does not ask the database.
      *
      * @return the numbers
      */
-    default MessageBacklog recentBacklog() {
-        return MessageBacklog.NONE;
-    }
+    MessageBacklog recentBacklog();
 
     /**
      * Returns the {@link #recentBacklog} of each type. Does not ask the database.
@@ -35,9 +28,7 @@ public interface MessageOperations {
      * @return the numbers for the types that have messages or can receive on this node
      * @since 0.6.0
      */
-    default Map<String, MessageBacklog> recentBacklogByType() {
-        return Map.of();
-    }
+    Map<String, MessageBacklog> recentBacklogByType();
 
     /**
      * Lists the messages whose last attempt has failed. Dead letters come first, then those that are repeated.
@@ -45,9 +36,7 @@ public interface MessageOperations {
      * @param limit from 1 to 1,000
      * @return the oldest of each status first
      */
-    default List<FailedMessage> failed(int limit) {
-        return List.of();
-    }
+    List<FailedMessage> failed(int limit);
 
     /**
      * Lists the failed messages page by page.
@@ -57,9 +46,7 @@ public interface MessageOperations {
      * @param limit from 1 to 1,000
      * @return the page
      */
-    default FailedPage failed(@Nullable String type, @Nullable String cursor, int limit) {
-        return new FailedPage(List.of(), null);
-    }
+    FailedPage failed(@Nullable String type, @Nullable String cursor, int limit);
 
     /**
      * Tells when failed messages will be tried again.
@@ -68,9 +55,7 @@ public interface MessageOperations {
      * @return the earliest times, which may have passed, by the ids of those messages that will be retried
      * @since 0.6.0
      */
-    default Map<Long, Instant> nextAttempts(FailedPage page) {
-        return Map.of();
-    }
+    Map<Long, Instant> nextAttempts(FailedPage page);
 
     /**
      * Counts the failed messages that will be retried. A backlog counts them as due.
@@ -78,18 +63,14 @@ public interface MessageOperations {
      * @return the numbers for the types that have some
      * @since 0.6.0
      */
-    default Map<String, Long> retryingByType() {
-        return Map.of();
-    }
+    Map<String, Long> retryingByType();
 
     /**
      * Counts the messages of each type. This reads all of them.
      *
      * @return the types that have messages, are paused, or can receive on this node, by name
      */
-    default List<TypeBacklog> backlogByType() {
-        return List.of();
-    }
+    List<TypeBacklog> backlogByType();
 
     /**
      * Stops the delivery to a type on all nodes, also after restarts. Its messages can still be sent, and calls go on. A receiver
@@ -98,9 +79,7 @@ public interface MessageOperations {
      * @param type the type of the receivers
      * @throws IllegalArgumentException if no node and no message has this type
      */
-    default void pause(String type) {
-        throw new IllegalArgumentException("this supervisor has no durable messages");
-    }
+    void pause(String type);
 
     /**
      * Ends a {@link #pause}. Does nothing for a type that is not paused.
@@ -108,9 +87,7 @@ public interface MessageOperations {
      * @param type the type of the receivers
      * @throws IllegalArgumentException if no node and no message has this type
      */
-    default void resume(String type) {
-        throw new IllegalArgumentException("this supervisor has no durable messages");
-    }
+    void resume(String type);
 
     /**
      * {@linkplain #repeat Retries} all failed messages of a type, in batches that commit one by one.
@@ -118,9 +95,7 @@ public interface MessageOperations {
      * @param type the type of the receivers
      * @return their number
      */
-    default long repeatAll(String type) {
-        return 0;
-    }
+    long repeatAll(String type);
 
     /**
      * {@linkplain #discard Deletes} all failed messages of a type, also those that are still being retried, in batches that commit one by one.
@@ -128,9 +103,7 @@ public interface MessageOperations {
      * @param type the type of the receivers
      * @return their number
      */
-    default long discardAll(String type) {
-        return 0;
-    }
+    long discardAll(String type);
 
     /**
      * Gives a failed message all its attempts again, beginning now.
@@ -138,9 +111,7 @@ public interface MessageOperations {
      * @param id the id of a {@link FailedMessage}
      * @return false when there is no such message
      */
-    default boolean repeat(long id) {
-        return false;
-    }
+    boolean repeat(long id);
 
     /**
      * Deletes a failed message, so that the later ones of its receiver go on.
@@ -148,7 +119,5 @@ public interface MessageOperations {
      * @param id the id of a {@link FailedMessage}
      * @return false when there is no such message
      */
-    default boolean discard(long id) {
-        return false;
-    }
+    boolean discard(long id);
 }

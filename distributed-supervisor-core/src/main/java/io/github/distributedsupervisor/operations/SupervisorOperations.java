@@ -252,18 +252,14 @@ public interface SupervisorOperations {
      *
      * @return the number of records
      */
-    default int unconvertedRecords() {
-        return 0;
-    }
+    int unconvertedRecords();
 
     /**
      * Tells whether this node is active or a standby, without asking other nodes or the database.
      *
      * @return empty unless the database decides which nodes run children
      */
-    default Optional<NodeRole> role() {
-        return Optional.empty();
-    }
+    Optional<NodeRole> role();
 
     /**
      * Says which children the application on this node declares, so that existing children can be compared with them.
@@ -273,7 +269,7 @@ public interface SupervisorOperations {
      * @throws IllegalStateException after {@link DistributedSupervisor#join}, because until then the node would count
      *     as one that declares nothing
      */
-    default void declare(Collection<ChildSpec> specs) {}
+    void declare(Collection<ChildSpec> specs);
 
     /**
      * Lists the children that differ from their declaration or template, or are no longer declared. Nodes that do not
@@ -281,9 +277,7 @@ public interface SupervisorOperations {
      *
      * @return the first 200 by name
      */
-    default List<SpecDifference> differences() {
-        return List.of();
-    }
+    List<SpecDifference> differences();
 
     /**
      * Lists the children and durable listeners that have been in the same method for more than 30 seconds. Nodes that
@@ -292,9 +286,7 @@ public interface SupervisorOperations {
      * @return up to 100 of each node, the longest first
      * @since 0.6.0
      */
-    default List<StuckChild> stuckChildren() {
-        return List.of();
-    }
+    List<StuckChild> stuckChildren();
 
     /**
      * {@linkplain DistributedSupervisor#update Updates} a child to its declaration on this node, or else to the template
@@ -304,36 +296,28 @@ public interface SupervisorOperations {
      * @return false when there is no such child
      * @throws NodeUnavailableException when this node has neither for that child
      */
-    default boolean applyDeclaration(String name) {
-        return false;
-    }
+    boolean applyDeclaration(String name);
 
     /**
      * Counts the streams of this node, without asking other nodes.
      *
      * @return the current numbers
      */
-    default OpenStreams localStreams() {
-        return OpenStreams.NONE;
-    }
+    OpenStreams localStreams();
 
     /**
      * Counts the streams of each node. Nodes that do not answer in time or know no streams are left out.
      *
      * @return the current numbers by the ids of the nodes
      */
-    default Map<String, OpenStreams> streams() {
-        return Map.of();
-    }
+    Map<String, OpenStreams> streams();
 
     /**
      * The backlog and the failures of durable messages.
      *
      * @return the operations on them
      */
-    default MessageOperations messages() {
-        return MessageOperations.NONE;
-    }
+    MessageOperations messages();
 
     /**
      * Reads the state that a child has saved last, also while it sleeps or is in quarantine. This does not wake the child,
@@ -343,9 +327,7 @@ public interface SupervisorOperations {
      * @return empty when there is no such child
      * @throws ChildUnavailableException when the database or the cluster does not answer
      */
-    default Optional<SavedState> state(String name) {
-        throw new UnsupportedOperationException("this implementation cannot read states");
-    }
+    Optional<SavedState> state(String name);
 
     /**
      * Replaces the state of a quarantined child. The child keeps its receipts and reminders, and stays in quarantine
@@ -362,9 +344,7 @@ public interface SupervisorOperations {
      * @throws StateNotReplacedException when the child is not in quarantine, has changed, or cannot take this state
      * @throws ChildUnavailableException when this was not done in time; it may still happen
      */
-    default void replaceState(String name, String version, Object state) {
-        throw new UnsupportedOperationException("this implementation cannot replace states");
-    }
+    void replaceState(String name, String version, Object state);
 
     /**
      * Terminates a child and erases its state, arguments, receipts, durable messages and history. This also works when
@@ -377,7 +357,5 @@ public interface SupervisorOperations {
      * @throws ChildUnavailableException when this was not finished in time; call it again
      * @throws SupervisorException when the child is unreadable and the records are in memory
      */
-    default boolean purge(String name) {
-        throw new UnsupportedOperationException("this implementation cannot purge children");
-    }
+    boolean purge(String name);
 }

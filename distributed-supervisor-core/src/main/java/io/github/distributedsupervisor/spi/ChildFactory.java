@@ -6,7 +6,6 @@ import io.github.distributedsupervisor.SupervisedChild;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Creates the children of one type. Must be thread-safe, because several children can start at the same time. */
@@ -51,24 +50,6 @@ public interface ChildFactory {
     }
 
     /**
-     * Called on the thread of a child right before {@link Child#onStart}. An exception counts as a failed start.
-     *
-     * @param child a child that this factory created
-     * @param mailbox lets the factory run tasks in turn with the child's messages, until {@link #destroy}
-     */
-    default void attach(Child child, ChildMailbox mailbox) {}
-
-    /**
-     * Called right before {@link #attach}. A factory whose children have transactional methods calls {@code begin} each
-     * time that such a method is about to run in a transaction that may write. That
-     * captures the state of a child that is not durable, so that it can be taken back.
-     *
-     * @param child a child that this factory created
-     * @param begin takes the child itself, not a proxy of it. Has no effect on another thread than that of the child
-     */
-    default void reportTransactions(Child child, Function<Child, ChildTransaction> begin) {}
-
-    /**
      * Called on the thread of a child right after {@link Child#onStart}. An exception counts as a failed start.
      *
      * @param child a child that this factory created
@@ -103,18 +84,6 @@ public interface ChildFactory {
      * @return false by default
      */
     default boolean isRefusal(Child child, Throwable failure) {
-        return false;
-    }
-
-    /**
-     * Whether an exception that has ended a method of a child came from the failed commit of a transaction, such as that
-     * of a bean that the method has called. Called on the thread of the child.
-     *
-     * @param failure what the child has thrown
-     * @return false by default
-     * @see #reportTransactions
-     */
-    default boolean isFailedCommit(Throwable failure) {
         return false;
     }
 

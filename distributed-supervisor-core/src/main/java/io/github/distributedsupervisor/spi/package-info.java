@@ -1,4 +1,4 @@
-/** Interfaces that an application can implement: factory, store, codec, placement, observer. */
+/** Interfaces that an application can implement: factory, codec, placement, observer. */
 @NullMarked
 package io.github.distributedsupervisor.spi;
 

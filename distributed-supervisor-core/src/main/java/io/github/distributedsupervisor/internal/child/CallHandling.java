@@ -15,7 +15,6 @@ import io.github.distributedsupervisor.internal.protocol.Payload;
 import io.github.distributedsupervisor.internal.protocol.Reply;
 import io.github.distributedsupervisor.internal.support.FailureText;
 import io.github.distributedsupervisor.internal.support.LogText;
-import io.github.distributedsupervisor.spi.ChildMailbox;
 import io.github.distributedsupervisor.spi.MessageObserver;
 import java.lang.reflect.Method;
 import java.util.List;

@@ -16,7 +16,6 @@ import io.github.distributedsupervisor.internal.support.CurrentChild;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.transactions.NotCommittedException;
 import io.github.distributedsupervisor.internal.transactions.StoredMessage;
-import io.github.distributedsupervisor.spi.ChildFactory;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -183,8 +182,7 @@ final class ChildInstance {
             queue.attach(parts.services(), parts.owner().owner(), parts.thread().executor());
         }
         once.begin(child.classOf(child.get()));
-        ChildFactory factory = child.maker.factory();
-        if (factory != null) {
+        if (child.maker.factory() instanceof HookedFactory factory) {
             factory.reportTransactions(child.get(), commits::begin);
             factory.attach(child.get(), new TaskMailbox(child.name, parts.mailbox(), parts.services()));
         }

@@ -2,7 +2,6 @@ package io.github.distributedsupervisor.internal.child;
 
 import io.github.distributedsupervisor.internal.protocol.Envelope;
 import io.github.distributedsupervisor.internal.protocol.Reply;
-import io.github.distributedsupervisor.spi.ChildMailbox;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;

@@ -5,8 +5,6 @@ import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.internal.state.ChildChange;
 import io.github.distributedsupervisor.internal.support.FailureText;
 import io.github.distributedsupervisor.internal.support.LogText;
-import io.github.distributedsupervisor.spi.ChildFactory;
-import io.github.distributedsupervisor.spi.ChildTransaction;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
@@ -140,9 +138,10 @@ final class FailedCommits {
     }
 
     boolean isFailedCommit(Throwable failure) {
-        ChildFactory factory = child.maker.factory();
         return failure.equals(lastFailed)
-                || (factory != null && !child.isTransactional() && factory.isFailedCommit(failure));
+                || (child.maker.factory() instanceof HookedFactory factory
+                        && !child.isTransactional()
+                        && factory.isFailedCommit(failure));
     }
 
     /** The state from before a failed commit, for the next instance. */

@@ -89,7 +89,10 @@ final class ProcessContext implements ChildContext, JobContext {
     @Override
     public String messageId() {
         requireOwnThread("messageId");
-        return received == null ? ChildContext.super.messageId() : received.key();
+        if (received == null) {
+            throw new IllegalStateException("child '" + name() + "' is not handling a durable message");
+        }
+        return received.key();
     }
 
     @Override

@@ -15,6 +15,7 @@ import io.github.distributedsupervisor.internal.history.FlightRecorder;
 import io.github.distributedsupervisor.internal.host.ChildDescriptions;
 import io.github.distributedsupervisor.internal.outbox.DefaultMessages;
 import io.github.distributedsupervisor.internal.outbox.MessageSender;
+import io.github.distributedsupervisor.internal.outbox.NoMessages;
 import io.github.distributedsupervisor.internal.protocol.NodeReply;
 import io.github.distributedsupervisor.internal.protocol.NodeRequest;
 import io.github.distributedsupervisor.internal.protocol.NodeRequest.ChildRequest;
@@ -108,7 +109,7 @@ final class DefaultOperations implements SupervisorOperations {
     @Override
     public MessageOperations messages() {
         MessageSender.Parts messages = parts.messages();
-        return messages == null ? MessageOperations.NONE : new DefaultMessages(messages);
+        return messages == null ? NoMessages.INSTANCE : new DefaultMessages(messages);
     }
 
     // ---- questions

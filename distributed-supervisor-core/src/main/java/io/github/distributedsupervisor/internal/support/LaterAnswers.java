@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.internal.support;
 
-import io.github.distributedsupervisor.spi.LaterAnswer;
 import java.util.List;
 import java.util.ServiceLoader;
 import org.jspecify.annotations.Nullable;

@@ -10,7 +10,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The answers of {@link SupervisorEndpoint} about past events, and about what would happen if a node were lost. */
-public final class HistoryViews {
+final class HistoryViews {
 
     private HistoryViews() {}
 

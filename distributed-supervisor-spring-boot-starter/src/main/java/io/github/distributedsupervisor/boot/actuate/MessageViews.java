@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.boot.actuate;
 
 import io.github.distributedsupervisor.DistributedSupervisor;
+import io.github.distributedsupervisor.internal.outbox.NoMessages;
 import io.github.distributedsupervisor.operations.FailedMessage;
 import io.github.distributedsupervisor.operations.FailedPage;
 import io.github.distributedsupervisor.operations.MessageBacklog;
@@ -75,7 +76,7 @@ final class MessageViews {
 
     /** Also for a mock in the tests of an application. */
     static MessageOperations operationsOf(DistributedSupervisor supervisor) {
-        return Objects.requireNonNullElse(supervisor.operations().messages(), MessageOperations.NONE);
+        return Objects.requireNonNullElse(supervisor.operations().messages(), NoMessages.INSTANCE);
     }
 
     /** The type and the cursor select the failed messages. */

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 
 /** The answers of {@link SupervisorEndpoint}. */
-public final class SupervisorViews {
+final class SupervisorViews {
 
     private static final int CONFLICT = 409;
     private static final int FORBIDDEN = 403;

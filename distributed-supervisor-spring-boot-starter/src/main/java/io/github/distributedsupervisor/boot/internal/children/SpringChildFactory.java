@@ -4,11 +4,11 @@ import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.boot.internal.listeners.BrokerListener;
 import io.github.distributedsupervisor.boot.internal.settings.Placeholders;
+import io.github.distributedsupervisor.internal.child.ChildMailbox;
+import io.github.distributedsupervisor.internal.child.ChildTransaction;
+import io.github.distributedsupervisor.internal.child.HookedFactory;
 import io.github.distributedsupervisor.internal.transactions.ChildClass;
 import io.github.distributedsupervisor.internal.transactions.SupervisorOfChild;
-import io.github.distributedsupervisor.spi.ChildFactory;
-import io.github.distributedsupervisor.spi.ChildMailbox;
-import io.github.distributedsupervisor.spi.ChildTransaction;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -36,7 +36,7 @@ import org.springframework.util.function.SingletonSupplier;
  * arguments of the child and beans. Then fields and setters are injected and the initialization callbacks run, as for
  * any other prototype.
  */
-public final class SpringChildFactory implements ChildFactory {
+public final class SpringChildFactory implements HookedFactory {
 
     private static final ThreadLocal<String> CREATING = new ThreadLocal<>();
 

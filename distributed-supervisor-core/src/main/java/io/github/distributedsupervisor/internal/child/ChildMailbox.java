@@ -1,4 +1,4 @@
-package io.github.distributedsupervisor.spi;
+package io.github.distributedsupervisor.internal.child;
 
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.exception.ChildUnavailableException;
@@ -9,7 +9,7 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets a {@link ChildFactory} run code on the thread of one of its children, in turn with the child's messages.
+ * Lets a {@link HookedFactory} run code on the thread of one of its children, in turn with the child's messages.
  * The instances of a child that follow each other after crashes get equal objects. Thread-safe.
  */
 public interface ChildMailbox {
@@ -45,12 +45,9 @@ public interface ChildMailbox {
      * @param <T> the class of the object
      * @param key names the object
      * @param first is kept if the key has no object yet
-     * @return the kept object; by default {@code first}
-     * @since 0.5.0
+     * @return the kept object
      */
-    default <T> T keptAcrossRollbacks(Object key, T first) {
-        return first;
-    }
+    <T> T keptAcrossRollbacks(Object key, T first);
 
     /** Code that runs like a message. */
     @FunctionalInterface

@@ -1,4 +1,4 @@
-package io.github.distributedsupervisor.boot;
+package io.github.distributedsupervisor.boot.internal;
 
 import io.github.distributedsupervisor.spi.CronSyntax;
 import java.time.ZonedDateTime;

@@ -1,4 +1,4 @@
-package io.github.distributedsupervisor.spi;
+package io.github.distributedsupervisor.internal.support;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -9,8 +9,7 @@ import org.jspecify.annotations.Nullable;
  * Supports a return type for answers that come later, in addition to {@link CompletableFuture}. Methods in the
  * interface of a child can then return it. Must be thread-safe.
  *
- * <p>The Spring Boot starter contains an implementation for the {@code Mono} of Reactor. To add a type, register an
- * implementation in {@code META-INF/services/io.github.distributedsupervisor.spi.LaterAnswer} on all nodes.
+ * <p>The Spring Boot starter contains an implementation for the {@code Mono} of Reactor. It is found by {@link java.util.ServiceLoader}.
  */
 public interface LaterAnswer {
 

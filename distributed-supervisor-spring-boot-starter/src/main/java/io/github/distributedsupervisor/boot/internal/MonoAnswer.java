@@ -1,7 +1,6 @@
-package io.github.distributedsupervisor.boot;
+package io.github.distributedsupervisor.boot.internal;
 
-import io.github.distributedsupervisor.boot.internal.ReactorUser;
-import io.github.distributedsupervisor.spi.LaterAnswer;
+import io.github.distributedsupervisor.internal.support.LaterAnswer;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;

@@ -1,10 +1,10 @@
-package io.github.distributedsupervisor.spi;
+package io.github.distributedsupervisor.internal.child;
 
 /**
- * The transaction around one call of a child's method. A {@link ChildFactory} reports here when its end has failed, so
+ * The transaction around one call of a child's method. A {@link HookedFactory} reports here when its end has failed, so
  * that the state of the child can follow the database. Used on the thread of the child, before the exception is thrown.
  *
- * @see ChildFactory#reportTransactions
+ * @see HookedFactory#reportTransactions
  */
 public interface ChildTransaction {
 
