@@ -58,6 +58,7 @@ final class DatabaseMode implements CompatibleMembers, AutoCloseable {
     private final StoreDatabase database;
     private final Supplier<List<List<String>>> listenerNames;
     private final MissingListeners missingListeners;
+    private final DatabaseInMemory inMemory;
     private final SingletonSupplier<@Nullable Path> locks;
     private @Nullable DatabaseKind kind;
     private @Nullable StoreSchema schema;
@@ -78,6 +79,7 @@ final class DatabaseMode implements CompatibleMembers, AutoCloseable {
         this.tables = new Tables(properties.store().table());
         this.locks = SingletonSupplier.of(
                 () -> LockDirectory.prepare(properties.cluster().lockDirectory()));
+        this.inMemory = new DatabaseInMemory(properties.cluster(), environment, beans);
         this.listenerNames = listenerNames;
         this.missingListeners = new MissingListeners(this::listenerRows, listenerNames);
         this.discovery = new DatabaseDiscovery(this::members, missingListeners);
@@ -102,7 +104,7 @@ final class DatabaseMode implements CompatibleMembers, AutoCloseable {
     }
 
     /** Refuses a database that is not supported. */
-    synchronized DatabaseKind kind() {
+    private synchronized DatabaseKind kind() {
         if (kind == null) {
             kind = DatabaseKind.of(dataSource);
         }
@@ -113,6 +115,9 @@ final class DatabaseMode implements CompatibleMembers, AutoCloseable {
     synchronized void prepare() {
         if (prepared) {
             return;
+        }
+        if (kind() == DatabaseKind.H2_IN_MEMORY) {
+            inMemory.requireOnlyProcess(dataSource, clusterName(), locks.get());
         }
         schema().prepare();
         database.requireVisibleCommits();
@@ -223,5 +228,6 @@ final class DatabaseMode implements CompatibleMembers, AutoCloseable {
     public void close() {
         missingListeners.close();
         discovery.close();
+        inMemory.close();
     }
 }

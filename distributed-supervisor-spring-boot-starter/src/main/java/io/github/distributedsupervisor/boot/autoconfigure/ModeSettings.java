@@ -103,8 +103,7 @@ final class ModeSettings {
                     "The set-up is database, but the supervisor '" + supervisor.name()
                             + "' does not use the starter's database, because"
                             + " the application builds the supervisor itself. It would run its children on standbys too.",
-                    "Declare further supervisors under" + " distributed-supervisor.supervisors."
-                            + SetUpRules.OR_MEMORY);
+                    "Declare further supervisors under distributed-supervisor.supervisors." + SetUpRules.OR_MEMORY);
         }
     }
 }

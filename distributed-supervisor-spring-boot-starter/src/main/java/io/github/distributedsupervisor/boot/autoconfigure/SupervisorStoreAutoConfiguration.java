@@ -11,7 +11,6 @@ import io.github.distributedsupervisor.boot.internal.settings.SetUp;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
 import io.github.distributedsupervisor.boot.internal.store.Sessions;
 import io.github.distributedsupervisor.boot.internal.store.StoreDatabase;
-import io.github.distributedsupervisor.boot.internal.store.VolatileDatabase;
 import io.github.distributedsupervisor.boot.internal.transactions.TransactionManagers;
 import io.github.distributedsupervisor.boot.internal.transactions.TransactionalMethods;
 import io.github.distributedsupervisor.internal.transactions.RowsOfTest;
@@ -20,7 +19,6 @@ import java.util.List;
 import javax.sql.DataSource;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AbstractDependsOnBeanFactoryPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -116,16 +114,11 @@ class SupervisorStoreAutoConfiguration {
             DatabaseMode databaseMode,
             TransactionalMethods methods,
             SilentConnections silent,
-            SupervisorProperties properties,
-            ConfigurableListableBeanFactory beanFactory,
-            Environment environment) {
+            ConfigurableListableBeanFactory beanFactory) {
         if (!setUp.opensDatabase()) {
             return supervisor -> {
                 throw new IllegalStateException("this process does not open the database");
             };
-        }
-        if (!isDevelopment(properties, beanFactory)) {
-            VolatileDatabase.refuse(dataSource, isOfSpringBoot(beanFactory), environment);
         }
         ChildStores stores = databaseMode.stores(methods);
         beanFactory.getBeanProvider(DurableListeners.class).ifAvailable(databaseMode::requireTableOf);
@@ -142,24 +135,6 @@ class SupervisorStoreAutoConfiguration {
                 listeners.ifAvailable(databaseMode::requireTableOf);
             }
         };
-    }
-
-    /** A node that other machines can reach has probably lost its {@code spring.datasource.url} by mistake. */
-    private static boolean isDevelopment(SupervisorProperties properties, BeanFactory beanFactory) {
-        return beanFactory.containsBean(SupervisorHazelcastAutoConfiguration.OWN_CONFIG)
-                && StartSummary.isLoopbackOnly(properties.cluster());
-    }
-
-    private static boolean isOfSpringBoot(ConfigurableListableBeanFactory beanFactory) {
-        for (String name : beanFactory.getBeanNamesForType(DataSource.class, true, false)) {
-            BeanDefinition definition =
-                    beanFactory.containsBeanDefinition(name) ? beanFactory.getMergedBeanDefinition(name) : null;
-            String factory = definition == null ? null : definition.getFactoryBeanName();
-            if (factory == null || !factory.startsWith("org.springframework.boot.")) {
-                return false;
-            }
-        }
-        return true;
     }
 
     /**

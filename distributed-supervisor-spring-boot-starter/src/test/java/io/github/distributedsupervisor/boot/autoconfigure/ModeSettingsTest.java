@@ -1,7 +1,6 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
 import io.github.distributedsupervisor.boot.internal.store.Dialect;
@@ -62,22 +61,14 @@ class ModeSettingsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "store.type=none, Set distributed-supervisor.store.type=jdbc",
-        "cluster.name=, Set distributed-supervisor.cluster.name",
-        "min-nodes=1, Remove distributed-supervisor.min-nodes",
-        "supervisors.rooms.min-nodes=majority, Remove distributed-supervisor.supervisors.rooms.min-nodes",
-        "cluster.members[0]=127.0.0.1, Remove distributed-supervisor.cluster.members",
-        "cluster.kubernetes.service-dns=rooms, Remove distributed-supervisor.cluster.kubernetes.service-dns",
+        "cluster.type=database min-nodes=1, Remove distributed-supervisor.min-nodes",
+        "cluster.type=database supervisors.rooms.min-nodes=majority, Remove distributed-supervisor.supervisors.rooms.min-nodes",
         "cluster.outage-tolerance=8999ms, at least 9s",
         "cluster.outage-tolerance=120, with its unit",
         "supervisors.rooms.lease=40500ms, at least 122s",
         "cluster.outage-tolerance=never, must be 'forever' or a positive time",
         "cluster.type=databse, databse",
-        "cluster.records=databse, databse",
-        "cluster.type= cluster.records=database, remove distributed-supervisor.cluster.records",
-        "cluster.type=network cluster.records=database, Set distributed-supervisor.cluster.type=database",
-        "cluster.type= cluster.outage-tolerance=2m, remove distributed-supervisor.cluster.outage-tolerance",
-        "cluster.type=network, remove distributed-supervisor.cluster.lock-directory",
+        "cluster.type=network cluster.outage-tolerance=2m, Remove distributed-supervisor.cluster.outage-tolerance",
         "cluster.lock-directory=pom.xml, Name a writable folder"
     })
     void contradictionStopsTheStartBeforeAMemberExists(String settings, String advice, CapturedOutput output) {
@@ -97,34 +88,13 @@ class ModeSettingsTest {
 
     @Test
     void missingTableNamesItsScript() {
-        stores.run(context -> assertThat(databaseOf(context).toleranceMillis()).isEqualTo(120_000));
+        stores.run(context -> assertThat(databaseOf(context).toleranceMillis()).isEqualTo(9_000));
         database.sql().execute("DROP TABLE supervisor_member");
 
         application
                 .withPropertyValues(properties("store.initialize-schema=never"))
                 .run(context -> assertThat(explanation(context.getStartupFailure()))
                         .contains("supervisor_member", "store/schema-h2.sql", "initialize-schema=always"));
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        "cluster.type=database, '~rows '",
-        "cluster.type=database, ~rows 01@elsewhere:5701",
-        "cluster.type=network cluster.lock-directory=, '~rows '"
-    })
-    void markedListRefusesANodeWithoutTheSettingUntilItsAdviceIsFollowed(String settings, String list) {
-        stores.run(tables -> database.sql()
-                .update(
-                        "INSERT INTO supervisor_group (cluster_name, supervisor_name, nodes) VALUES ('shop', 'rooms', ?)",
-                        list));
-
-        stores.withPropertyValues(properties(settings)).run(context -> {
-            String advice = explanation(catchThrowable(() -> StoreContexts.storeOf(context)));
-            assertThat(advice).contains("cluster.records=database", "stop all nodes", "SET nodes = ''");
-
-            database.sql().execute(advice.substring(advice.indexOf("UPDATE")));
-            assertThat(StoreContexts.storeOf(context)).isNotNull();
-        });
     }
 
     @Test
@@ -143,18 +113,8 @@ class ModeSettingsTest {
         stores.withPropertyValues(properties("store.table=jobs.child"))
                 .run(context -> assertThat(context).hasNotFailed());
 
-        assertThat(database.sql().queryForList("SELECT * FROM jobs.supervisor_group"))
-                .isEmpty();
-    }
-
-    @Test
-    void childrenUnderTheEarlierNameAreNotLeftSilently(CapturedOutput output) {
-        stores.withPropertyValues(properties("cluster.type=network"))
-                .run(context -> StoreContexts.rowsOf(context).save(StoreContexts.ann(1)));
-
-        stores.run(context -> assertThat(databaseOf(context).names()).isEmpty());
-
-        assertThat(output).contains("under the cluster name 'earlier'");
+        assertThat(database.sql().queryForList("SELECT cluster_name FROM jobs.supervisor_group", String.class))
+                .containsExactly("shop");
     }
 
     @Test

@@ -25,11 +25,11 @@ import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.context.annotation.Import;
@@ -124,17 +124,15 @@ class PostgresEntitiesIT {
         servers.close();
     }
 
-    private void start(String name, String records) {
-        TestDatabase database = servers.create(name + "_" + records);
+    private void start(String name) {
+        TestDatabase database = servers.create(name);
         sql = database.sql();
         supervisor = applications
                 .start(
                         Shop.class,
                         "spring.datasource.url=" + database.url(),
                         "spring.datasource.username=shop",
-                        "distributed-supervisor.call-timeout=1m",
-                        "distributed-supervisor.store.initialize-schema=always",
-                        "distributed-supervisor.cluster.records=" + records)
+                        "distributed-supervisor.call-timeout=1m")
                 .getBean(DistributedSupervisor.class);
     }
 
@@ -168,10 +166,9 @@ class PostgresEntitiesIT {
         return supervisor.entity("cart", "no " + id, Cart.class);
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"database", "memory"})
-    void readsOfUnknownIdsLeaveNoRow(String records) {
-        start("reads", records);
+    @Test
+    void readsOfUnknownIdsLeaveNoRow() {
+        start("reads");
         cart(-1).add();
         inParallel(
                 16,
@@ -181,15 +178,14 @@ class PostgresEntitiesIT {
         assertThat(rows("true")).isOne();
     }
 
-    @ParameterizedTest
-    @CsvSource({"database, 1", "memory, 10"})
-    void cartsExpireAndTheirRowsGo(String records, int divisor) {
-        int carts = CARTS / divisor;
-        start("expiry", records);
-        inParallel(128, carts, id -> assertThat(cart(id).add()).isOne());
-        awaitRows("phase = 'PASSIVE'", carts);
+    @Test
+    void cartsExpireAndTheirRowsGo() {
+
+        start("expiry");
+        inParallel(128, CARTS, id -> assertThat(cart(id).add()).isOne());
+        awaitRows("phase = 'PASSIVE'", CARTS);
         AHEAD_MILLIS.addAndGet(Duration.ofDays(1).toMillis());
-        awaitRows("removed", carts);
+        awaitRows("removed", CARTS);
         AHEAD_MILLIS.addAndGet(Duration.ofHours(2).toMillis());
         awaitRows("true", 0);
         assertThat(cart(0).add()).isOne();
@@ -198,7 +194,7 @@ class PostgresEntitiesIT {
     @ParameterizedTest
     @ValueSource(ints = {1, 16})
     void rateOfOnceAgainstPlainCalls(int callers) {
-        start("rate" + callers, "database");
+        start("rate" + callers);
         List<Cart> carts = IntStream.range(0, 2 * callers).mapToObj(this::cart).toList();
         int calls = callers == 1 ? 1_000 : 4_000;
         double[] ratios = new double[31];

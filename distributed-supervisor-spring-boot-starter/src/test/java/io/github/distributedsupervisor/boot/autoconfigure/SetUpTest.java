@@ -68,8 +68,8 @@ class SetUpTest {
                 stores().withPropertyValues("spring.datasource.url=jdbc:h2:file:" + folder.resolve("children"));
 
         inFile.withPropertyValues(properties("store.initialize-schema=embedded"))
-                .run(context ->
-                        assertThat(explanation(context.getStartupFailure())).contains("has no table"));
+                .run(context -> assertThat(explanation(context.getStartupFailure()))
+                        .contains("needs the table 'supervised_child'"));
         inFile.run(context -> assertThat(context.getBean(DatabaseMode.class).found())
                 .isEqualTo(new StartSummary.Database(DatabaseKind.H2, SHORT)));
     }

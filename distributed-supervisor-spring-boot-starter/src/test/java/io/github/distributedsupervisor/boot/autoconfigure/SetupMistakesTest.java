@@ -229,20 +229,20 @@ class SetupMistakesTest {
         explained(
                 output,
                 WithDatabase.class,
-                "no table 'supervised_child'.*not found",
+                "supervised_child",
                 "distributed-supervisor.store.initialize-schema=always",
-                "--distributed-supervisor.store.type=jdbc",
+                "--distributed-supervisor.store.initialize-schema=never",
                 "--spring.datasource.url=jdbc:h2:file:" + folder.resolve("children"));
     }
 
     @Test
-    void databaseInMemoryNamesTheSchemaToo(CapturedOutput output) {
+    void databaseInMemoryIsExplainedToAReachableNode(CapturedOutput output) {
         explained(
                 output,
                 WithDatabase.class,
                 "Spring Boot uses one in memory",
-                "AUTO_SERVER=TRUE.*initialize-schema=always",
-                "--distributed-supervisor.store.type=jdbc");
+                "spring.datasource.url.*AUTO_SERVER=TRUE",
+                "--distributed-supervisor.cluster.interface=192.0.2.1");
     }
 
     @Test
@@ -261,7 +261,6 @@ class SetupMistakesTest {
                         WithDatabase.class,
                         "Another process uses the database file.*children",
                         "AUTO_SERVER=TRUE",
-                        "--distributed-supervisor.store.type=jdbc",
                         "--distributed-supervisor.store.initialize-schema=" + mode,
                         "--spring.datasource.url=" + url);
             }
@@ -272,7 +271,7 @@ class SetupMistakesTest {
     void misspeltProperties(CapturedOutput output) {
         start(
                         DeclaresSimple.class,
-                        "--distributed-supervisor.store.typ=jdbc",
+                        "--distributed-supervisor.store.tabl=kids",
                         "--distributed-supervisor.min-node=1",
                         "--distributed-supervisor.children[0].name=a",
                         "--distributed-supervisor.children[0].type=simple",
@@ -281,7 +280,7 @@ class SetupMistakesTest {
                 .close();
 
         assertThat(output)
-                .containsPattern("store.typ' .* no effect.*mean 'distributed-supervisor.store.type'")
+                .containsPattern("store.tabl' .* no effect.*mean 'distributed-supervisor.store.table'")
                 .containsPattern("min-node' .* no effect.*mean 'distributed-supervisor.min-nodes'")
                 .containsPattern(
                         "passivate-aftr' .* no effect.*mean 'distributed-supervisor.children\\[0].passivate-after'")
@@ -293,8 +292,7 @@ class SetupMistakesTest {
         start(Plain.class, "--distributed-supervisor.node-name=first").close();
 
         assertThat(output)
-                .containsPattern(
-                        "Supervisor 'default' has joined .* node 'first'; nodes: 1, min-nodes: majority, store: none");
+                .containsPattern("Supervisor 'default' has joined .* node 'first'; nodes: 1, min-nodes: majority");
     }
 
     @Configuration(proxyBeanMethods = false)

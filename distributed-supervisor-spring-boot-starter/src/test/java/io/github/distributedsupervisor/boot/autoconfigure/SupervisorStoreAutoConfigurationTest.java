@@ -2,11 +2,14 @@ package io.github.distributedsupervisor.boot.autoconfigure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.hazelcast.config.Config;
 import com.zaxxer.hikari.HikariDataSource;
 import io.github.distributedsupervisor.DistributedSupervisor;
+import io.github.distributedsupervisor.boot.internal.member.HazelcastConfigs;
+import io.github.distributedsupervisor.boot.internal.settings.ClusterType;
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
-import io.github.distributedsupervisor.spi.StoredChild;
-import java.util.List;
+import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties.Cluster;
+import java.util.Map;
 import java.util.UUID;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
@@ -14,6 +17,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.support.AbstractBeanDefinition;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -27,11 +32,9 @@ class SupervisorStoreAutoConfigurationTest {
     private final ApplicationContextRunner runner =
             SupervisorRunner.create(DataSourceAutoConfiguration.class, SupervisorStoreAutoConfiguration.class);
 
-    private final ApplicationContextRunner stored = runner.withPropertyValues("distributed-supervisor.store.type=jdbc");
-
     @Test
-    void isOffByDefaultEvenWithDatabase() {
-        runner.withPropertyValues("spring.datasource.url=jdbc:h2:mem:" + UUID.randomUUID())
+    void isOffInMemoryEvenWithDatabase() {
+        runner.withPropertyValues("distributed-supervisor.cluster.type=network")
                 .run(context -> assertThat(context)
                         .hasSingleBean(DistributedSupervisor.class)
                         .doesNotHaveBean(ChildStores.class));
@@ -58,7 +61,8 @@ class SupervisorStoreAutoConfigurationTest {
 
     @Test
     void saysWhatIsMissingWithoutSpringJdbc() {
-        stored.withClassLoader(new FilteredClassLoader("org.springframework.jdbc", "org.springframework.boot.jdbc"))
+        runner.withPropertyValues("spring.datasource.url=jdbc:postgresql://db/shop")
+                .withClassLoader(new FilteredClassLoader("org.springframework.jdbc", "org.springframework.boot.jdbc"))
                 .run(context -> assertThat(context)
                         .getFailure()
                         .rootCause()
@@ -69,7 +73,7 @@ class SupervisorStoreAutoConfigurationTest {
 
     @Test
     void severalDataSourcesNeedPrimaryOne() {
-        stored.withBean("one", HikariDataSource.class, HikariDataSource::new)
+        runner.withBean("one", HikariDataSource.class, HikariDataSource::new)
                 .withBean("two", HikariDataSource.class, HikariDataSource::new)
                 .run(context -> assertThat(context)
                         .getFailure()
@@ -86,7 +90,6 @@ class SupervisorStoreAutoConfigurationTest {
         TestDatabase database = TestDatabase.inMemory();
         ApplicationContextRunner application = SupervisorRunner.create(SupervisorStoreAutoConfiguration.class)
                 .withPropertyValues(database.mode("shop"))
-                .withPropertyValues("distributed-supervisor.cluster.records=database")
                 .withBean(
                         "supervisorStoreDataSource",
                         DataSource.class,
@@ -104,17 +107,19 @@ class SupervisorStoreAutoConfigurationTest {
     }
 
     @Test
-    void refusesAutomaticInMemoryDatabase() {
-        stored.run(context -> assertThat(context)
-                .getFailure()
-                .rootCause()
-                .isInstanceOf(InvalidSupervisorSetupException.class)
-                .hasMessageContaining("in memory"));
+    void refusesAutomaticInMemoryDatabaseIfOthersCanJoin() {
+        onOwnMember()
+                .run(context -> assertThat(context)
+                        .getFailure()
+                        .rootCause()
+                        .isInstanceOf(InvalidSupervisorSetupException.class)
+                        .hasMessageContaining("in memory"));
     }
 
     @Test
-    void warnsAboutConfiguredInMemoryDatabase(CapturedOutput output) {
-        stored.withPropertyValues("spring.datasource.url=jdbc:h2:mem:" + UUID.randomUUID())
+    void warnsAboutConfiguredInMemoryDatabaseIfOthersCanJoin(CapturedOutput output) {
+        onOwnMember()
+                .withPropertyValues("spring.datasource.url=jdbc:h2:mem:" + UUID.randomUUID())
                 .run(context -> {
                     assertThat(context).hasSingleBean(DistributedSupervisor.class);
                     assertThat(output).contains("for tests only");
@@ -125,20 +130,8 @@ class SupervisorStoreAutoConfigurationTest {
     }
 
     @Test
-    void genericPlatformCreatesWorkingTable() {
-        stored.withPropertyValues(
-                        "spring.datasource.url=jdbc:h2:mem:" + UUID.randomUUID(),
-                        "distributed-supervisor.store.platform=generic")
-                .run(context -> {
-                    ChildRows store = StoreContexts.rowsOf(context);
-                    store.save(new StoredChild("ann", "room", "RUNNING", false, 1, 1, new byte[] {7}));
-                    assertThat(store.load(List.of("ann")).get("ann")).containsExactly(7);
-                });
-    }
-
-    @Test
     void createsNoTableWhenToldNeverTo() {
-        stored.withPropertyValues(
+        runner.withPropertyValues(
                         "spring.datasource.url=jdbc:h2:mem:" + UUID.randomUUID(),
                         "distributed-supervisor.store.initialize-schema=never")
                 .run(context -> assertThat(context).getFailure().rootCause().hasMessageContaining("not found"));
@@ -146,7 +139,17 @@ class SupervisorStoreAutoConfigurationTest {
 
     @Test
     void refusesInvalidTableName() {
-        stored.withPropertyValues("distributed-supervisor.store.table=a; DROP TABLE b")
+        runner.withPropertyValues("distributed-supervisor.store.table=a; DROP TABLE b")
                 .run(context -> assertThat(context).getFailure().rootCause().hasMessageContaining("store.table"));
+    }
+
+    /** The starter does not know the network of an application's own member. */
+    private ApplicationContextRunner onOwnMember() {
+        return runner.withBean(Config.class, () -> {
+            Cluster cluster = new Binder(new MapConfigurationPropertySource(
+                            Map.of("name", UUID.randomUUID(), "port", Shell.freePort())))
+                    .bindOrCreate("", Cluster.class);
+            return HazelcastConfigs.ownConfig(ClusterType.NETWORK, cluster, null, null);
+        });
     }
 }

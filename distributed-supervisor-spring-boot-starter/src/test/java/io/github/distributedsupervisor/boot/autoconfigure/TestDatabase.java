@@ -37,9 +37,6 @@ record TestDatabase(String url, String user, String password) {
             "spring.datasource.username=" + user,
             "spring.datasource.password=" + password,
             "spring.datasource.hikari.maximum-pool-size=4",
-            "distributed-supervisor.store.type=jdbc",
-            "distributed-supervisor.store.initialize-schema=always",
-            "distributed-supervisor.cluster.type=database",
             "distributed-supervisor.cluster.name=" + cluster,
             "distributed-supervisor.cluster.lock-directory=target/locks"
         };

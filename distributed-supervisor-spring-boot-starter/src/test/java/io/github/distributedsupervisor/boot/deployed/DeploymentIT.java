@@ -51,9 +51,6 @@ class DeploymentIT {
                 "spring.datasource.url=" + System.getProperty("postgresql.url"),
                 "spring.datasource.username=postgres",
                 "distributed-supervisor.console.enabled=true",
-                "distributed-supervisor.store.type=jdbc",
-                "distributed-supervisor.store.initialize-schema=always",
-                "distributed-supervisor.cluster.type=database",
                 "distributed-supervisor.cluster.name=" + cluster,
                 "distributed-supervisor.cluster.port=" + (port + all.size())));
         int index = 0;

@@ -124,12 +124,10 @@ class PostgresDurableIT {
                 "--logging.file.name=target/durable-node-" + index + ".log",
                 "--spring.datasource.url=" + System.getProperty("postgresql.url"),
                 "--spring.datasource.username=postgres",
-                "--distributed-supervisor.store.type=jdbc",
-                "--distributed-supervisor.store.initialize-schema=always",
                 "--distributed-supervisor.start-timeout=3m",
                 "--distributed-supervisor.cluster.name=" + cluster,
                 "--distributed-supervisor.cluster.port=" + (port + index)));
-        command.addAll(settingsOfCluster());
+
         Process node = new ProcessBuilder(command).redirectErrorStream(true).start();
         nodes[index] = node;
         answersOfNodes.put(node, new AtomicInteger());
@@ -137,10 +135,6 @@ class PostgresDurableIT {
         reader.setDaemon(true);
         reader.start();
         tell(node, commands);
-    }
-
-    private List<String> settingsOfCluster() {
-        return List.of("--distributed-supervisor.cluster.type=database");
     }
 
     private static void tell(Process node, String commands) throws IOException {

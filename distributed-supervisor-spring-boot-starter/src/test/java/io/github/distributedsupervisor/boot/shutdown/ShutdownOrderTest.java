@@ -61,6 +61,7 @@ class ShutdownOrderTest {
                 .web(type)
                 .run(
                         "--server.port=0",
+                        "--spring.datasource.url=jdbc:h2:mem:" + cluster,
                         "--distributed-supervisor.node-name=" + name,
                         "--distributed-supervisor.cluster.port=" + port,
                         "--distributed-supervisor.cluster.name=" + cluster);

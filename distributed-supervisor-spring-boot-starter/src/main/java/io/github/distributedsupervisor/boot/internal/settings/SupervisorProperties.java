@@ -398,7 +398,7 @@ public record SupervisorProperties(
      *     default also contains the name of the user that runs the process.
      * @param port First port to try. If it is in use, the next nine ports are tried. With a Kubernetes service,
      *     the other pods are asked on this port.
-     * @param members Addresses of members, with or without a port. Without a port, 'port' is used; on 127.0.0.1, the
+     * @param members Addresses of the members of a cluster in memory, with or without a port. Without a port, 'port' is used; on 127.0.0.1, the
      *     next nine ports are tried as well. By default, only members on this machine are found.
      * @param networkInterface Address to bind to, such as 10.0.0.7 or 10.0.*.*, or 'auto' for the only private address
      *     of this machine. The default is 127.0.0.1, which only this machine can reach, or any address if a Kubernetes

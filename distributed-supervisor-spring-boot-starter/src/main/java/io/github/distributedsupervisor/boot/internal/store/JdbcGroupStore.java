@@ -43,9 +43,8 @@ final class JdbcGroupStore implements GroupStore {
         if (!group.list().equals(list)) {
             // no change would ever match it
             throw new SQLException(
-                    "the column nodes of " + Tables.GROUP + " was edited; it must be empty, or list the"
-                            + " ids in their order with one space between them. With cluster.records=database it begins with '"
-                            + Group.MARK + "'",
+                    "the column nodes of " + Tables.GROUP + " was edited; it must begin with '" + Group.MARK
+                            + "', and then list the ids in their order with one space between them",
                     "22000");
         }
         return group;

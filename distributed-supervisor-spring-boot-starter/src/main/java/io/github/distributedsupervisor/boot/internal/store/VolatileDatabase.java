@@ -10,25 +10,22 @@ import org.springframework.core.env.Environment;
 import org.springframework.util.StringUtils;
 
 /**
- * Detects in-memory databases. They cannot store children, because they end with the process and each node has its own.
+ * Detects in-memory databases. They end with the process, and each node has its own.
  */
 public final class VolatileDatabase {
 
     private static final Logger LOGGER = LogText.logger(VolatileDatabase.class);
-    private static final Pattern IN_MEMORY =
-            Pattern.compile("(?i)jdbc:(h2:(file:)?(nio)?mem(FS|LZF)?|hsqldb:mem|derby:memory|sqlite::memory):");
+    private static final Pattern IN_MEMORY = Pattern.compile("(?i)jdbc:h2:(file:)?(nio)?mem(FS|LZF)?:");
 
     private VolatileDatabase() {}
 
     /**
-     * Throws an exception for an in-memory database that nobody has configured, and logs a warning for one that is
-     * configured.
+     * For a node that others can join. Throws an exception if nobody has configured its in-memory database, and
+     * otherwise logs a warning.
      */
     public static void refuse(DataSource dataSource, boolean ofSpringBoot, Environment environment) {
         String url = FirstConnection.to(dataSource).url();
-        if (!isInMemory(url)) {
-            return;
-        }
+
         if (ofSpringBoot && !StringUtils.hasText(environment.getProperty("spring.datasource.url"))) {
             throw new InvalidSupervisorSetupException(
                     "Other nodes can join this one, but no database is configured: Spring Boot uses one in"
