@@ -34,9 +34,6 @@ import org.springframework.context.annotation.Import;
  * entities are flushed before a turn, and refreshed after it. As with any bean, a call from another thread does not
  * join that transaction. The log warns of it.
  *
- * <p>With earlier defaults, a turn runs on the calling thread, an entity keeps its instance, no bean moves with
- * {@code advance}, and each test begins without children.
- *
  * <p>Jobs and beans with {@code @OncePerCluster} never start by themselves, and a declared child starts when it is
  * first used or time passes. The {@code @Scheduled} methods of a child follow the real clock, outside the test's
  * transaction. Of {@code operations()}, only {@code restart(name)} works, which shows whether a state survives a move.

@@ -72,16 +72,17 @@ class ScheduledJobTest {
     }
 
     @Test
-    void unfinishedRunIsRepeatedWithItsTime() {
+    void outOfMemoryFailsOnlyItsRun() {
         method = () -> {
             method = () -> {};
-            throw new OutOfMemoryError("the child crashes");
+            throw new OutOfMemoryError("the report is too large");
         };
-
         job.advance(Duration.ofMinutes(10));
-        job.advance(Duration.ofMinutes(3));
 
-        assertThat(runs).containsExactly(ONE, ONE);
+        job.advance(Duration.ofHours(1));
+
+        assertThat(runs).containsExactly(ONE, ONE.plusSeconds(3600));
+        assertThat(job.restarts()).isZero();
     }
 
     @Test

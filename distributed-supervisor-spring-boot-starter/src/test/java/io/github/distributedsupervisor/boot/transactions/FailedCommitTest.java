@@ -458,7 +458,7 @@ class FailedCommitTest {
                     .matches(ChildInvocationException::crashed);
 
             assertLines(cart, "a");
-            assertThat(output).contains(name + "' crashed, because a commit has failed");
+            assertThat(output).contains(name + "' has rolled back, because a commit has failed");
             assertThat(output.getAll().lines()).noneMatch(line -> line.contains(name) && line.contains(ADVICE));
         }
 
@@ -469,7 +469,7 @@ class FailedCommitTest {
             assertThatThrownBy(() -> cart.addThroughBean("b", Fault.DUPLICATE)).hasMessageContaining("DuplicateKey");
 
             assertLines(cart, "a");
-            assertThat(output).contains(name + "' crashed, because a commit has failed");
+            assertThat(output).contains(name + "' has rolled back, because a commit has failed");
         }
 
         @Test
@@ -526,7 +526,7 @@ class FailedCommitTest {
             assertLines(cart, "a");
             shop.node(0).applicationContext().publishEvent(new Added(name, "d"));
             assertLines(cart, "a");
-            assertThat(restarts()).isEqualTo(3);
+            assertThat(restarts()).as("a rollback is no restart").isZero();
         }
 
         @Test

@@ -6,7 +6,7 @@ import org.assertj.core.api.Assertions.assertThat
 import org.assertj.core.api.Assertions.assertThatThrownBy
 import org.junit.jupiter.api.Test
 
-/** Objects and default arguments of Kotlin, in strict mode. */
+/** Objects and default arguments of Kotlin. */
 class ValuesIT {
 
     sealed class Phase(val label: String, val next: List<String>? = null) {

@@ -7,7 +7,7 @@ import io.github.distributedsupervisor.StopReason;
 import io.github.distributedsupervisor.SupervisedChild;
 import io.github.distributedsupervisor.exception.ChildReplyException;
 import io.github.distributedsupervisor.exception.SupervisorException;
-import io.github.distributedsupervisor.test.WitnessLog.Event;
+import io.github.distributedsupervisor.test.internal.witness.WitnessLog.Event;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;

@@ -7,7 +7,7 @@ import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.DistributedSupervisorBuilder;
 import io.github.distributedsupervisor.StartResult;
 import io.github.distributedsupervisor.spi.ChildFactory;
-import io.github.distributedsupervisor.test.WitnessLog;
+import io.github.distributedsupervisor.test.internal.witness.WitnessLog;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

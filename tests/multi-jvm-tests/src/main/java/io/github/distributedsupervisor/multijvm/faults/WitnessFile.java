@@ -1,6 +1,6 @@
 package io.github.distributedsupervisor.multijvm.faults;
 
-import io.github.distributedsupervisor.test.WitnessLog;
+import io.github.distributedsupervisor.test.internal.witness.WitnessLog;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -4,7 +4,7 @@ import com.hazelcast.core.HazelcastInstance;
 import com.zaxxer.hikari.HikariDataSource;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.boot.DistributedSupervisorCustomizer;
-import io.github.distributedsupervisor.test.WitnessLog;
+import io.github.distributedsupervisor.test.internal.witness.WitnessLog;
 import java.io.IOException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.github.distributedsupervisor.multijvm.faults.Referee.Gap;
 import io.github.distributedsupervisor.multijvm.faults.Referee.Overlap;
 import io.github.distributedsupervisor.multijvm.faults.Referee.Pause;
-import io.github.distributedsupervisor.test.WitnessLog;
+import io.github.distributedsupervisor.test.internal.witness.WitnessLog;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;

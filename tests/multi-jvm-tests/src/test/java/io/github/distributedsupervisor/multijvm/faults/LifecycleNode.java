@@ -2,8 +2,8 @@ package io.github.distributedsupervisor.multijvm.faults;
 
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.boot.once.OncePerCluster;
-import io.github.distributedsupervisor.test.WitnessLog;
-import io.github.distributedsupervisor.test.WitnessLog.Event;
+import io.github.distributedsupervisor.test.internal.witness.WitnessLog;
+import io.github.distributedsupervisor.test.internal.witness.WitnessLog.Event;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Objects;

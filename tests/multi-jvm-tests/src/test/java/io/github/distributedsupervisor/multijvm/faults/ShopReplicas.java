@@ -1,7 +1,7 @@
 package io.github.distributedsupervisor.multijvm.faults;
 
-import io.github.distributedsupervisor.test.WitnessLog;
 import io.github.distributedsupervisor.test.internal.witness.CompleteLines;
+import io.github.distributedsupervisor.test.internal.witness.WitnessLog;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

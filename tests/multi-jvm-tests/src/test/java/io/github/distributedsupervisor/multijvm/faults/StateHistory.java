@@ -1,9 +1,9 @@
 package io.github.distributedsupervisor.multijvm.faults;
 
 import io.github.distributedsupervisor.StopReason;
-import io.github.distributedsupervisor.test.WitnessLog;
-import io.github.distributedsupervisor.test.WitnessLog.Event;
 import io.github.distributedsupervisor.test.internal.witness.CompleteLines;
+import io.github.distributedsupervisor.test.internal.witness.WitnessLog;
+import io.github.distributedsupervisor.test.internal.witness.WitnessLog.Event;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;

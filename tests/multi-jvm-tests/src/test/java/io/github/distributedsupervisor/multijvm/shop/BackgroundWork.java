@@ -4,7 +4,7 @@ import io.github.distributedsupervisor.boot.DurableEventListener;
 import io.github.distributedsupervisor.boot.once.OncePerCluster;
 import io.github.distributedsupervisor.boot.once.ScheduledRun;
 import io.github.distributedsupervisor.multijvm.faults.WitnessFile;
-import io.github.distributedsupervisor.test.WitnessLog;
+import io.github.distributedsupervisor.test.internal.witness.WitnessLog;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;

@@ -4,7 +4,7 @@ import io.github.distributedsupervisor.ChildContext;
 import io.github.distributedsupervisor.EntityChild;
 import io.github.distributedsupervisor.SupervisedEntity;
 import io.github.distributedsupervisor.multijvm.faults.WitnessFile;
-import io.github.distributedsupervisor.test.WitnessLog;
+import io.github.distributedsupervisor.test.internal.witness.WitnessLog;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.annotation.Transactional;

@@ -1,6 +1,5 @@
-package io.github.distributedsupervisor.test;
+package io.github.distributedsupervisor.test.internal.witness;
 
-import io.github.distributedsupervisor.test.internal.witness.CompleteLines;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;

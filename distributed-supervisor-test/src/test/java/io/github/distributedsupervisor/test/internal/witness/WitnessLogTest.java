@@ -1,11 +1,11 @@
-package io.github.distributedsupervisor.test;
+package io.github.distributedsupervisor.test.internal.witness;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.github.distributedsupervisor.test.WitnessLog.Event;
-import io.github.distributedsupervisor.test.WitnessLog.Overlap;
-import io.github.distributedsupervisor.test.WitnessLog.Succession;
+import io.github.distributedsupervisor.test.internal.witness.WitnessLog.Event;
+import io.github.distributedsupervisor.test.internal.witness.WitnessLog.Overlap;
+import io.github.distributedsupervisor.test.internal.witness.WitnessLog.Succession;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
