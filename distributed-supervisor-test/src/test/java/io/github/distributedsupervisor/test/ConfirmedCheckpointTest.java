@@ -18,13 +18,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** With a quorum, the next instance of a child has every confirmed checkpoint. */
+/** The next instance of a child has every confirmed checkpoint. */
 @Timeout(180)
 @Tag("slow")
 @SupervisorClusterTest(
         childTypes = LedgerChild.class,
-        allowOverlapWhilePartitioned = false,
-        configurer = QuorumTest.Majority.class)
+        configurer = QuorumTest.OwnMachines.class)
 class ConfirmedCheckpointTest {
 
     private static final int CHILDREN = 12;

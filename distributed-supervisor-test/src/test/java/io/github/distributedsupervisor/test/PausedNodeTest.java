@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Without a quorum, a paused node asks the others whether they removed it before it continues. */
+/** A paused node stops its children when it continues, because the others have taken them over. */
 @Timeout(180)
 @SupervisorClusterTest(childTypes = CounterChild.class, configurer = PausedNodeTest.LateMerge.class)
 @Tag("slow")
@@ -31,18 +31,11 @@ class PausedNodeTest {
             // on a busy machine, a node that is not paused can be silent for 5 s, the default of the test kit
             config.setProperty("hazelcast.max.no.heartbeat.seconds", "10");
         }
-
-        @Override
-        public void supervisor(DistributedSupervisorBuilder supervisor, int node) {
-            // without an answer for this time, a node continues alone; busy machines need more than the default
-            supervisor.lease(Duration.ofSeconds(8));
-        }
     }
 
     @Test
     void stopsChildrenWhenOthersRemovedIt() {
         startAll();
-        letNodesMeet();
         UUID before = memberId(0);
         cluster.pause(0);
         for (int i = 0; i < CHILDREN; i++) {
@@ -60,7 +53,7 @@ class PausedNodeTest {
     }
 
     @Test
-    void continuesWhenOthersAreGone() {
+    void continuesWhenTheOthersHaveDied() {
         startAll();
         cluster.kill(1);
         cluster.kill(2);
@@ -72,13 +65,6 @@ class PausedNodeTest {
 
     private UUID memberId(int node) {
         return cluster.node(node).hazelcast().getCluster().getLocalMember().getUuid();
-    }
-
-    /** After a pause, a node asks only those nodes that have confirmed its lease before. */
-    private void letNodesMeet() {
-        await().during(Duration.ofSeconds(2))
-                .until(() ->
-                        cluster.node(0).hazelcast().getCluster().getMembers().size() == 3);
     }
 
     private void startAll() {

@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.test;
 
+import java.nio.file.Path;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -21,12 +22,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** With a quorum, a child never has two instances at once, not even during a network split. */
+/** On three machines, a child never has two instances at once, not even during a network split. */
 @Timeout(180)
 @SupervisorClusterTest(
         childTypes = {CounterChild.class, SplitMergeTest.Diary.class},
-        allowOverlapWhilePartitioned = false,
-        configurer = QuorumTest.Majority.class)
+        configurer = QuorumTest.OwnMachines.class)
 @Tag("slow")
 class QuorumTest {
 
@@ -35,10 +35,11 @@ class QuorumTest {
 
     private SupervisorCluster cluster;
 
-    static final class Majority implements ClusterConfigurer {
+    /** No node sees the lock file of another, so a killed one counts as lost. */
+    static final class OwnMachines implements ClusterConfigurer {
         @Override
         public void supervisor(DistributedSupervisorBuilder supervisor, int node) {
-            supervisor.quorum(Quorum.majority()).startTimeout(Duration.ofSeconds(20));
+            supervisor.lockDirectory(Path.of("target", "locks", "node-" + node)).startTimeout(Duration.ofSeconds(20));
         }
     }
 

@@ -1,5 +1,7 @@
 package io.github.distributedsupervisor.test;
 
+import io.github.distributedsupervisor.exception.SupervisorException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -21,7 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Without a quorum, each side of a split runs all children, and afterwards one instance of each remains. */
+/** Only the larger side of a split runs children, and afterwards the smaller one hands over what it could not save. */
 @Timeout(180)
 @SupervisorClusterTest(childTypes = SplitMergeTest.Diary.class, configurer = SplitMergeTest.NoMoves.class)
 class SplitMergeTest {
@@ -92,46 +94,40 @@ class SplitMergeTest {
     @Tag("slow")
     @Test
     void largerSideContinuesAndMergesOtherState() {
-        startOnTheLargerSide();
+        startOnTheSmallerSide();
         call(0, "before");
         call(0, "checkpoint");
+        call(0, "unsaved");
+        long before = (Long) call(0, "incarnation");
 
         cluster.partition(0);
+        cluster.awaitRunning(diary).notOn(0);
         cluster.awaitSettled();
-        call(0, "alone");
+        assertThatThrownBy(() -> cluster.supervisor(0).call(diary, "alone", Duration.ofSeconds(1)))
+                .isInstanceOf(SupervisorException.class);
         call(1, "together");
-        long alone = (Long) call(0, "incarnation");
-        long together = (Long) call(1, "incarnation");
-        assertThat(alone).isGreaterThan(together);
         cluster.heal();
         cluster.awaitSettled();
 
         assertThat(STOPS).contains(diary + " FENCED");
-        await().atMost(Duration.ofSeconds(60))
-                .untilAsserted(() -> assertThat(MERGES).containsExactly("[before, alone] after [before]"));
+        await().untilAsserted(() -> assertThat(MERGES).containsExactly("[before, unsaved] after [before]"));
         assertThat((List<?>) call(0, "entries")).asString().isEqualTo("[before, together]");
-        // the running instance learns its new number from the merged record, independently of mergeState
-        await().atMost(Duration.ofSeconds(60))
-                .untilAsserted(() -> assertThat((Long) call(2, "incarnation")).isGreaterThan(alone));
+        assertThat((Long) call(2, "incarnation")).isGreaterThan(before);
         assertThat(cluster.supervisor(2).whereis(diary).orElseThrow().id().incarnation())
                 .isEqualTo(call(1, "incarnation"));
     }
 
     @Tag("slow")
     @Test
-    void removalsAndStartsOfBothSidesSurvive() {
-        for (String name : List.of("removed-alone", "removed-together")) {
+    void removalsAndStartsOfTheLargerSideSurvive() {
+        for (String name : List.of("kept", "removed-together")) {
             cluster.supervisor(0).startChild(ChildSpec.of(Diary.class).name(name));
         }
 
         cluster.partition(0);
         cluster.awaitSettled();
-        cluster.supervisor(0).terminateChild("removed-alone");
         cluster.supervisor(1).terminateChild("removed-together");
-        cluster.supervisor(0).startChild(ChildSpec.of(Diary.class).name("made-alone"));
         cluster.supervisor(1).startChild(ChildSpec.of(Diary.class).name("made-together"));
-        cluster.supervisor(0).startChild(ChildSpec.of(Diary.class).name("made-twice"));
-        cluster.supervisor(1).startChild(ChildSpec.of(Diary.class).name("made-twice"));
         // entries of somebody else, in each partition
         IntStream.range(0, 1_000)
                 .forEach(key ->
@@ -141,19 +137,19 @@ class SplitMergeTest {
 
         await().atMost(Duration.ofSeconds(60))
                 .untilAsserted(() -> assertThat(cluster.supervisor(0).children().keySet())
-                        .containsExactlyInAnyOrder("made-alone", "made-together", "made-twice"));
-        for (String name : List.of("made-alone", "made-together", "made-twice")) {
+                        .containsExactlyInAnyOrder("kept", "made-together"));
+        for (String name : List.of("kept", "made-together")) {
             cluster.awaitRunning(name);
         }
     }
 
-    /** During the split, the smaller side then starts a second instance, which is the newer one. */
-    private void startOnTheLargerSide() {
+    /** Starts the diary on the node that will be cut off. */
+    private void startOnTheSmallerSide() {
         int i = 0;
         do {
             diary = "diary-" + i++;
             cluster.supervisor(0).startChild(ChildSpec.of(Diary.class).name(diary));
-        } while (cluster.awaitRunning(diary).node() == 0);
+        } while (cluster.awaitRunning(diary).node() != 0);
     }
 
     private Object call(int node, String message) {
