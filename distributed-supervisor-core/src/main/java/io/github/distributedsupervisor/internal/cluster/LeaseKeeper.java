@@ -110,7 +110,7 @@ public final class LeaseKeeper {
     public void close() {
         closed = true;
         policy.close();
-        failConfirmations(new IllegalStateException("closed"));
+        failConfirmations(new IllegalStateException("the supervisor is closed"));
     }
 
     /**

@@ -26,11 +26,13 @@ final class MemberLocks implements ProcessLocks {
 
     private final LockFiles files;
     private final String supervisor;
+    private final long marginMillis;
     private @Nullable String heldAs;
     private Set<String> written = Set.of();
     private boolean released;
 
-    MemberLocks(Path directory, String supervisor) {
+    MemberLocks(Path directory, String supervisor, Duration lease) {
+        this.marginMillis = Authority.marginOf(lease).toMillis();
         this.files = new LockFiles(directory);
         this.supervisor = supervisor;
     }
@@ -41,18 +43,15 @@ final class MemberLocks implements ProcessLocks {
         try {
             Path temporary = Path.of(System.getProperty("java.io.tmpdir"));
             locks = new MemberLocks(
-                    directory == null ? LockFiles.folderOfThisUserIn(temporary) : directory, supervisor);
+                    directory == null ? LockFiles.folderOfThisUserIn(temporary) : directory, supervisor, lease);
         } catch (IOException e) {
             LOG.debug("there is no folder for lock files, so the death of this node cannot be proven", e);
             return NONE;
         }
-        // The lease ends with the member, also if the process lives on, and the children have the margin to stop.
-        // The supervisor may be closed by then, so none of its threads can do this.
-        long margin = Authority.marginOf(lease).toMillis();
+        // for a supervisor that is closed by then; after an OutOfMemoryError, Hazelcast sends no event
         member.getLifecycleService().addLifecycleListener(event -> {
             if (event.getState() == LifecycleState.SHUTDOWN) {
-                CompletableFuture.delayedExecutor(margin, TimeUnit.MILLISECONDS, Runnable::run)
-                        .execute(locks::release);
+                locks.memberEnded();
             }
         });
         return locks;
@@ -105,6 +104,13 @@ final class MemberLocks implements ProcessLocks {
         files.remove();
         heldAs = null;
         written = Set.of();
+    }
+
+    /** The lease ends with the member, also if the process lives on. The supervisor's threads may have ended. */
+    @Override
+    public void memberEnded() {
+        CompletableFuture.delayedExecutor(marginMillis, TimeUnit.MILLISECONDS, Runnable::run)
+                .execute(this::release);
     }
 
     /** Frees the lock as the end of the process would. */

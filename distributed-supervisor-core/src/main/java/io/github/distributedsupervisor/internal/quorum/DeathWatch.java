@@ -62,6 +62,7 @@ final class DeathWatch {
         if (!guard.memberRuns()) {
             ended = true;
             keeper.turnNow(); // the children must have stopped when the lock is freed
+            locks.memberEnded();
             return;
         }
         String self = directory.self();

@@ -30,4 +30,7 @@ public interface ProcessLocks {
 
     /** Lets the lock of this node go missing, so that it proves nothing. */
     default void remove() {}
+
+    /** Frees the lock when the children have had their time to stop, because the Hazelcast member has ended. */
+    default void memberEnded() {}
 }

@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.node;
 
+import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.distributedsupervisor.internal.quorum.ProcessLocks.Sight;
@@ -14,6 +15,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 class MemberLocksTest {
 
+    private static final Duration LEASE = Duration.ofSeconds(3);
+
     @TempDir
     Path folder;
 
@@ -22,8 +25,8 @@ class MemberLocksTest {
 
     @BeforeEach
     void holdALock() {
-        own = new MemberLocks(folder, "default");
-        other = new MemberLocks(folder, "default");
+        own = new MemberLocks(folder, "default", LEASE);
+        other = new MemberLocks(folder, "default", LEASE);
         own.hold("a", Set.of("a", "b", "c"));
     }
 
@@ -62,14 +65,14 @@ class MemberLocksTest {
 
     @Test
     void eachSupervisorAndEachFolderHasItsOwnLocks() {
-        assertThat(new MemberLocks(folder, "rooms").lookAt("a")).isEqualTo(new Sight.Missing());
-        assertThat(new MemberLocks(folder.resolve("other"), "default").lookAt("a"))
+        assertThat(new MemberLocks(folder, "rooms", LEASE).lookAt("a")).isEqualTo(new Sight.Missing());
+        assertThat(new MemberLocks(folder.resolve("other"), "default", LEASE).lookAt("a"))
                 .isEqualTo(new Sight.Missing());
     }
 
     @Test
     void folderThatCannotBeUsedProvesNothing() throws IOException {
-        MemberLocks unusable = new MemberLocks(Files.createFile(folder.resolve("file")), "default");
+        MemberLocks unusable = new MemberLocks(Files.createFile(folder.resolve("file")), "default", LEASE);
 
         unusable.hold("b", Set.of("b"));
 
