@@ -95,15 +95,6 @@ public final class Quorum {
     }
 
     /**
-     * Whether there is a quorum.
-     *
-     * @return true
-     */
-    public boolean isOn() {
-        return true;
-    }
-
-    /**
      * How many nodes must reach each other.
      *
      * @param electorate the largest number of nodes that were connected at the same time, minus those that shut down

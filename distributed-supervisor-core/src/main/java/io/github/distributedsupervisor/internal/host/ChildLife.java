@@ -326,8 +326,7 @@ final class ChildLife {
     }
 
     private void backOff(HostedChild child, CrashRestarts.Decision decision) {
-        boolean quorum = parts.settings().quorum().isOn();
-        write(child, record -> record.restarting(decision.history(), quorum, time.epochMillis()), () -> {
+        write(child, record -> record.restarting(decision.history(), time.epochMillis()), () -> {
             if (child.leaving()) {
                 return; // it was fenced while the crash was written, and nobody would stop a new instance
             }

@@ -16,7 +16,6 @@ import io.github.distributedsupervisor.internal.history.FlightRecorder;
 import io.github.distributedsupervisor.internal.messaging.Channels;
 import io.github.distributedsupervisor.internal.records.MapAccess;
 import io.github.distributedsupervisor.internal.records.NodeEventClaims;
-import io.github.distributedsupervisor.internal.records.RecordMergePolicy;
 import io.github.distributedsupervisor.internal.records.Records;
 import io.github.distributedsupervisor.internal.records.Registry;
 import io.github.distributedsupervisor.internal.support.EventDispatcher;
@@ -70,9 +69,6 @@ record ClusterAssembly(
                         hazelcast, maps, plan.name(), settings.backupCount(), threads.timer(), base.closed()::get)
                 : null;
         NodeEvents nodeEvents = new NodeEvents(events, plan.nodeMonitoring(), eventClaims, memberListeners);
-        if (settings.quorum().isOn()) {
-            RecordMergePolicy.expectQuorum(hazelcast);
-        }
         NodeDirectory directory = new NodeDirectory(
                 new NodeDirectory.Parts(
                         hazelcast,

@@ -344,13 +344,11 @@ public record ChildRecord(
 
     /**
      * Records a crash. The next instance already gets a new incarnation, so that the crashed one can be fenced off.
-     *
-     * @param quorum whether children run only with a quorum. Then the incarnation does not follow the clock, because a
-     *     host that is cut off must not overtake the node that has claimed the child
+     * It does not follow the clock, because a host that is cut off must not overtake the node that has claimed the child
      */
-    public ChildRecord restarting(RestartHistory newHistory, boolean quorum, long now) {
+    public ChildRecord restarting(RestartHistory newHistory, long now) {
         return change(Phase.RESTARTING, host, null, now)
-                .with(nextIncarnation(incarnation, quorum ? 0 : now), established, state, newHistory);
+                .with(nextIncarnation(incarnation, 0), established, state, newHistory);
     }
 
     /** Puts the child into quarantine. It does not run until it is released. */

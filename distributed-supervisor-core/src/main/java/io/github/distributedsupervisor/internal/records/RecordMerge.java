@@ -7,8 +7,7 @@ import org.jspecify.annotations.Nullable;
  * Merges the two records of a child when a split cluster is connected again. A pure function with these rules:
  *
  * <ul>
- *   <li>Without a quorum, both sides have run the child. The record of the larger side wins.
- *   <li>With a quorum, only one side has continued to run the child. The newest record wins, even if Hazelcast treats
+ *   <li>Only one side has continued to run the child. The newest record wins, even if Hazelcast treats
  *       its side as the smaller one.
  *   <li>A child that was removed on one side stays removed. But a failed start on one side does not remove a child that
  *       has run on the other, because a caller may already use it. Neither does an end that the side with the quorum
@@ -27,26 +26,21 @@ public final class RecordMerge {
      *
      * @param existing the record of the larger side, or null
      * @param merging the record of the smaller side, whose children have stopped
-     * @param quorum whether children run only with a quorum
      */
-    public static ChildRecord merge(@Nullable ChildRecord existing, ChildRecord merging, boolean quorum) {
+    public static ChildRecord merge(@Nullable ChildRecord existing, ChildRecord merging) {
         if (existing == null) {
             // its host may be on the larger side and still run it, or on a third side; if the host is gone, another
             // node claims the child
             return merging;
         }
         if (existing.startId().equals(merging.startId())) {
-            return ofOneChild(existing, merging, quorum);
+            return ofOneChild(existing, merging);
         }
-        // the records belong to different children with the same name: the larger side wins, unless it has only a
-        // tombstone
-        boolean smallerIsNewer =
-                merging.incarnation() > existing.incarnation() && (quorum || (!existing.live() && merging.live()));
+        // the records belong to different children with the same name: the later one wins
+        boolean smallerIsNewer = merging.incarnation() > existing.incarnation();
         // a dropped node may have compared its record with the store, which gave it the number of the next child
-        smallerIsNewer |= quorum
-                && merging.incarnation() == existing.incarnation()
-                && hasRenumbered(existing)
-                && !hasRenumbered(merging);
+        smallerIsNewer |=
+                merging.incarnation() == existing.incarnation() && hasRenumbered(existing) && !hasRenumbered(merging);
         return smallerIsNewer ? keep(merging, existing) : keep(existing, merging);
     }
 
@@ -68,8 +62,8 @@ public final class RecordMerge {
         return record.changeId().getLeastSignificantBits() == record.incarnation();
     }
 
-    private static ChildRecord ofOneChild(ChildRecord existing, ChildRecord merging, boolean quorum) {
-        if (quorum && (hasOutlived(existing, merging) || hasOutlived(merging, existing))) {
+    private static ChildRecord ofOneChild(ChildRecord existing, ChildRecord merging) {
+        if (hasOutlived(existing, merging) || hasOutlived(merging, existing)) {
             return hasEnded(merging) ? existing : merging;
         }
         if (existing.isPurged()) {
@@ -95,7 +89,7 @@ public final class RecordMerge {
             return keep(withReceipts(existing, existing, merging), merging);
         }
         boolean sameInstance = existing.incarnation() == merging.incarnation() && sameHost(existing, merging);
-        boolean smallerIsNewer = quorum && existing.phase() != Phase.STOPPING && isNewer(merging, existing);
+        boolean smallerIsNewer = existing.phase() != Phase.STOPPING && isNewer(merging, existing);
         ChildRecord winner = smallerIsNewer ? merging : existing;
         ChildRecord other = smallerIsNewer ? existing : merging;
         // with a higher incarnation, an outdated record would win a later merge against the newest one of this instance

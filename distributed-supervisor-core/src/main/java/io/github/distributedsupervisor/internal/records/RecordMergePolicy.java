@@ -17,8 +17,6 @@ public final class RecordMergePolicy
                 RegistrySerialization.Numbered,
                 HazelcastInstanceAware {
 
-    private static final String QUORUM = "distributed-supervisor.quorum";
-
     /** With the name of a map, a key in the context of a member while rows own its children. */
     static final String HINTS = "distributed-supervisor.hints";
 
@@ -26,14 +24,6 @@ public final class RecordMergePolicy
 
     /** Called by Hazelcast. */
     public RecordMergePolicy() {}
-
-    /**
-     * Declares that the children of this member run only with a quorum. Then only one side of a split has changed their
-     * records.
-     */
-    public static void expectQuorum(HazelcastInstance hazelcast) {
-        hazelcast.getUserContext().put(QUORUM, true);
-    }
 
     @Override
     public void setHazelcastInstance(HazelcastInstance hazelcastInstance) {
@@ -57,8 +47,7 @@ public final class RecordMergePolicy
                 && hazelcast.getUserContext().keySet().stream().anyMatch(key -> key.startsWith(HINTS))) {
             return new RecordValue(RecordMerge.ofHints(larger, smaller));
         }
-        boolean quorum = hazelcast != null && hazelcast.getUserContext().containsKey(QUORUM);
-        return new RecordValue(RecordMerge.merge(larger, smaller, quorum));
+        return new RecordValue(RecordMerge.merge(larger, smaller));
     }
 
     private static @Nullable ChildRecord read(MergingEntry<?, ?> entry) {

@@ -353,7 +353,7 @@ class ReconcilerTest {
         for (String kind : failures.split(" ", -1)) {
             history = history.failed(kind.equals("start") ? FailedStarts.marked(crash) : crash);
         }
-        coordinated.add(phase == Phase.RUNNING ? moved.running(history, NOW) : moved.restarting(history, false, NOW));
+        coordinated.add(phase == Phase.RUNNING ? moved.running(history, NOW) : moved.restarting(history, NOW));
         assertThat(decide()).hasSize(stays ? 0 : 1);
 
         stableMillis = 1_500;

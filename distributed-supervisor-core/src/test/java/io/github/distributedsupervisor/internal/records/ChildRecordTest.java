@@ -37,7 +37,7 @@ class ChildRecordTest {
 
         assertThat(first.claimedBy("node-b", 5_000).incarnation()).isEqualTo(5_001);
         assertThat(first.claimedBy("node-b", 1).incarnation()).isEqualTo(5_001);
-        assertThat(first.restarting(TestRecords.history(1, "crash"), false, 1).incarnation())
+        assertThat(first.restarting(TestRecords.history(1, "crash"), 1).incarnation())
                 .isEqualTo(5_001);
     }
 
@@ -74,7 +74,7 @@ class ChildRecordTest {
         return switch (how) {
             case 0 -> record.claimedBy("node-b", now);
             case 1 -> record.running(now);
-            case 2 -> record.restarting(TestRecords.history(3, "crash"), false, now);
+            case 2 -> record.restarting(TestRecords.history(3, "crash"), now);
             case 3 -> record.stopping(now);
             case 4 -> record.released("node-c", null, now);
             case 5 -> record.removed(TestRecords.failure("gone"), now);
@@ -94,7 +94,7 @@ class ChildRecordTest {
         assertThat(released.state()).isEqualTo(state);
         assertThat(released.claimedBy("node-b", 4)
                         .running(5)
-                        .restarting(TestRecords.history(1, "crash"), false, 6)
+                        .restarting(TestRecords.history(1, "crash"), 6)
                         .state())
                 .isEqualTo(state);
         assertThat(released.claimedBy("node-b", 4).released(null, null, 7).state())
@@ -131,7 +131,7 @@ class ChildRecordTest {
     void movesKeepHistoryAndRemovalClearsIt() {
         ChildRecord moved = TestRecords.created(1)
                 .running(2)
-                .restarting(TestRecords.history(1, "first"), false, 3)
+                .restarting(TestRecords.history(1, "first"), 3)
                 .released("node-b", null, 4)
                 .claimedBy("node-b", 5)
                 .running(6);
@@ -144,8 +144,7 @@ class ChildRecordTest {
 
     @Test
     void longRunBeforeMoveForgetsEarlierCrashes() {
-        ChildRecord crashed =
-                TestRecords.created(1).running(2).restarting(TestRecords.history(8, "no database"), false, 3);
+        ChildRecord crashed = TestRecords.created(1).running(2).restarting(TestRecords.history(8, "no database"), 3);
         ChildRecord running = crashed.running(4);
 
         assertThat(running.released("node-b", null, 5_000).history().failures()).isEqualTo(8);
@@ -225,8 +224,8 @@ class ChildRecordTest {
     void longStayClearsSuspicionHoweverOftenTheChildRestarts() {
         ChildRecord elsewhere =
                 suspected(TestRecords.created(1)).claimedBy("node-b", 2).running(3);
-        ChildRecord early = elsewhere.restarting(elsewhere.history().hostedFor(WELL - 1), false, 4);
-        ChildRecord late = elsewhere.restarting(elsewhere.history().hostedFor(WELL), false, 4);
+        ChildRecord early = elsewhere.restarting(elsewhere.history().hostedFor(WELL - 1), 4);
+        ChildRecord late = elsewhere.restarting(elsewhere.history().hostedFor(WELL), 4);
 
         assertThat(early.history().suspicion().deaths()).isEqualTo(1);
         assertThat(late.history().suspicion()).isEqualTo(PoisonSuspicion.TRUSTED);

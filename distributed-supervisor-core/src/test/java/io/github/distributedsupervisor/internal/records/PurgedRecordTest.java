@@ -55,14 +55,9 @@ class PurgedRecordTest {
         ChildRecord takenOver = running.claimedBy("b", 1_500).running(1_501);
         for (ChildRecord stale :
                 List.of(tombstone, running.withRevision(9), running.passive(null, 0, 1_900), takenOver)) {
-            for (boolean quorum : List.of(true, false)) {
-                for (ChildRecord merged :
-                        List.of(RecordMerge.merge(stale, purged, quorum), RecordMerge.merge(purged, stale, quorum))) {
-                    assertThat(merged.phase()).isIn(Phase.REMOVED, Phase.STOPPING);
-                    assertThat(merged.state())
-                            .as("after a merge with %s", stale)
-                            .isNull();
-                }
+            for (ChildRecord merged : List.of(RecordMerge.merge(stale, purged), RecordMerge.merge(purged, stale))) {
+                assertThat(merged.phase()).isIn(Phase.REMOVED, Phase.STOPPING);
+                assertThat(merged.state()).as("after a merge with %s", stale).isNull();
             }
         }
     }

@@ -18,22 +18,10 @@ class RecordMergeTest {
             ChildRecord.create(SPEC, null, "a", START, 1_000).running(1_001);
 
     @Test
-    void hostOfLargerSideWins() {
-        ChildRecord larger = before;
-        ChildRecord smaller = before.claimedBy("d", 5_000).running(5_001);
-
-        ChildRecord merged = RecordMerge.merge(larger, smaller, false);
-
-        assertThat(merged.host()).isEqualTo("a");
-        assertThat(merged.phase()).isEqualTo(Phase.RUNNING);
-        assertThat(merged.incarnation()).isGreaterThan(smaller.incarnation());
-    }
-
-    @Test
     void newerRecordOfLargerSideIsUnchanged() {
         ChildRecord larger = before.claimedBy("b", 9_000).running(9_001);
 
-        assertThat(RecordMerge.merge(larger, before, false)).isSameAs(larger);
+        assertThat(RecordMerge.merge(larger, before)).isSameAs(larger);
     }
 
     /** Otherwise a comparison with the store would take one for the other, and the child would stay STOPPING. */
@@ -41,8 +29,8 @@ class RecordMergeTest {
     void twoMergesWithOneChangeIdAreToldApart() {
         ChildRecord removed = before.removed(null, 6_000);
 
-        ChildRecord here = RecordMerge.merge(removed, before, false);
-        ChildRecord there = RecordMerge.merge(before, removed, false);
+        ChildRecord here = RecordMerge.merge(removed, before);
+        ChildRecord there = RecordMerge.merge(before, removed);
 
         assertThat(here.changeId()).isEqualTo(there.changeId());
         assertThat(here.revision()).isEqualTo(there.revision());
@@ -52,19 +40,19 @@ class RecordMergeTest {
     @Test
     void nextChildWinsAgainstARecordThatAMergeHasGivenItsIncarnation() {
         ChildRecord takenOver = before.claimedBy("d", 7_000).running(7_001);
-        ChildRecord ofDroppedNode = RecordMerge.merge(before.stopping(2_000), takenOver, true);
+        ChildRecord ofDroppedNode = RecordMerge.merge(before.stopping(2_000), takenOver);
         UUID nextStart = new UUID(2, 2);
         ChildRecord next = ChildRecord.create(SPEC, takenOver.removed(null, 8_000), "d", nextStart, 0, 9_000)
                 .running(9_001);
         assertThat(next.incarnation()).isEqualTo(ofDroppedNode.incarnation());
 
-        assertThat(List.of(RecordMerge.merge(ofDroppedNode, next, true), RecordMerge.merge(next, ofDroppedNode, true)))
+        assertThat(List.of(RecordMerge.merge(ofDroppedNode, next), RecordMerge.merge(next, ofDroppedNode)))
                 .allMatch(merged -> merged.startId().equals(nextStart) && merged.phase() == Phase.RUNNING);
     }
 
     @Test
     void equalRecordsStayUnchanged() {
-        assertThat(RecordMerge.merge(before, before, false)).isSameAs(before);
+        assertThat(RecordMerge.merge(before, before)).isSameAs(before);
     }
 
     @Test
@@ -72,8 +60,8 @@ class RecordMergeTest {
         ChildRecord removed = before.removed(null, 6_000);
         ChildRecord takenOver = before.claimedBy("d", 7_000).running(7_001);
 
-        ChildRecord here = RecordMerge.merge(removed, takenOver, false);
-        ChildRecord there = RecordMerge.merge(takenOver, removed, false);
+        ChildRecord here = RecordMerge.merge(removed, takenOver);
+        ChildRecord there = RecordMerge.merge(takenOver, removed);
 
         assertThat(here.live()).isFalse();
         assertThat(here.incarnation()).isGreaterThanOrEqualTo(takenOver.incarnation());
@@ -88,9 +76,9 @@ class RecordMergeTest {
         ChildRecord stopping = withReceipts(before.claimedBy("d", 7_000), 1, 3).stopping(7_001);
 
         for (ChildRecord ended : List.of(stopping, stopping.removed(null, 7_002))) {
-            assertThat(receiptsOf(RecordMerge.merge(outdated, ended, true))).containsExactly(1, 3);
-            assertThat(receiptsOf(RecordMerge.merge(ended, outdated, true))).containsExactly(1, 3);
-            assertThat(receiptsOf(RecordMerge.merge(outdated.removed(null, 2_000), ended, true)))
+            assertThat(receiptsOf(RecordMerge.merge(outdated, ended))).containsExactly(1, 3);
+            assertThat(receiptsOf(RecordMerge.merge(ended, outdated))).containsExactly(1, 3);
+            assertThat(receiptsOf(RecordMerge.merge(outdated.removed(null, 2_000), ended)))
                     .containsExactly(1, 3);
         }
     }
@@ -102,8 +90,8 @@ class RecordMergeTest {
 
         for (ChildRecord ended : List.of(outdated.removed(null, 2_000), outdated.stopping(2_000))) {
             for (ChildRecord live : List.of(takenOver, takenOver.passive(null, 0, 7_001))) {
-                assertThat(receiptsOf(RecordMerge.merge(live, ended, true))).containsExactly(1, 2, 3);
-                assertThat(receiptsOf(RecordMerge.merge(ended, live, true))).containsExactly(1, 2, 3);
+                assertThat(receiptsOf(RecordMerge.merge(live, ended))).containsExactly(1, 2, 3);
+                assertThat(receiptsOf(RecordMerge.merge(ended, live))).containsExactly(1, 2, 3);
             }
         }
     }
@@ -114,8 +102,8 @@ class RecordMergeTest {
         ChildRecord takenOver = withReceipts(before.claimedBy("d", 7_000), 1, 3);
 
         for (ChildRecord ended : List.of(stopping, stopping.removed(null, 2_001), before.removed(null, 2_000))) {
-            assertThat(RecordMerge.merge(takenOver, ended, true)).isSameAs(takenOver);
-            assertThat(RecordMerge.merge(ended, takenOver, true)).isSameAs(takenOver);
+            assertThat(RecordMerge.merge(takenOver, ended)).isSameAs(takenOver);
+            assertThat(RecordMerge.merge(ended, takenOver)).isSameAs(takenOver);
         }
     }
 
@@ -126,16 +114,16 @@ class RecordMergeTest {
         ChildRecord successor =
                 withReceipts(running.claimedBy("c", 10_000_000, 2_000).running(2_000), 1, 2);
 
-        assertThat(RecordMerge.merge(ended, successor, true)).isSameAs(successor);
-        assertThat(RecordMerge.merge(successor, ended, true)).isSameAs(successor);
+        assertThat(RecordMerge.merge(ended, successor)).isSameAs(successor);
+        assertThat(RecordMerge.merge(successor, ended)).isSameAs(successor);
     }
 
     @Test
     void restartOnAHostThatIsCutOffDoesNotUndoATermination() {
         ChildRecord ended = withReceipts(before, 1).removed(null, 2_000);
-        ChildRecord restarted = withReceipts(before.restarting(before.history(), true, 3_000), 1, 2);
+        ChildRecord restarted = withReceipts(before.restarting(before.history(), 3_000), 1, 2);
 
-        assertThat(RecordMerge.merge(ended, restarted, true).live()).isFalse();
+        assertThat(RecordMerge.merge(ended, restarted).live()).isFalse();
     }
 
     /** Each call has a sender of its own, and a higher number means a later call. */
@@ -165,43 +153,29 @@ class RecordMergeTest {
         ChildRecord anew =
                 ChildRecord.create(SPEC, removed, "d", new UUID(2, 2), 3_000).running(3_001);
 
-        ChildRecord merged = RecordMerge.merge(removed, anew, false);
+        ChildRecord merged = RecordMerge.merge(removed, anew);
 
         assertThat(merged.live()).isTrue();
         assertThat(merged.startId()).isEqualTo(anew.startId());
     }
 
     @Test
-    void largerSideWinsWhenBothStartedName() {
-        ChildRecord larger =
-                ChildRecord.create(SPEC, null, "b", new UUID(3, 3), 4_000).running(4_001);
-        ChildRecord smaller =
-                ChildRecord.create(SPEC, null, "d", new UUID(4, 4), 5_000).running(5_001);
-
-        ChildRecord merged = RecordMerge.merge(larger, smaller, false);
-
-        assertThat(merged.startId()).isEqualTo(larger.startId());
-        assertThat(merged.host()).isEqualTo("b");
-        assertThat(merged.incarnation()).isGreaterThan(smaller.incarnation());
-    }
-
-    @Test
-    void withQuorumNewestRecordWins() {
+    void newestRecordWins() {
         ChildRecord checkpointed = before.checkpointed(new byte[] {1}).withRevision(before.revision() + 1);
         ChildRecord takenOver = before.claimedBy("d", 5_000).running(5_001);
 
-        ChildRecord merged = RecordMerge.merge(before, checkpointed, true);
+        ChildRecord merged = RecordMerge.merge(before, checkpointed);
         assertThat(merged).isSameAs(checkpointed);
-        assertThat(RecordMerge.merge(checkpointed, before, true)).isSameAs(checkpointed);
-        assertThat(RecordMerge.merge(before, takenOver, true).host()).isEqualTo("d");
+        assertThat(RecordMerge.merge(checkpointed, before)).isSameAs(checkpointed);
+        assertThat(RecordMerge.merge(before, takenOver).host()).isEqualTo("d");
     }
 
     @Test
     void twoOutdatedSidesDoNotOvertakeTheQuorum() {
-        ChildRecord outdated = RecordMerge.merge(before, checkpoint(1), true);
+        ChildRecord outdated = RecordMerge.merge(before, checkpoint(1));
         ChildRecord newest = checkpoint(2);
 
-        assertThat(RecordMerge.merge(newest, outdated, true)).isSameAs(newest);
+        assertThat(RecordMerge.merge(newest, outdated)).isSameAs(newest);
     }
 
     /** A node that is cut off may suspect a child until its own lease ends. */
@@ -211,16 +185,16 @@ class RecordMergeTest {
                 before.suspected(1, TestRecords.failure("node lost"), 2_000).withRevision(before.revision() + 1);
         ChildRecord saved = checkpoint(1);
 
-        assertThat(RecordMerge.merge(suspected, saved, true)).isSameAs(saved);
-        assertThat(RecordMerge.merge(before, suspected, true)).isSameAs(before);
+        assertThat(RecordMerge.merge(suspected, saved)).isSameAs(saved);
+        assertThat(RecordMerge.merge(before, suspected)).isSameAs(before);
     }
 
     @Test
     void restartOnPausedNodeDoesNotOvertakeTakeover() {
         ChildRecord takenOver = before.claimedBy("d", 5_000).running(5_001);
-        ChildRecord restarted = before.restarting(RestartHistory.NONE, true, 9_000);
+        ChildRecord restarted = before.restarting(RestartHistory.NONE, 9_000);
 
-        assertThat(RecordMerge.merge(takenOver, restarted, true)).isSameAs(takenOver);
+        assertThat(RecordMerge.merge(takenOver, restarted)).isSameAs(takenOver);
     }
 
     private ChildRecord checkpoint(int number) {
@@ -228,17 +202,17 @@ class RecordMergeTest {
     }
 
     @Test
-    void withQuorumChildStartedLastWins() {
+    void childStartedLastWins() {
         ChildRecord anew =
                 ChildRecord.create(SPEC, null, "d", new UUID(4, 4), 5_000).running(5_001);
 
-        assertThat(RecordMerge.merge(before, anew, true).startId()).isEqualTo(anew.startId());
-        assertThat(RecordMerge.merge(anew, before, true).startId()).isEqualTo(anew.startId());
+        assertThat(RecordMerge.merge(before, anew).startId()).isEqualTo(anew.startId());
+        assertThat(RecordMerge.merge(anew, before).startId()).isEqualTo(anew.startId());
     }
 
     @Test
     void childKnownOnlyToSmallerSideStays() {
-        assertThat(RecordMerge.merge(null, before, false)).isSameAs(before);
+        assertThat(RecordMerge.merge(null, before)).isSameAs(before);
     }
 
     @Test
@@ -247,15 +221,15 @@ class RecordMergeTest {
         ChildRecord running = starting.running(1_001);
         ChildRecord startingElsewhere = starting.claimedBy("b", 5_000);
 
-        ChildRecord merged = RecordMerge.merge(starting, running, false);
-        ChildRecord mergedElsewhere = RecordMerge.merge(startingElsewhere, running, false);
+        ChildRecord merged = RecordMerge.merge(starting, running);
+        ChildRecord mergedElsewhere = RecordMerge.merge(startingElsewhere, running);
 
         assertThat(merged.established()).isTrue();
         assertThat(merged.incarnation()).as("its host sees the merge").isGreaterThan(starting.incarnation());
         assertThat(mergedElsewhere.established()).isTrue();
         assertThat(mergedElsewhere.host()).isEqualTo("b");
         assertThat(mergedElsewhere.incarnation()).isGreaterThan(startingElsewhere.incarnation());
-        assertThat(RecordMerge.merge(running, starting, false)).isSameAs(running);
+        assertThat(RecordMerge.merge(running, starting)).isSameAs(running);
     }
 
     @Test
@@ -264,15 +238,15 @@ class RecordMergeTest {
         ChildRecord running = starting.running(1_001);
         ChildRecord failed = starting.claimedBy("b", 5_000).removed(TestRecords.failure("no port"), 5_001);
 
-        ChildRecord onTheSmaller = RecordMerge.merge(failed, running, false);
-        ChildRecord onTheLarger = RecordMerge.merge(running, failed, false);
+        ChildRecord onTheSmaller = RecordMerge.merge(failed, running);
+        ChildRecord onTheLarger = RecordMerge.merge(running, failed);
 
         assertThat(onTheSmaller.phase()).isEqualTo(Phase.RUNNING);
         assertThat(onTheSmaller.incarnation()).isGreaterThan(failed.incarnation());
         assertThat(onTheLarger.phase()).isEqualTo(Phase.RUNNING);
         assertThat(onTheLarger.host()).isEqualTo("a");
         assertThat(onTheLarger.incarnation()).isGreaterThan(failed.incarnation());
-        assertThat(RecordMerge.merge(failed, starting, false).live())
+        assertThat(RecordMerge.merge(failed, starting).live())
                 .as("it never ran")
                 .isFalse();
     }
@@ -283,7 +257,7 @@ class RecordMergeTest {
         ChildRecord terminated = starting.suspected(1, TestRecords.failure("its node died"), 5_000)
                 .removed(null, 6_000);
 
-        assertThat(RecordMerge.merge(terminated, starting.running(1_001), false).live())
+        assertThat(RecordMerge.merge(terminated, starting.running(1_001)).live())
                 .isFalse();
     }
 
@@ -295,8 +269,8 @@ class RecordMergeTest {
                 .removed(TestRecords.failure("no port"), 5_001)
                 .terminated(5_002);
 
-        assertThat(RecordMerge.merge(terminated, running, false).live()).isFalse();
-        assertThat(RecordMerge.merge(running, terminated, false).phase()).isEqualTo(Phase.STOPPING);
+        assertThat(RecordMerge.merge(terminated, running).live()).isFalse();
+        assertThat(RecordMerge.merge(running, terminated).phase()).isEqualTo(Phase.STOPPING);
     }
 
     /** Merges each pair of records that the two sides of a split can have for one child. */
@@ -304,7 +278,7 @@ class RecordMergeTest {
     void everyPairKeepsTheRules() {
         for (ChildRecord larger : histories("b", 10_000)) {
             for (ChildRecord smaller : histories("d", 20_000)) {
-                ChildRecord merged = RecordMerge.merge(larger, smaller, false);
+                ChildRecord merged = RecordMerge.merge(larger, smaller);
 
                 boolean stays = larger.live() && smaller.live() && smaller.phase() != Phase.STOPPING;
                 boolean ends = !merged.live() || (merged.phase() == Phase.STOPPING && merged.host() != null);
@@ -312,13 +286,14 @@ class RecordMergeTest {
                 assertThat(merged.incarnation())
                         .isGreaterThanOrEqualTo(Math.max(larger.incarnation(), smaller.incarnation()));
                 if (stays) {
-                    assertThat(merged.host()).isEqualTo(larger.host());
-                    assertThat(merged.phase()).isEqualTo(larger.phase());
-                    boolean bothRan = larger.incarnation() != smaller.incarnation();
-                    boolean above = merged.incarnation() > smaller.incarnation();
-                    assertThat(above || !bothRan).isTrue();
+                    boolean smallerWins =
+                            larger.phase() != Phase.STOPPING && smaller.incarnation() > larger.incarnation();
+                    ChildRecord winner = smallerWins ? smaller : larger;
+                    assertThat(merged.host()).isEqualTo(winner.host());
+                    assertThat(merged.phase()).isEqualTo(winner.phase());
+                    assertThat(merged.incarnation()).isGreaterThanOrEqualTo(winner.incarnation());
                 }
-                assertThat(merged).isEqualTo(RecordMerge.merge(larger, smaller, false));
+                assertThat(merged).isEqualTo(RecordMerge.merge(larger, smaller));
             }
         }
     }
@@ -329,7 +304,7 @@ class RecordMergeTest {
         histories.add(before);
         histories.add(taken);
         histories.add(taken.running(now + 1));
-        histories.add(taken.running(now + 1).restarting(RestartHistory.NONE, false, now + 2));
+        histories.add(taken.running(now + 1).restarting(RestartHistory.NONE, now + 2));
         histories.add(taken.running(now + 1).released(null, null, now + 2));
         histories.add(taken.running(now + 1).passive(null, 0, now + 2));
         histories.add(taken.running(now + 1).quarantined(RestartHistory.NONE, now + 2));

@@ -54,17 +54,20 @@ public final class RegistryModel {
      * @param raises false to keep a live record of the larger side unchanged, with its incarnation
      * @param keepsTombstones false to let a live record win over a removed one
      * @param keepsStarts false to ignore whether the child has run on the smaller side
-     * @param quorum whether children run only with a quorum
+     * @param keepsNewest false to let a live record of the larger side win over a newer one
      */
     public ChildRecord merge(
-            ChildRecord merging, boolean raises, boolean keepsTombstones, boolean keepsStarts, boolean quorum) {
+            ChildRecord merging, boolean raises, boolean keepsTombstones, boolean keepsStarts, boolean keepsNewest) {
         ChildRecord larger = read(merging.name());
         ChildRecord smaller = keepsStarts || larger == null ? merging : merging.withEstablished(larger.established());
         ChildRecord merged;
         if (!keepsTombstones && larger != null && larger.live() != smaller.live()) {
-            merged = larger.live() ? larger : RecordMerge.merge(null, smaller, quorum);
+            merged = larger.live() ? larger : RecordMerge.merge(null, smaller);
         } else {
-            merged = RecordMerge.merge(larger, smaller, quorum);
+            merged = RecordMerge.merge(larger, smaller);
+        }
+        if (!keepsNewest && larger != null && larger.live() && merged.live() && merged.phase() != Phase.STOPPING) {
+            merged = larger.numbered(merged.revision(), merged.changeId(), merged.incarnation());
         }
         if (!raises && larger != null && merged.live() && larger.live()) {
             merged = larger;
