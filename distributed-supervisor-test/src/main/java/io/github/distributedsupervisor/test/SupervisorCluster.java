@@ -12,6 +12,7 @@ import io.github.distributedsupervisor.test.internal.network.LoopbackNetwork;
 import io.github.distributedsupervisor.test.internal.node.NodeLauncher;
 import io.github.distributedsupervisor.test.internal.node.NodeSetup;
 import io.github.distributedsupervisor.test.internal.node.RunningNode;
+import io.github.distributedsupervisor.test.internal.node.SharedLocks;
 import io.github.distributedsupervisor.test.internal.transactions.CommitFaults;
 import io.github.distributedsupervisor.test.internal.transactions.CommitFaults.Fault;
 import io.github.distributedsupervisor.test.internal.witness.Apart;
@@ -48,7 +49,6 @@ public final class SupervisorCluster implements AutoCloseable {
 
     private final NodeLauncher launcher;
     private final ClusterConfigurer configurer;
-    private final boolean overlapAllowed;
     private final @Nullable Duration outageTolerance;
     /** How long the cluster may take to settle. */
     Duration patience = PATIENCE;
@@ -56,6 +56,7 @@ public final class SupervisorCluster implements AutoCloseable {
     private final String clusterName = "test-" + UUID.randomUUID();
     private final LoopbackNetwork network = new LoopbackNetwork();
     final MemoryDatabase database = new MemoryDatabase();
+    private final SharedLocks locks = new SharedLocks();
     private final LifeLog log = new LifeLog();
     private final MemberLosses losses = new MemberLosses(log);
     private final TreeMap<Integer, ClusterNode> nodes = new TreeMap<>();
@@ -67,14 +68,9 @@ public final class SupervisorCluster implements AutoCloseable {
     private final CommitFaults commitFaults = new CommitFaults();
     private int next;
 
-    SupervisorCluster(
-            NodeLauncher launcher,
-            ClusterConfigurer configurer,
-            boolean overlapAllowed,
-            @Nullable Duration outageTolerance) {
+    SupervisorCluster(NodeLauncher launcher, ClusterConfigurer configurer, @Nullable Duration outageTolerance) {
         this.launcher = launcher;
         this.configurer = configurer;
-        this.overlapAllowed = overlapAllowed;
         this.outageTolerance = outageTolerance;
     }
 
@@ -184,6 +180,7 @@ public final class SupervisorCluster implements AutoCloseable {
                     () -> network.addressesFor(index),
                     watch,
                     configurer,
+                    locks.folder(),
                     database.connect(index),
                     outageTolerance));
         } catch (RuntimeException e) {
@@ -199,7 +196,7 @@ public final class SupervisorCluster implements AutoCloseable {
     /**
      * Lets a node crash: its connections are closed, and its children do nothing more. The node has no process of its
      * own. So a method of a child that is already running continues until it returns, and the other beans of a Spring
-     * application exist until the test ends.
+     * application exist until the test ends. Without a database, its lock file proves the death to the other nodes.
      *
      * @param index the number of the node
      */
@@ -453,7 +450,7 @@ public final class SupervisorCluster implements AutoCloseable {
         } catch (AssertionError e) {
             obstacle = String.valueOf(e.getMessage());
         }
-        List<String> wrong = new ArrayList<>(violations());
+        List<String> wrong = new ArrayList<>(log.violations());
         if (!obstacle.isEmpty()) {
             wrong.add(obstacle);
         }
@@ -462,11 +459,7 @@ public final class SupervisorCluster implements AutoCloseable {
 
     /** Checks what ran until now, without waiting for anything. */
     void verifyWhatRan() {
-        failOn(violations());
-    }
-
-    private List<String> violations() {
-        return log.violations(overlapAllowed && !database.isUsed());
+        failOn(log.violations());
     }
 
     private static void failOn(List<String> wrong) {
@@ -493,6 +486,7 @@ public final class SupervisorCluster implements AutoCloseable {
         all.forEach(node -> node.running().close());
         killed.clear();
         database.close();
+        locks.close();
     }
 
     /**

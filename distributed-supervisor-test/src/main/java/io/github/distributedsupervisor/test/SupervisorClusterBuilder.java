@@ -24,7 +24,6 @@ public final class SupervisorClusterBuilder {
     private List<Class<?>> classes = List.of();
     private List<String> properties = List.of();
     private ClusterConfigurer configurer = new ClusterConfigurer() {};
-    private boolean overlapAllowed = true;
     private @Nullable Duration outageTolerance;
 
     SupervisorClusterBuilder() {}
@@ -99,18 +98,6 @@ public final class SupervisorClusterBuilder {
     }
 
     /**
-     * Sets whether a child may have one instance on each side of a partition.
-     *
-     * @param allowed by default true
-     * @return this
-     * @see SupervisorClusterTest#allowOverlapWhilePartitioned
-     */
-    public SupervisorClusterBuilder allowOverlapWhilePartitioned(boolean allowed) {
-        this.overlapAllowed = allowed;
-        return this;
-    }
-
-    /**
      * Lets a database in memory decide which nodes run children.
      *
      * @param tolerance how long children run on without the database; at least three leases
@@ -131,7 +118,7 @@ public final class SupervisorClusterBuilder {
      * @return the cluster, which has settled
      */
     public SupervisorCluster start() {
-        SupervisorCluster cluster = new SupervisorCluster(launcher(), configurer, overlapAllowed, outageTolerance);
+        SupervisorCluster cluster = new SupervisorCluster(launcher(), configurer, outageTolerance);
 
         try {
             for (int i = 0; i < nodes; i++) {

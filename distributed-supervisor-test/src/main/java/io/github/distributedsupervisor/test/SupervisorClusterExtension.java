@@ -82,8 +82,7 @@ final class SupervisorClusterExtension implements BeforeEachCallback, AfterEachC
                 .testClass(context.getRequiredTestClass())
                 .childTypes(List.of(wanted.childTypes()))
                 .classes(wanted.classes())
-                .properties(wanted.properties())
-                .allowOverlapWhilePartitioned(wanted.allowOverlapWhilePartitioned());
+                .properties(wanted.properties());
 
         if (wanted.database()) {
             builder.database(Duration.ofSeconds(wanted.outageToleranceSeconds()));

@@ -24,8 +24,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
  *
  * <h2>The database of the kit</h2>
  *
- * <p>An application with {@code cluster.type: database} gets a new database in memory for each test, and keeps its own
- * outage tolerance. To use the application's database instead, set {@code distributed-supervisor.store.type=jdbc} in
+ * <p>An application with a {@code DataSource} gets a new database in memory for each test, and keeps its own
+ * outage tolerance. To use the application's database instead, set {@code supervisor-test.database=application} in
  * the test's {@code properties}. Nodes without Spring need {@code database = true}, or {@code database(tolerance)} on
  * the builder, and have a tolerance of {@code outageToleranceSeconds} (30 by default). A call waits up to 15 s, unless
  * you set {@code call-timeout}.
@@ -34,10 +34,12 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * database. Give all nodes the same one, such as {@code spring.datasource.url=jdbc:h2:mem:shop}. Unlike a broken
  * connection, the faults of commits let your {@code @TransactionalEventListener} hear the outcome.
  *
- * <h2>Older set-ups</h2>
+ * <h2>Without a database</h2>
  *
- * <p>A test cluster has no quorum unless the application or the test asks for the database mode. One instance of a
- * child on each side of a partition is then allowed. With a quorum, set {@code allowOverlapWhilePartitioned = false}.
+ * <p>A majority of the nodes runs the children, so neither of two nodes does during a partition. The nodes are like
+ * processes of one machine: the others can prove that a {@linkplain SupervisorCluster#kill killed} one has died, and no
+ * longer count it. To test the loss of a machine, let a {@link #configurer} give each node a {@code lockDirectory} of its
+ * own.
  */
 @Documented
 @Inherited
@@ -80,17 +82,6 @@ public @interface SupervisorClusterTest {
      * @return a class with a constructor without parameters
      */
     Class<? extends ClusterConfigurer> configurer() default ClusterConfigurer.class;
-
-    /**
-     * Whether a child may have one instance on each side of a partition, until the cluster has settled after it.
-     * Without a quorum this is normal. If the application configures a quorum, set this to false.
-     *
-     * <p>Two instances on the same side are always an error. An instance on a paused node and one on another node are
-     * always allowed, until the cluster has settled.
-     *
-     * @return true by default
-     */
-    boolean allowOverlapWhilePartitioned() default true;
 
     /**
      * Whether a database in memory decides which nodes run children, as with {@code cluster.type=database}. It also

@@ -21,9 +21,7 @@ import org.junit.jupiter.api.Timeout;
 /** The next instance of a child has every confirmed checkpoint. */
 @Timeout(180)
 @Tag("slow")
-@SupervisorClusterTest(
-        childTypes = LedgerChild.class,
-        configurer = QuorumTest.OwnMachines.class)
+@SupervisorClusterTest(childTypes = LedgerChild.class, configurer = QuorumTest.OwnMachines.class)
 class ConfirmedCheckpointTest {
 
     private static final int CHILDREN = 12;

@@ -520,7 +520,6 @@ class FastFailoverTest {
         try (SupervisorCluster two = SupervisorCluster.builder()
                 .nodes(2)
                 .database(Duration.ofSeconds(30))
-                .allowOverlapWhilePartitioned(false)
                 .childTypes(List.of(CartChild.class))
                 .start()) {
             two.partition(0);

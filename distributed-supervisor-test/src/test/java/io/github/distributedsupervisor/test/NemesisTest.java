@@ -75,7 +75,6 @@ class NemesisTest {
         try (SupervisorCluster cluster = SupervisorCluster.builder()
                         .nodes(NODES)
                         .childTypes(List.of(LedgerChild.class))
-                        .allowOverlapWhilePartitioned(false)
                         .configurer(new Setup())
                         .start();
                 NemesisClients clients = new NemesisClients(cluster, seed)) {

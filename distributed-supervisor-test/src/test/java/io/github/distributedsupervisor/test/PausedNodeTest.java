@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.config.Config;
 import io.github.distributedsupervisor.ChildSpec;
-import io.github.distributedsupervisor.DistributedSupervisorBuilder;
 import java.time.Duration;
 import java.util.UUID;
 import java.util.stream.IntStream;

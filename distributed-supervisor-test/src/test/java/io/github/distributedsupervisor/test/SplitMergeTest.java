@@ -1,8 +1,7 @@
 package io.github.distributedsupervisor.test;
 
-import io.github.distributedsupervisor.exception.SupervisorException;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.github.distributedsupervisor.Child;
@@ -11,6 +10,7 @@ import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.DistributedSupervisorBuilder;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.StopReason;
+import io.github.distributedsupervisor.exception.SupervisorException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -73,8 +73,7 @@ class OncePerClusterTest {
     @SupervisorClusterTest(
             nodes = 3,
             classes = Application.class,
-            properties = {"distributed-supervisor.min-nodes=majority", "distributed-supervisor.lease=6s"},
-            allowOverlapWhilePartitioned = false)
+            properties = {"distributed-supervisor.min-nodes=majority", "distributed-supervisor.lease=6s"})
     void stopsCutOffLifecycleBeforeAnotherStarts(SupervisorCluster cluster) {
         int first = cluster.awaitRunning("session").node();
 

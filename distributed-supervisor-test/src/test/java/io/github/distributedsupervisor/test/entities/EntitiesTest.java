@@ -347,15 +347,21 @@ class EntitiesTest {
 
     @Test
     @Tag("slow")
-    void clusterWithoutAQuorumRefuses() {
+    void clusterWithoutABackupRefuses() {
         try (SupervisorCluster unsafe = SupervisorCluster.builder()
+                .configurer(new ClusterConfigurer() {
+                    @Override
+                    public void supervisor(DistributedSupervisorBuilder supervisor, int node) {
+                        supervisor.backupCount(0);
+                    }
+                })
                 .nodes(1)
                 .childTypes(List.of(CartChild.class))
                 .start()) {
             Cart cart = unsafe.supervisor().entity("cart", "7", Cart.class);
             assertThatThrownBy(() -> cart.add("a"))
                     .isInstanceOf(OnceUnsupportedException.class)
-                    .hasMessageContaining("cluster.type=database");
+                    .hasMessageContaining("backup-count");
             assertThat(cart.articles()).isEmpty();
         }
     }

@@ -11,6 +11,7 @@ import io.github.distributedsupervisor.test.ClusterConfigurer;
 import io.github.distributedsupervisor.test.internal.database.DatabaseAccess;
 import io.github.distributedsupervisor.test.internal.network.LoopbackNetwork;
 import io.github.distributedsupervisor.test.internal.witness.NodeWatch;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param addresses returns the addresses that the node can reach now
  * @param watch observes and pauses the children of the node
  * @param configurer makes the changes that the test wants
+ * @param locks the folder for lock files without a database
  * @param database the way to the database of the test
  * @param outageTolerance null unless the test asks for the database mode
  */
@@ -36,6 +38,7 @@ public record NodeSetup(
         Supplier<List<String>> addresses,
         NodeWatch watch,
         ClusterConfigurer configurer,
+        Path locks,
         DatabaseAccess database,
         @Nullable Duration outageTolerance) {
 

@@ -45,6 +45,7 @@ public final class PlainNodeLauncher implements NodeLauncher {
         try {
             DistributedSupervisorBuilder builder = DistributedSupervisor.builder(hazelcast)
                     .nodeName(setup.name())
+                    .lockDirectory(setup.locks())
                     .rebalance(STABLE_AFTER, CONCURRENT_MOVES)
                     .minResidency(Duration.ZERO);
             childTypes.forEach(builder::childType);

@@ -89,6 +89,7 @@ public final class SpringNodeLauncher implements NodeLauncher {
         Map<String, Object> own = new HashMap<>();
         own.put("distributed-supervisor.node-name", setup.name());
         own.put("server.port", "0");
+        own.put("distributed-supervisor.cluster.lock-directory", setup.locks().toString());
         if (properties.stream().map(String::strip).noneMatch(OWN_DATABASE::equals)) {
             // the configured database may contain real data
             context.getBeanFactory().registerSingleton("supervisorClusterDatabase", new SpringDatabaseMode(setup));

@@ -113,11 +113,10 @@ public final class LifeLog {
     }
 
     /** Describes all errors until now: overlapping instances, and incarnations that did not grow. */
-    public synchronized List<String> violations(boolean overlapAllowedWhilePartitioned) {
+    public synchronized List<String> violations() {
         List<String> violations = new ArrayList<>();
         lives.stream()
-                .collect(Collectors.partitioningBy(
-                        life -> overlapAllowedWhilePartitioned || mayOverlap.contains(life.name())))
+                .collect(Collectors.partitioningBy(life -> mayOverlap.contains(life.name())))
                 .forEach(
                         (allowed, some) -> violations.addAll(new Verdict(aparts, allowed, clock.getAsLong()).on(some)));
         return violations;

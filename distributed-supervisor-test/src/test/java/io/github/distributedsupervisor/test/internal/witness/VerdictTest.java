@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.test.internal.witness;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
@@ -28,7 +29,7 @@ class VerdictTest {
         end(2, first);
         begin(2, 11, 1);
 
-        assertThat(log.violations(false)).isEmpty();
+        assertThat(log.violations()).isEmpty();
     }
 
     @Test
@@ -37,7 +38,7 @@ class VerdictTest {
         begin(3, 11, 2);
         end(5, first);
 
-        assertThat(log.violations(true))
+        assertThat(violationsWithFastFailover())
                 .containsExactly("two instances of child 'room' at once, for 2.000 s: incarnation 10 on node 0"
                         + " (from 1.000 s, until 5.000 s) and incarnation 11 on node 2 (from 3.000 s, lives)");
     }
@@ -48,21 +49,21 @@ class VerdictTest {
         end(4, begin(3, 9, 1));
         begin(5, 9, 2);
 
-        assertThat(log.violations(true))
+        assertThat(violationsWithFastFailover())
                 .hasSize(3)
                 .allMatch(text -> text.startsWith("the incarnation of child 'room' did not grow"));
     }
 
     @Test
-    void partitionAllowsOneInstancePerSide() {
+    void partitionAllowsOneInstancePerSideOnlyWithFastFailover() {
         int first = begin(1, 10, 0);
         log.parted(0, 1, Apart.Cause.PARTITION);
         begin(3, 11, 1);
         end(5, first);
         log.reunited();
 
-        assertThat(log.violations(true)).isEmpty();
-        assertThat(log.violations(false)).hasSize(1);
+        assertThat(log.violations()).hasSize(1);
+        assertThat(violationsWithFastFailover()).isEmpty();
     }
 
     @Test
@@ -72,7 +73,7 @@ class VerdictTest {
         begin(1, 10, 1);
         begin(2, 11, 2);
 
-        assertThat(log.violations(true)).hasSize(1);
+        assertThat(violationsWithFastFailover()).hasSize(1);
     }
 
     @Test
@@ -84,8 +85,8 @@ class VerdictTest {
         now.set(3 * SECOND);
         log.removed(2, 1);
 
-        assertThat(log.violations(true)).isEmpty();
-        assertThat(log.violations(false)).hasSize(1);
+        assertThat(log.violations()).hasSize(1);
+        assertThat(violationsWithFastFailover()).isEmpty();
     }
 
     @Test
@@ -94,7 +95,7 @@ class VerdictTest {
         begin(1, 10, 1);
         begin(2, 11, 2);
 
-        assertThat(log.violations(true)).hasSize(1);
+        assertThat(violationsWithFastFailover()).hasSize(1);
     }
 
     @Test
@@ -106,7 +107,7 @@ class VerdictTest {
         log.reunited();
         now.set(4 * SECOND);
 
-        assertThat(log.violations(true)).hasSize(1);
+        assertThat(violationsWithFastFailover()).hasSize(1);
     }
 
     @Test
@@ -116,7 +117,7 @@ class VerdictTest {
         begin(2, 11, 1);
         end(3, first);
 
-        assertThat(log.violations(false)).isEmpty();
+        assertThat(log.violations()).isEmpty();
     }
 
     @Test
@@ -125,6 +126,11 @@ class VerdictTest {
         log.died(0);
         begin(2, 11, 1);
 
-        assertThat(log.violations(false)).isEmpty();
+        assertThat(log.violations()).isEmpty();
+    }
+
+    private List<String> violationsWithFastFailover() {
+        log.mayOverlapWhileApart("room");
+        return log.violations();
     }
 }
