@@ -36,6 +36,9 @@ final class SupervisorHealthIndicator extends AbstractHealthIndicator {
     /** The detail that exists only where the database decides which nodes run children. */
     static final String ROLE = "role";
 
+    /** The detail that exists only while a node without a database has no lease. */
+    static final String REASON = "reason";
+
     private final Supervisors supervisors;
     private final PoolProblem pool;
 
@@ -63,6 +66,9 @@ final class SupervisorHealthIndicator extends AbstractHealthIndicator {
             Map<String, Object> details =
                     details(report, supervisor.statistics().audit());
             role.ifPresent(each -> details.put(ROLE, details(each)));
+            if (role.isEmpty() && !report.leaving() && !report.lease().held()) {
+                details.put(REASON, reason(report.lease()));
+            }
             MessageBacklog backlog = MessageViews.operationsOf(supervisor).recentBacklog();
             if (!backlog.equals(MessageBacklog.NONE)) {
                 details.put("messages", MessageViews.detailsOf(backlog));
@@ -70,6 +76,11 @@ final class SupervisorHealthIndicator extends AbstractHealthIndicator {
             builder.withDetail(supervisor.name(), details);
         }
         builder.status(!serves ? Status.OUT_OF_SERVICE : anyStandby ? STANDBY : stored ? Status.UP : STORE_BEHIND);
+    }
+
+    private static String reason(NodeReport.Lease lease) {
+        return "This node runs no children until " + lease.needed() + " nodes reach each other. Start the missing ones,"
+                + " or accept the losses if they certainly do not run and min-nodes allows fewer";
     }
 
     private static Map<String, Object> details(NodeRole role) {

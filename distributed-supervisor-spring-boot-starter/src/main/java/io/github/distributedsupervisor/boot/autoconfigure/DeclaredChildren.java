@@ -11,6 +11,7 @@ import io.github.distributedsupervisor.boot.internal.store.JdbcClusterDatabase;
 import io.github.distributedsupervisor.exception.ChildAlreadyStartedException;
 import io.github.distributedsupervisor.exception.InvalidMessageException;
 import io.github.distributedsupervisor.internal.support.LogText;
+import io.github.distributedsupervisor.operations.NodeReport;
 import io.github.distributedsupervisor.operations.NodeRole;
 import io.github.distributedsupervisor.operations.SupervisorOperations;
 import java.time.Duration;
@@ -249,6 +250,13 @@ final class DeclaredChildren {
         }
     }
 
+    /** The node has logged this, and the child should start as soon as the others come. */
+    private boolean lacksMajority() {
+        SupervisorOperations operations = supervisor.operations();
+        NodeReport report = operations == null ? null : operations.local(); // a mock has neither
+        return report != null && !report.lease().held();
+    }
+
     private synchronized void retry(ChildSpec spec, Duration delay, Throwable cause) {
         if (executor == null) {
             return;
@@ -257,6 +265,11 @@ final class DeclaredChildren {
         if (role != null && role != NodeRole.Kind.ACTIVE) {
             LOGGER.debug("Declared child {} waits until this node is active", spec, cause);
             waiting.add(spec);
+            return;
+        }
+        if (role == null && lacksMajority()) {
+            LOGGER.debug("Declared child {} waits for a majority of the nodes", spec, cause);
+            later(() -> attempt(spec, delay), firstDelay);
             return;
         }
         LOGGER.warn("Declared child {} did not start; next attempt in {}", spec, delay, cause);

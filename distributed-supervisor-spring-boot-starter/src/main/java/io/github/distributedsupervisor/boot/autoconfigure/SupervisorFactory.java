@@ -3,7 +3,6 @@ package io.github.distributedsupervisor.boot.autoconfigure;
 import com.hazelcast.core.HazelcastInstance;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.DistributedSupervisorBuilder;
-import io.github.distributedsupervisor.Quorum;
 import io.github.distributedsupervisor.SupervisorListener;
 import io.github.distributedsupervisor.SupervisorNode;
 import io.github.distributedsupervisor.boot.DistributedSupervisorCustomizer;
@@ -154,9 +153,6 @@ class SupervisorFactory {
                     "The configuration of the supervisor '" + name + "' is not valid: " + e.getMessage(),
                     "Correct the properties that begin with 'distributed-supervisor.'.",
                     e);
-        }
-        if (ofTest != null) {
-            builder.quorum(Quorum.parse("majority")); // calls with @Once need one, and no database stands in for it
         }
         ChildTypes types = ChildTypes.find(beanFactory);
         types.registerWith(builder);

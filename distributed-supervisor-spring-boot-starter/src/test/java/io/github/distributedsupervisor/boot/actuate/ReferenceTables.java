@@ -43,6 +43,9 @@ public final class ReferenceTables {
                 code(SupervisorHealthIndicator.ROLE),
                 "Only in the database set-up: `kind`, `since`, `reason`, `term`, `address`, `active-nodes`, and"
                         + " where they apply `remaining` and `database-problem`. A standby has the status `STANDBY`."));
+        rows.add(List.of(
+                code(SupervisorHealthIndicator.REASON),
+                "Only in the memory set-up, while the node has no lease: what it waits for."));
         rows.add(
                 List.of(
                         codes(Arrays.stream(ChildStatus.values())

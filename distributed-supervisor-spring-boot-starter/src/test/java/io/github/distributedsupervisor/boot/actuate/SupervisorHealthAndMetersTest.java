@@ -113,6 +113,8 @@ class SupervisorHealthAndMetersTest {
             assertThat(indicator.health().getStatus()).isEqualTo(Status.OUT_OF_SERVICE);
             assertThat((Map<?, ?>) indicator.health().getDetails().get("default"))
                     .satisfies(details -> assertThat(details.get("lease")).isEqualTo(false))
+                    .satisfies(details ->
+                            assertThat(details.get("reason")).asString().contains("until 2 nodes reach each other"))
                     .satisfies(details -> assertThat(details.get("needed")).isEqualTo(2));
         });
     }

@@ -257,7 +257,9 @@ class SettingsTest {
     @Test
     void kubernetesServiceIsAskedOnTheConfiguredPort() {
         String[] properties = {
-            PREFIX + "cluster.kubernetes.service-dns=127.0.0.1", PREFIX + "cluster.interface=127.0.0.1"
+            PREFIX + "min-nodes=2",
+            PREFIX + "cluster.kubernetes.service-dns=127.0.0.1",
+            PREFIX + "cluster.interface=127.0.0.1"
         };
         applications.start(properties);
 
