@@ -18,6 +18,7 @@ class ChosenRestartLimitTest {
     private final TestDatabase database = new TestDatabase();
     private volatile boolean down;
     private boolean builderLimits;
+    private boolean joinsLater;
     private final TestCluster cluster = new TestCluster(this::configure);
 
     private DistributedSupervisorBuilder configure(DistributedSupervisorBuilder builder) {
@@ -25,6 +26,9 @@ class ChosenRestartLimitTest {
                 .childType("poller", arguments -> new Poller())
                 .onDemand(LIMITED)
                 .restartBackOff(new RestartBackOff(SOON, 1, SOON, 0, Duration.ofMinutes(1)));
+        if (joinsLater) {
+            builder.joinLater();
+        }
         return builderLimits ? builder.restartIntensity(RestartIntensity.DEFAULT) : builder;
     }
 
@@ -65,18 +69,15 @@ class ChosenRestartLimitTest {
     }
 
     @Test
-    void inASpecATemplateADeclarationAndAnUpdate() {
+    void inASpecATemplateAndAnUpdate() {
         DistributedSupervisor supervisor = cluster.add().supervisor();
-        for (String name : List.of("plain", "updated", "declared")) {
-            supervisor.startChild(PLAIN.name(name));
-        }
+        supervisor.startChild(PLAIN.name("plain"));
+        supervisor.startChild(PLAIN.name("updated"));
         supervisor.startChild(LIMITED.name("started"));
         supervisor.call("poller:1", "wake");
         supervisor.update(LIMITED.name("updated"));
-        supervisor.operations().declare(List.of(LIMITED.name("declared")));
-        assertThat(supervisor.operations().applyDeclaration("declared")).isTrue();
 
-        assertAnOutageQuarantinesOnly("started", "poller:1", "updated", "declared");
+        assertAnOutageQuarantinesOnly("started", "poller:1", "updated");
     }
 
     @Test
@@ -89,6 +90,21 @@ class ChosenRestartLimitTest {
         cluster.nodes.remove(0).crash();
 
         assertAnOutageQuarantinesOnly("limited");
+    }
+
+    @Test
+    void inTheNewDeclarationOfAnExistingChild() {
+        DistributedSupervisor first = cluster.add().supervisor();
+        first.startChild(PLAIN.name("declared"));
+        first.startChild(PLAIN.name("plain"));
+        cluster.nodes.remove(0).leave();
+
+        joinsLater = true;
+        DistributedSupervisor next = cluster.add().supervisor();
+        next.operations().declare(List.of(LIMITED.name("declared")));
+        next.join();
+
+        assertAnOutageQuarantinesOnly("declared");
     }
 
     @Test

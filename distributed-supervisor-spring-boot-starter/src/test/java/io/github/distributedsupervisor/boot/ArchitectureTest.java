@@ -15,6 +15,7 @@ import com.tngtech.archunit.core.domain.JavaConstructorCall;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import io.github.distributedsupervisor.internal.events.ListenerType;
+import io.github.distributedsupervisor.internal.support.LaterAnswer;
 import io.github.distributedsupervisor.internal.support.LogText;
 import java.util.List;
 import java.util.Queue;
@@ -76,6 +77,7 @@ class ArchitectureTest {
                         .and(resideOutsideOfPackage(ROOT + ".internal.transactions"))
                         .and(DescribedPredicate.not(JavaClass.Predicates.equivalentTo(LogText.class)))
                         .and(DescribedPredicate.not(JavaClass.Predicates.equivalentTo(ListenerType.class)))
+                        .and(DescribedPredicate.not(JavaClass.Predicates.equivalentTo(LaterAnswer.class)))
                         .and(DescribedPredicate.describe(
                                 "are no interfaces of the stores",
                                 type -> !STORE_TYPES.contains(outermost(type).getSimpleName()))))

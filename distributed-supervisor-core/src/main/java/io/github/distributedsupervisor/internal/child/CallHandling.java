@@ -15,6 +15,7 @@ import io.github.distributedsupervisor.internal.protocol.Payload;
 import io.github.distributedsupervisor.internal.protocol.Reply;
 import io.github.distributedsupervisor.internal.support.FailureText;
 import io.github.distributedsupervisor.internal.support.LogText;
+import io.github.distributedsupervisor.internal.transactions.ChildMailbox;
 import io.github.distributedsupervisor.spi.MessageObserver;
 import java.lang.reflect.Method;
 import java.util.List;

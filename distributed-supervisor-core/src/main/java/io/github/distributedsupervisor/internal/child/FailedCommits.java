@@ -5,6 +5,8 @@ import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.internal.state.ChildChange;
 import io.github.distributedsupervisor.internal.support.FailureText;
 import io.github.distributedsupervisor.internal.support.LogText;
+import io.github.distributedsupervisor.internal.transactions.ChildTransaction;
+import io.github.distributedsupervisor.internal.transactions.HookedFactory;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 

@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.internal.child;
 import io.github.distributedsupervisor.internal.protocol.Envelope;
 import io.github.distributedsupervisor.internal.protocol.Reply;
 import io.github.distributedsupervisor.internal.support.SharedSpace;
+import io.github.distributedsupervisor.internal.transactions.ChildMailbox;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;

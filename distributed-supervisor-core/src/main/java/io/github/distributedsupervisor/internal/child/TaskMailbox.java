@@ -6,6 +6,7 @@ import io.github.distributedsupervisor.exception.MailboxFullException;
 import io.github.distributedsupervisor.internal.protocol.Envelope;
 import io.github.distributedsupervisor.internal.protocol.Payload;
 import io.github.distributedsupervisor.internal.protocol.Reply;
+import io.github.distributedsupervisor.internal.transactions.ChildMailbox;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -629,7 +629,7 @@ class ChildProcessTest {
     }
 
     @Test
-    void keepsStateOfOtherVersionForRollback() throws Exception {
+    void keepsTheStateOfTheOtherVersionButNeverReturnsToIt() throws Exception {
         child.upgrades = true;
         process.start(captured(0, "old"), SHUTDOWN, owner);
         owner.started.await();
@@ -645,11 +645,9 @@ class ChildProcessTest {
         ChildProcess next = newProcess(new Mailbox(10));
         Owner told = new Owner();
         next.start(reversed, SHUTDOWN, told);
-        told.started.await();
-        assertThat(child.log).containsExactly("disposed", "restore mine", "start");
-        assertThat(told.unreadable).hasSize(1).first().asString().contains("version 1");
-        byte[] again = next.stop(StopReason.HANDOFF, true, SHUTDOWN, null).get().state();
-        assertThat(CapturedState.of(again).other()).isEqualTo(captured(2, "newer"));
+        assertThat(told.failedToStart.get()).isInstanceOf(ChildStateUnreadableException.class);
+        assertThat(child.log).containsExactly("disposed");
+        assertThat(told.unreadable).singleElement().asString().contains("version 2");
     }
 
     @Test

@@ -1,10 +1,10 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
 import io.github.distributedsupervisor.boot.DistributedSupervisorCustomizer;
+import io.github.distributedsupervisor.boot.internal.OncePerClusterChildren;
 import io.github.distributedsupervisor.boot.internal.children.ChildTypes;
 import io.github.distributedsupervisor.boot.internal.settings.GivenProperties;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
-import io.github.distributedsupervisor.boot.once.OncePerClusterBeans;
 import io.github.distributedsupervisor.internal.group.FailoverTime;
 import io.github.distributedsupervisor.internal.transactions.ChildClass;
 import java.time.Duration;
@@ -54,8 +54,8 @@ record ChosenTolerance(String value, String reason) {
         Stream<String> classes = ChildTypes.find(beans).byType().values().stream()
                 .filter(entry -> !ChildClass.of(entry.childClass()).entity())
                 .map(entry -> entry.childClass().getName());
-        Stream<String> lifecycles =
-                beans.getBeanProvider(OncePerClusterBeans.class).stream().flatMap(once -> once.unscheduled().stream());
+        Stream<String> lifecycles = beans.getBeanProvider(OncePerClusterChildren.class).stream()
+                .flatMap(once -> once.unscheduled().stream());
         return Stream.concat(classes, lifecycles).findFirst();
     }
 

@@ -7,6 +7,7 @@ import io.github.distributedsupervisor.SupervisorListener;
 import io.github.distributedsupervisor.SupervisorNode;
 import io.github.distributedsupervisor.boot.DistributedSupervisorCustomizer;
 import io.github.distributedsupervisor.boot.StoreWentBackEvent;
+import io.github.distributedsupervisor.boot.internal.OncePerClusterChildren;
 import io.github.distributedsupervisor.boot.internal.children.ChildTypes;
 import io.github.distributedsupervisor.boot.internal.events.DurableListeners;
 import io.github.distributedsupervisor.boot.internal.member.ClusterTls;
@@ -20,7 +21,6 @@ import io.github.distributedsupervisor.boot.internal.settings.TrainingRun;
 import io.github.distributedsupervisor.boot.internal.store.JdbcClusterDatabase;
 import io.github.distributedsupervisor.boot.internal.store.StoredChildren;
 import io.github.distributedsupervisor.boot.internal.store.Tables;
-import io.github.distributedsupervisor.boot.once.OncePerClusterBeans;
 import io.github.distributedsupervisor.internal.group.ClientMember;
 import io.github.distributedsupervisor.internal.store.DatabaseOfBuilder;
 import io.github.distributedsupervisor.internal.support.LogText;
@@ -377,8 +377,8 @@ class SupervisorFactory {
                 .orElseGet(() -> false);
     }
 
-    private ObjectProvider<OncePerClusterBeans> oncePerCluster() {
-        return beanFactory.getBeanProvider(OncePerClusterBeans.class);
+    private ObjectProvider<OncePerClusterChildren> oncePerCluster() {
+        return beanFactory.getBeanProvider(OncePerClusterChildren.class);
     }
 
     /** Creates the listener beans and delivers all events to them, including earlier ones. Idempotent. */

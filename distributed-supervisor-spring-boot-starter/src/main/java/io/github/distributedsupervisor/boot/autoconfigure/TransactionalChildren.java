@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
+import io.github.distributedsupervisor.boot.internal.OncePerClusterChildren;
 import io.github.distributedsupervisor.boot.internal.children.ChildTypes;
 import io.github.distributedsupervisor.boot.internal.events.DurableListeners;
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
@@ -11,7 +12,6 @@ import io.github.distributedsupervisor.boot.internal.transactions.ManagerListene
 import io.github.distributedsupervisor.boot.internal.transactions.SpringTransactions;
 import io.github.distributedsupervisor.boot.internal.transactions.TransactionManagers;
 import io.github.distributedsupervisor.boot.internal.transactions.TransactionalMethods;
-import io.github.distributedsupervisor.boot.once.OncePerClusterBeans;
 import io.github.distributedsupervisor.internal.transactions.ChildClass;
 import io.github.distributedsupervisor.internal.transactions.RowsOfTest;
 import java.util.function.Function;
@@ -58,7 +58,7 @@ final class TransactionalChildren {
             }
         }
         beanFactory
-                .getBeanProvider(OncePerClusterBeans.class)
+                .getBeanProvider(OncePerClusterChildren.class)
                 .ifAvailable(once -> once.forEachTransactional(
                         (type, method) -> methods.apply(type.getName() + "." + method.getName() + IS_TRANSACTIONAL)
                                 .checkJob(type, method)));

@@ -23,7 +23,7 @@ import org.springframework.core.env.Environment;
         before = LifecycleAutoConfiguration.class)
 @ConditionalOnBean(DistributedSupervisor.class)
 @EnableConfigurationProperties(LifecycleProperties.class)
-public class OncePerClusterAutoConfiguration {
+class OncePerClusterAutoConfiguration {
 
     @Bean
     static ScheduledMethodProcessor.Registrar scheduledMethodProcessorRegistrar() {

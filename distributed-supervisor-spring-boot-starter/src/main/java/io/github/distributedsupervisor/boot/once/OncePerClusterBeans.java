@@ -5,6 +5,7 @@ import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.DistributedSupervisorBuilder;
 import io.github.distributedsupervisor.RestartIntensity;
 import io.github.distributedsupervisor.Shutdown;
+import io.github.distributedsupervisor.boot.internal.OncePerClusterChildren;
 import io.github.distributedsupervisor.boot.internal.listeners.Broker;
 import io.github.distributedsupervisor.boot.internal.listeners.BrokerListener;
 import io.github.distributedsupervisor.boot.internal.settings.Placeholders;
@@ -51,7 +52,7 @@ import org.springframework.util.StringValueResolver;
  * so it runs only on nodes whose version of the application has the method or bean. Only the starter uses this class;
  * applications need only the annotation.
  */
-public final class OncePerClusterBeans {
+final class OncePerClusterBeans implements OncePerClusterChildren {
 
     private static final String TYPE = "once-per-cluster:";
 
@@ -319,21 +320,13 @@ public final class OncePerClusterBeans {
         }
     }
 
-    /**
-     * Registers the types of the children with a supervisor.
-     *
-     * @param builder the builder of the first supervisor
-     */
+    @Override
     public void registerWith(DistributedSupervisorBuilder builder) {
         byName.forEach((name, found) ->
                 builder.childType(TYPE + name, new UrgentChildren(found.factory(), fastFailover.contains(name))));
     }
 
-    /**
-     * Returns the specs of the children to start.
-     *
-     * @return the specs; the keys describe the method or bean in error messages
-     */
+    @Override
     public Map<String, ChildSpec> specs() {
         Map<String, ChildSpec> specs = new TreeMap<>();
         // a child that always fails is restarted with growing delays and is never quarantined
@@ -346,20 +339,12 @@ public final class OncePerClusterBeans {
         return specs;
     }
 
-    /**
-     * Passes on the scheduled methods that are transactional.
-     *
-     * @param action gets the class of the bean and the method
-     */
+    @Override
     public void forEachTransactional(BiConsumer<Class<?>, Method> action) {
         transactional.forEach(each -> action.accept(each.getKey(), each.getValue()));
     }
 
-    /**
-     * Returns the names of the lifecycle beans and broker listeners, which run all the time.
-     *
-     * @return their names in the cluster
-     */
+    @Override
     public List<String> unscheduled() {
         return byName.entrySet().stream()
                 .filter(each -> !each.getValue().scheduled())

@@ -13,7 +13,7 @@ import io.github.distributedsupervisor.boot.market.Cart;
 import io.github.distributedsupervisor.boot.market.Listeners;
 import io.github.distributedsupervisor.boot.market.Orders;
 import io.github.distributedsupervisor.boot.once.OncePerCluster;
-import io.github.distributedsupervisor.boot.once.OncePerClusterAutoConfiguration;
+import io.github.distributedsupervisor.boot.once.WithOncePerCluster;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
@@ -250,9 +250,9 @@ class AheadOfTimeTest {
     @ImportAutoConfiguration({
         SupervisorHazelcastAutoConfiguration.class,
         HazelcastAutoConfiguration.class,
-        SupervisorAutoConfiguration.class,
-        OncePerClusterAutoConfiguration.class
+        SupervisorAutoConfiguration.class
     })
+    @Import(WithOncePerCluster.class)
     @EnableScheduling
     static class Application {
         @Bean

@@ -8,7 +8,7 @@ import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.SupervisedChild;
 import io.github.distributedsupervisor.boot.once.OncePerCluster;
-import io.github.distributedsupervisor.boot.once.OncePerClusterAutoConfiguration;
+import io.github.distributedsupervisor.boot.once.WithOncePerCluster;
 import io.github.distributedsupervisor.exception.UnfitHazelcastException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -45,7 +45,7 @@ class FirstMajorityTest {
 
     private static ApplicationContextRunner oneOfThree() {
         int port = 23_000 + 10 * ThreadLocalRandom.current().nextInt(900);
-        return SupervisorRunner.create(OncePerClusterAutoConfiguration.class)
+        return SupervisorRunner.create(WithOncePerCluster.AUTO_CONFIGURATION)
                 .withUserConfiguration(Porter.class, Jobs.class)
                 .withPropertyValues(
                         PREFIX + "cluster.port=" + port,

@@ -1,8 +1,8 @@
 package io.github.distributedsupervisor.boot.internal.children;
 
 import io.github.distributedsupervisor.Child;
-import io.github.distributedsupervisor.internal.child.ChildMailbox;
 import io.github.distributedsupervisor.internal.support.LogText;
+import io.github.distributedsupervisor.internal.transactions.ChildMailbox;
 import java.lang.reflect.Method;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

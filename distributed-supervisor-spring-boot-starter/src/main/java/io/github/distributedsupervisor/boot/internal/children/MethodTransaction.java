@@ -1,6 +1,6 @@
 package io.github.distributedsupervisor.boot.internal.children;
 
-import io.github.distributedsupervisor.internal.child.ChildTransaction;
+import io.github.distributedsupervisor.internal.transactions.ChildTransaction;
 import io.github.distributedsupervisor.internal.transactions.CurrentRun;
 import java.util.Objects;
 import java.util.function.Supplier;

@@ -1,4 +1,4 @@
-package io.github.distributedsupervisor.internal.outbox;
+package io.github.distributedsupervisor.internal.transactions;
 
 import io.github.distributedsupervisor.operations.FailedMessage;
 import io.github.distributedsupervisor.operations.FailedPage;

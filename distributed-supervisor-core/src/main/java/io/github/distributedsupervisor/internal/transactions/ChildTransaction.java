@@ -1,4 +1,4 @@
-package io.github.distributedsupervisor.internal.child;
+package io.github.distributedsupervisor.internal.transactions;
 
 /**
  * The transaction around one call of a child's method. A {@link HookedFactory} reports here when its end has failed, so

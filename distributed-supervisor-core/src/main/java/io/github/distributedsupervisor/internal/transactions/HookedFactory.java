@@ -1,4 +1,4 @@
-package io.github.distributedsupervisor.internal.child;
+package io.github.distributedsupervisor.internal.transactions;
 
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.spi.ChildFactory;

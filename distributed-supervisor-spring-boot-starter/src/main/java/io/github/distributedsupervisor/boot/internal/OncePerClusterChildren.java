@@ -1,0 +1,40 @@
+package io.github.distributedsupervisor.boot.internal;
+
+import io.github.distributedsupervisor.ChildSpec;
+import io.github.distributedsupervisor.DistributedSupervisorBuilder;
+import java.lang.reflect.Method;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiConsumer;
+
+/** The children that run the jobs and beans with {@code @OncePerCluster}, as the auto-configuration needs them. */
+public interface OncePerClusterChildren {
+
+    /**
+     * Registers the types of the children with a supervisor.
+     *
+     * @param builder the builder of the first supervisor
+     */
+    void registerWith(DistributedSupervisorBuilder builder);
+
+    /**
+     * Returns the specs of the children to start.
+     *
+     * @return the specs; the keys describe the method or bean in error messages
+     */
+    Map<String, ChildSpec> specs();
+
+    /**
+     * Passes on the scheduled methods that are transactional.
+     *
+     * @param action gets the class of the bean and the method
+     */
+    void forEachTransactional(BiConsumer<Class<?>, Method> action);
+
+    /**
+     * Returns the names of the lifecycle beans and broker listeners, which run all the time.
+     *
+     * @return their names in the cluster
+     */
+    List<String> unscheduled();
+}
