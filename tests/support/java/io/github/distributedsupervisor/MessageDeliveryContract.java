@@ -6,8 +6,8 @@ import io.github.distributedsupervisor.internal.transactions.MessageFailure;
 import io.github.distributedsupervisor.internal.transactions.MessageTable;
 import io.github.distributedsupervisor.internal.transactions.MessageTable.Head;
 import io.github.distributedsupervisor.internal.transactions.MessageTable.NewMessage;
+import io.github.distributedsupervisor.internal.transactions.StoredChild;
 import io.github.distributedsupervisor.internal.transactions.StoredMessage;
-import io.github.distributedsupervisor.spi.StoredChild;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

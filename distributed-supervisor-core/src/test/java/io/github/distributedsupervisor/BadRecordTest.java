@@ -11,10 +11,10 @@ import com.hazelcast.nio.serialization.IdentifiedDataSerializable;
 import io.github.distributedsupervisor.exception.ChildStartException;
 import io.github.distributedsupervisor.exception.SupervisorException;
 import io.github.distributedsupervisor.internal.records.RegistrySerialization;
+import io.github.distributedsupervisor.internal.transactions.StoredChild;
 import io.github.distributedsupervisor.operations.ChildQuery;
 import io.github.distributedsupervisor.operations.ChildReport;
 import io.github.distributedsupervisor.operations.SupervisorOperations;
-import io.github.distributedsupervisor.spi.StoredChild;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -168,8 +168,11 @@ class BadRecordTest {
 
     @Test
     void otherChildrenStartWhenOneRowCannotLoad() {
+        cluster = TestCluster.of(2, database::serve);
+        cluster.startCounters(CHILDREN);
+        cluster.killAll();
         database.unloadable = BAD;
-        startWithUnreadableRow();
+        cluster = TestCluster.of(2, database::serve);
 
         assertOthersWork();
         assertShownAndRefused();

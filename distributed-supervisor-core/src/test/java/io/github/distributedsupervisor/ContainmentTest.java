@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.github.distributedsupervisor.internal.records.RegistrySerialization;
+import io.github.distributedsupervisor.internal.transactions.StoredChild;
 import io.github.distributedsupervisor.operations.SupervisorOperations;
-import io.github.distributedsupervisor.spi.StoredChild;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

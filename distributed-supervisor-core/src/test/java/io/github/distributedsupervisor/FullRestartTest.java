@@ -87,8 +87,7 @@ class FullRestartTest {
     void lastStateIsKeptWhenAllNodesStop() throws Exception {
         start(3);
         cluster.first().startChild(ChildSpec.of(LedgerChild.class).name("book"));
-        cluster.first()
-                .startChild(ChildSpec.of(CounterChild.class).name("brief").restart(Restart.TEMPORARY));
+
         cluster.first().call("book", "add");
         CompletableFuture.allOf(cluster.nodes.stream()
                         .map(node -> CompletableFuture.runAsync(node::leave, task -> new Thread(task).start()))
@@ -100,6 +99,16 @@ class FullRestartTest {
         await().untilAsserted(() ->
                 assertThat(cluster.first().<Long>call("book", "total")).isEqualTo(1L));
         assertThat(cluster.children()).containsOnlyKeys("book");
+    }
+
+    @Test
+    void temporaryChildEndsWithTheLastNode() {
+        start(1);
+        cluster.first()
+                .startChild(ChildSpec.of(CounterChild.class).name("brief").restart(Restart.TEMPORARY));
+
+        cluster.nodes.remove(0).leave();
+
         assertThat(database.children.get("brief").removed()).isTrue();
     }
 
@@ -154,7 +163,8 @@ class FullRestartTest {
                 .hasMessageContaining("disk full");
         assertThat(database.children.get("ann").incarnation()).isEqualTo(before);
         database.failing = false;
-        await().until(() -> cluster.children().containsKey("ann"));
+        await().ignoreException(NodeUnavailableException.class)
+                .until(() -> cluster.children().containsKey("ann"));
     }
 
     @Test
@@ -184,10 +194,11 @@ class FullRestartTest {
                 .hasMessageContaining("'zoe'")
                 .hasMessageContaining("127.0.0.1")
                 .hasMessageContaining("disk full");
-        assertThat(cluster.children()).isEmpty();
+        assertThat(database.children).isEmpty();
         assertThat(CounterChild.LIVE).doesNotContainKey("zoe");
 
         database.failing = false;
+        await().ignoreExceptions().until(() -> cluster.children().isEmpty());
         cluster.first().startChild(ChildSpec.of(CounterChild.class).name("zoe"));
         assertThat(cluster.first().<Long>call("zoe", "increment")).isEqualTo(1L);
     }

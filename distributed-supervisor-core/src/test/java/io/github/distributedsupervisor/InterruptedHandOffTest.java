@@ -1,13 +1,13 @@
 package io.github.distributedsupervisor;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.RecordFormat;
-import io.github.distributedsupervisor.spi.StoredChild;
+import io.github.distributedsupervisor.internal.transactions.StoredChild;
 import java.io.IOException;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
@@ -17,7 +17,7 @@ class InterruptedHandOffTest {
     private final TestDatabase database = new TestDatabase();
 
     @Test
-    void onlyTheTemporaryChildStaysAway() throws IOException {
+    void theNextNodeCompletesTheirMoves() throws IOException {
         try (TestCluster cluster = new TestCluster(database::serve)) {
             cluster.add();
             cluster.first().startChild(ChildSpec.of(CounterChild.class).name("permanent"));
@@ -45,8 +45,7 @@ class InterruptedHandOffTest {
 
             cluster.add();
 
-            await().until(() -> cluster.first().localChildren().containsKey("permanent"));
-            assertThat(cluster.first().children()).containsOnlyKeys("permanent");
+            await().until(() -> cluster.first().localChildren().keySet().equals(Set.of("permanent", "temporary")));
         }
     }
 }

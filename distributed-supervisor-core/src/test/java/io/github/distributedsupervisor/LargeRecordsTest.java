@@ -3,7 +3,7 @@ package io.github.distributedsupervisor;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.github.distributedsupervisor.spi.StoredChild;
+import io.github.distributedsupervisor.internal.transactions.StoredChild;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;

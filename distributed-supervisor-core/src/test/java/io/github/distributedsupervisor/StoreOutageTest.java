@@ -5,10 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.github.distributedsupervisor.exception.ChildStartException;
-import io.github.distributedsupervisor.exception.ChildUnavailableException;
-import io.github.distributedsupervisor.exception.SupervisorException;
+import io.github.distributedsupervisor.exception.NodeUnavailableException;
+import io.github.distributedsupervisor.internal.transactions.StoredChild;
 import io.github.distributedsupervisor.operations.NodeReport;
-import io.github.distributedsupervisor.spi.StoredChild;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -75,7 +74,7 @@ class StoreOutageTest {
                 .join();
     }
 
-    /** Repeats the start, because it fails until the coordinator has read the store. */
+    /** Repeats the start, because it fails until the node has noticed that the database answers. */
     private void awaitStart(String name) {
         await().ignoreExceptions()
                 .until(() -> cluster.first()
@@ -119,7 +118,10 @@ class StoreOutageTest {
 
         clients.shutdown();
         while (!clients.awaitTermination(200, TimeUnit.MILLISECONDS)) {
-            assertThat(cluster.allRunning()).isTrue();
+            assertThat(cluster.nodes.stream()
+                            .mapToInt(node -> node.supervisor().localChildren().size())
+                            .sum())
+                    .isEqualTo(count);
             if (reported == null && reports().stream().allMatch(report -> report.behindSince() != null)) {
                 reported = Duration.between(begin, Instant.now());
             }
@@ -165,28 +167,6 @@ class StoreOutageTest {
     }
 
     @Test
-    void childrenFailOverWhileStoreIsAway() {
-        start(3);
-        startLedgers(30);
-        cluster.letChildrenRunWell();
-        database.hanging = true;
-        addAndKeep(30);
-
-        cluster.nodes.remove(2).crash();
-
-        await().until(() -> cluster.children().size() == 30 && cluster.allRunning());
-        for (int i = 0; i < 30; i++) {
-            assertThat(cluster.first().<Long>call("book-" + i, "total")).isEqualTo(1L);
-        }
-        assertThatThrownBy(() -> cluster.first().call("book-1", "crash")).isInstanceOf(SupervisorException.class);
-        assertThat(cluster.first().<Long>call("book-1", "total")).isEqualTo(1L);
-        assertThat(cluster.first().terminateChild("book-2")).isTrue();
-        database.hanging = false;
-        await().until(() -> database.children.get("book-2").removed());
-        await().until(this::allSaved);
-    }
-
-    @Test
     void othersSaveRecordsOfCrashedNode() {
         start(3);
         startLedgers(30);
@@ -213,7 +193,7 @@ class StoreOutageTest {
                         .orTimeout(10, TimeUnit.SECONDS)
                         .join())
                 .hasCauseInstanceOf(ChildStartException.class)
-                .hasMessageContaining("did not save the record of child 'ann'");
+                .hasMessageContaining("child 'ann'");
         database.hanging = false;
 
         awaitStart("ann");
@@ -269,21 +249,6 @@ class StoreOutageTest {
     }
 
     @Test
-    void newNodeTakesChildrenWhileStoreHangs() {
-        start(2);
-        startLedgers(20);
-        cluster.letChildrenRunWell();
-        database.hanging = true;
-        cluster.add();
-        await().until(() -> cluster.partitionsSpread() && cluster.allRunning());
-
-        cluster.nodes.remove(0).crash();
-
-        await().until(() -> cluster.children().size() == 20 && cluster.allRunning());
-        assertThat(cluster.first().<Long>call("book-7", "add and keep")).isEqualTo(1L);
-    }
-
-    @Test
     void getOrStartFindsRunningChildWhileStoreFails() {
         start(3);
         String name = TestCluster.nameWhere("running-", cluster.nodes.get(1).supervisor()::isMine);
@@ -310,7 +275,7 @@ class StoreOutageTest {
 
         assertThatThrownBy(() -> cluster.first().terminateChild("counter-0")).hasMessageContaining("disk full");
         assertThatThrownBy(() -> cluster.first().call("counter-0", "count"))
-                .isInstanceOf(ChildUnavailableException.class)
+                .isInstanceOf(NodeUnavailableException.class)
                 .hasMessageContaining("disk full");
     }
 

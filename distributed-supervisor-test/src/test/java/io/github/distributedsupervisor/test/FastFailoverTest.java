@@ -502,7 +502,7 @@ class FastFailoverTest {
             assertThatThrownBy(() -> inMemory.supervisor()
                             .startChild(ChildSpec.of(CartChild.class).name("a")))
                     .isInstanceOf(ChildStartException.class)
-                    .hasMessageContainingAll("fastFailover", "cluster.records=database");
+                    .hasMessageContainingAll("fastFailover", "database set-up");
         }
     }
 

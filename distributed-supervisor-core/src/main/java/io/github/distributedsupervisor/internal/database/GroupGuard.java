@@ -107,8 +107,7 @@ public class GroupGuard extends Authority {
                 takesChildren && !resting,
                 !beaten.isOver(),
                 lease().length().toMillis(),
-                setup.toleranceMillis(),
-                Standing.Rows.WANTED);
+                setup.toleranceMillis());
     }
 
     /** Whether this node wants to be listed, is not, and runs no children. */
@@ -257,7 +256,7 @@ public class GroupGuard extends Authority {
             }
             peers.put(other.node(), other);
         }
-        if (before == null || (standing.asks() && !standing.equals(before)) || standing.rows() != before.rows()) {
+        if (before == null || (standing.asks() && !standing.equals(before))) {
             changed();
         }
     }

@@ -61,7 +61,7 @@ public class GroupRules {
     public Set<String> applicants(Group row, Collection<Standing> peers) {
         Set<String> applicants = new TreeSet<>();
         for (Standing peer : peers) {
-            if (peer.asks() && peer.row().isSameChange(row) && peer.rows() != Standing.Rows.UNWANTED) {
+            if (peer.asks() && peer.row().isSameChange(row)) {
                 applicants.add(peer.id());
             }
         }

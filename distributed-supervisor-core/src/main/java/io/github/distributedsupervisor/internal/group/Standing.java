@@ -15,7 +15,6 @@ import org.jspecify.annotations.Nullable;
  * @param hasBeaten whether it has sent a successful beat within its tolerance
  * @param leaseMillis its lease
  * @param toleranceMillis its outage tolerance
- * @param rows what it says about the mark of the list
  */
 public record Standing(
         String id,
@@ -25,20 +24,10 @@ public record Standing(
         boolean takesChildren,
         boolean hasBeaten,
         long leaseMillis,
-        long toleranceMillis,
-        Rows rows) {
+        long toleranceMillis) {
 
-    /** Sent by ordinal. */
-    public enum Rows {
-        /** It keeps all records in memory. */
-        UNWANTED,
-        WANTED,
-        /** It takes no child in this term any more, and the rows have all that it has taken. */
-        READY
-    }
-
-    public Standing with(Rows newRows) {
-        return new Standing(id, row, proposal, asks, takesChildren, hasBeaten, leaseMillis, toleranceMillis, newRows);
+    public Standing withoutAsking() {
+        return new Standing(id, row, proposal, false, takesChildren, hasBeaten, leaseMillis, toleranceMillis);
     }
 
     /** Whether the node counts this other one, or itself, as listed. A proposal counts from before it is sent. */

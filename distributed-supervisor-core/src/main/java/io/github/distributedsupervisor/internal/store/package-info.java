@@ -1,23 +1,20 @@
 /**
- * Calls a store within time limits, and finds out whether it answers.
+ * Calls the database within time limits, and finds out whether it answers.
  *
- * <h2>Store</h2>
+ * <h2>Rows</h2>
  *
- * <p>With the records in memory, the valid record of a child is the one in the Hazelcast map, and the store holds a
- * copy. A row changes only to a higher incarnation or revision. A save that arrives late therefore does no harm, and
- * saves need neither an order nor a lock. In the recommended set-up, the row is the valid record instead, which has the
- * rules in {@code docs/design/rows.md}.
- *
- * <p>The Javadoc of the package {@code records.memory} says when a node compares the map with the store.
+ * <p>The row of a child is its valid record, by the rules in {@code docs/design/rows.md}. A save changes a row only to
+ * a higher incarnation or revision. One that arrives late therefore does no harm, and saves need neither an order nor a
+ * lock.
  *
  * <p>Hazelcast's {@code MapStore} is not used. It takes a failed first load for an empty one, fails all operations
  * while it loads, and blocks the reads of a partition behind a slow write.
  *
  * <h2>Starts</h2>
  *
- * <p>The first start of a child succeeds only when its record is saved. If the save fails, the record is replaced by a
- * tombstone, because the database may have kept the row despite the error. A coordinator takes over a first start that
- * seems to hang only after 15 s. By then the save has succeeded or failed, so no child runs without a row. Later starts
+ * <p>The first start of a child succeeds only when its record is saved. A coordinator takes over a first
+ * start that seems to hang only after 15 s. By then the save has succeeded or failed, so no child runs without a row.
+ * Later starts
  * do not wait until the phase {@code RUNNING} is saved, because a restore needs only the claim and the state.
  *
  * <h2>Outages</h2>

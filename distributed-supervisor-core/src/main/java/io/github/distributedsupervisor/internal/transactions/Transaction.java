@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.internal.transactions;
 
-import io.github.distributedsupervisor.spi.StoredChild;
 import org.jspecify.annotations.Nullable;
 
 /** The transaction of one turn. It belongs to the thread that has begun it, and ends with a commit or a rollback. */

@@ -29,6 +29,9 @@ final class WireFormat {
     /** Marks an optional field at the end of an announcement. */
     private static final byte BOTTLENECK = 1;
 
+    /** Follows the standing of a node whose rows own the children. A node of 0.6.0 lists only those that send it. */
+    private static final int USES_ROWS = 1;
+
     private WireFormat() {}
 
     static String readText(ObjectDataInput in) throws IOException {
@@ -152,8 +155,8 @@ final class WireFormat {
         out.writeBoolean(true); // nodes of 0.6.0 send batches only to a node that says this
         Standing standing = announcement.standing();
         boolean more = !announcement.bottleneck().isEmpty();
-        if (standing != null && (more || standing.rows() != Standing.Rows.UNWANTED)) {
-            out.writeByte(standing.rows().ordinal());
+        if (standing != null) {
+            out.writeByte(USES_ROWS);
         }
         if (more) {
             out.writeByte(BOTTLENECK);
@@ -194,8 +197,7 @@ final class WireFormat {
                 in.readBoolean(),
                 in.readBoolean(),
                 in.readLong(),
-                in.readLong(),
-                Standing.Rows.UNWANTED);
+                in.readLong());
     }
 
     private static @Nullable Set<String> setOf(String @Nullable [] values) {
@@ -224,8 +226,8 @@ final class WireFormat {
         if (in.position() < end) {
             in.readBoolean(); // whether it reads batches, which each node does that may take part
         }
-        if (standing != null && in.position() < end) {
-            standing = standing.with(Standing.Rows.values()[in.readByte()]);
+        if (standing != null && (in.position() >= end || in.readByte() < USES_ROWS)) {
+            standing = standing.withoutAsking(); // it would run children by the records in its memory
         }
         String bottleneck = in.position() < end && in.readByte() == BOTTLENECK ? readText(in) : "";
         return new Announcement(

@@ -10,7 +10,7 @@ import io.github.distributedsupervisor.NodePin;
 import io.github.distributedsupervisor.internal.group.Group;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
-import io.github.distributedsupervisor.spi.StoredChild;
+import io.github.distributedsupervisor.internal.transactions.StoredChild;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -5,7 +5,7 @@ import io.github.distributedsupervisor.internal.group.GroupStore;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.RecordFormat;
 import io.github.distributedsupervisor.internal.records.rows.MemoryRows;
-import io.github.distributedsupervisor.spi.StoredChild;
+import io.github.distributedsupervisor.internal.transactions.StoredChild;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.HashSet;

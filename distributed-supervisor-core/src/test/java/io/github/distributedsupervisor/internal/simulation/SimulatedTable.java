@@ -4,7 +4,7 @@ import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.simulation.TurnReferee.Turn;
 import io.github.distributedsupervisor.internal.store.RowTable;
-import io.github.distributedsupervisor.spi.StoredChild;
+import io.github.distributedsupervisor.internal.transactions.StoredChild;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;

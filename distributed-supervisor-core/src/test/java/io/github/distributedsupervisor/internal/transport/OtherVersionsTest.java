@@ -260,9 +260,8 @@ class OtherVersionsTest {
     /** An earlier version reads the fields before it, and skips the rest. */
     @Test
     void bottleneckOnlyAddsToTheEndOfAnAnnouncement() throws IOException {
-        Standing standing =
-                new Standing("id", Group.of(1, 2, "", 3, 4, 5), null, false, true, true, 6, 7, Standing.Rows.UNWANTED);
-        for (Standing each : Arrays.asList(null, standing, standing.with(Standing.Rows.READY))) {
+        Standing standing = new Standing("id", Group.of(1, 2, "", 3, 4, 5), null, false, true, true, 6, 7);
+        for (Standing each : Arrays.asList(null, standing)) {
             Announcement plain = new Announcement(
                     "id", "name", NodeState.READY, 3, "", 7, Electorate.NONE, null, 0, Announcement.FORMAT, each, "");
             Announcement announcement = new Announcement(
@@ -285,6 +284,30 @@ class OtherVersionsTest {
                     new WireNodeReply(NodeReply.announced(announcement))::writeData);
             assertThat(reply.reply().announcement()).isEqualTo(announcement);
         }
+    }
+
+    /** A node of 0.6.0 sends 0 or nothing with its records in memory, 1 with rows, and 2 just before it marks the list. */
+    @Test
+    void onlyANodeWithRowsAsksForAPlaceInTheList() throws IOException {
+        Standing asking = new Standing("id", Group.of(1, 2, Group.MARK, 3, 4, 5), null, true, true, true, 6, 7);
+        Announcement announcement = new Announcement(
+                "id", "name", NodeState.READY, 3, "", 7, Electorate.NONE, null, 0, Announcement.FORMAT, asking, "");
+        byte[] sent = bytesOf(announcement);
+        assertThat(sent).endsWith(1);
+
+        assertThat(standingIn(Arrays.copyOf(sent, sent.length - 1)).asks()).isFalse();
+        for (byte last = 0; last <= 2; last++) {
+            sent[sent.length - 1] = last;
+            assertThat(standingIn(sent)).isEqualTo(last == 0 ? asking.withoutAsking() : asking);
+        }
+    }
+
+    private static Standing standingIn(byte[] announcement) throws IOException {
+        var serialization = new DefaultSerializationServiceBuilder().build();
+        var out = serialization.createObjectDataOutput();
+        WireFormat.writeNested(out, announcement, (bytes, to) -> to.write(bytes));
+        return WireFormat.readNestedAnnouncement(serialization.createObjectDataInput(out.toByteArray()))
+                .standing();
     }
 
     private static byte[] bytesOf(Announcement announcement) throws IOException {

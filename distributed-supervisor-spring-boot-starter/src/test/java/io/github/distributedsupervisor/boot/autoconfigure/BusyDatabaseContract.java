@@ -43,7 +43,6 @@ abstract class BusyDatabaseContract {
             "spring.datasource.url=" + url(),
             "spring.datasource.username=" + user(),
             "spring.datasource.password=" + password(),
-            "distributed-supervisor.store.type=jdbc",
             "distributed-supervisor.store.initialize-schema=always"
         };
     }

@@ -18,7 +18,7 @@ import io.github.distributedsupervisor.exception.ChildStartException;
 import io.github.distributedsupervisor.internal.store.ClusterDatabase;
 import io.github.distributedsupervisor.internal.store.RowTable.Row;
 import io.github.distributedsupervisor.internal.store.StoreBusyException;
-import io.github.distributedsupervisor.spi.StoredChild;
+import io.github.distributedsupervisor.internal.transactions.StoredChild;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
@@ -258,8 +258,8 @@ abstract class ChildStoreContract {
         first.call("dynamic", "add and keep");
         first.call("dynamic", "add");
         Map<String, Long> before = StoredCluster.running(first);
+        first.terminateChild("temporary"); // it would outlast the stop if that found it between two nodes
         nodes.stopAll();
-
         DistributedSupervisor again = nodes.start(3);
 
         assertBack(again, before);
@@ -292,12 +292,13 @@ abstract class ChildStoreContract {
                             supervisor.startChild(ChildSpec.of(Tally.class).name("ann")))
                     .isInstanceOf(ChildStartException.class)
                     .hasMessageContaining("'ann'")
-                    .hasMessageContaining("store");
+                    .hasMessageContaining("database");
             assertThat(supervisor.localChildren()).doesNotContainKey("ann");
         } finally {
             sql.execute("ALTER TABLE supervised_child_away RENAME TO supervised_child");
         }
 
+        await().ignoreExceptions().until(() -> supervisor.whereis("ann").isEmpty());
         supervisor.startChild(ChildSpec.of(Tally.class).name("ann"));
         assertThat(supervisor.<Integer>call("ann", "add")).isEqualTo(1);
     }

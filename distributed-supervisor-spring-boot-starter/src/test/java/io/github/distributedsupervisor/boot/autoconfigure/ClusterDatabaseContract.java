@@ -18,7 +18,7 @@ import io.github.distributedsupervisor.internal.store.ClusterDatabase;
 import io.github.distributedsupervisor.internal.store.RowTable;
 import io.github.distributedsupervisor.internal.store.RowTable.Taken;
 import io.github.distributedsupervisor.internal.store.RowTable.Version;
-import io.github.distributedsupervisor.spi.StoredChild;
+import io.github.distributedsupervisor.internal.transactions.StoredChild;
 import java.sql.Connection;
 import java.sql.Statement;
 import java.time.Duration;

@@ -220,16 +220,17 @@ abstract class DatabaseModeContract {
     }
 
     @Test
-    void operatorSwitchesStoredChildrenToTheModeInTheConsole() throws Exception {
-        StoreContexts.runner().withPropertyValues(database.mode(cluster)).run(tables -> {});
-        ConfigurableApplicationContext before = start(
-                "distributed-supervisor.cluster.type=network",
-                "distributed-supervisor.cluster.records=memory",
-                "distributed-supervisor.cluster.lock-directory=",
-                "distributed-supervisor.cluster.members=127.0.0.1:" + port);
+    void operatorAcceptsTheLossOfListedNodesInTheConsole() throws Exception {
+        ConfigurableApplicationContext before = start();
         awaitWork(before);
         supervisor(before).call("declared", new byte[5]);
         before.close();
+        list(ELSEWHERE, 3_000);
+        database.sql()
+                .update(
+                        "UPDATE supervisor_group SET tolerance_millis = ? WHERE cluster_name = ?",
+                        Group.FOREVER,
+                        cluster);
 
         ConfigurableApplicationContext node = startWithConsole();
         assertThat(kind(node)).isEqualTo(Kind.STANDBY);

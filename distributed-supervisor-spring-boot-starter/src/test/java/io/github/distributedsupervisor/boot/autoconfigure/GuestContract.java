@@ -19,7 +19,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -175,27 +174,6 @@ abstract class GuestContract {
     private static void assertRestingCountersAreThoseOfTheDump(Replica node) {
         assertThat(node.add(SLEEPER, 0)).isOne();
         assertThat(node.add(TERMINATED, 0)).isZero();
-    }
-
-    @Test
-    void restoreIsAlsoRepairedWithoutTheDatabaseMode() {
-        TestDatabase database = create("shop");
-        Replica node = start(
-                database,
-                "distributed-supervisor.cluster.type=network",
-                "distributed-supervisor.cluster.records=memory",
-                "distributed-supervisor.cluster.lock-directory=",
-                "distributed-supervisor.cluster.name=" + UUID.randomUUID());
-        dump("shop", "");
-        node.startCounters(3);
-
-        restore("shop");
-
-        await().until(() -> database.sql()
-                        .queryForList("SELECT child_name FROM supervised_child")
-                        .size()
-                == 3);
-        assertThat(node.health()).contains("went back");
     }
 
     @Test

@@ -13,8 +13,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 @ValueSource(strings = {"Oracle", "MSSQLServer"})
 class H2CompatibilityTest extends ClusterDatabaseContract {
 
-    private static final String MEMORY = "distributed-supervisor.cluster.records=memory";
-
     private final TestDatabase database;
 
     H2CompatibilityTest(String mode) {
@@ -28,32 +26,17 @@ class H2CompatibilityTest extends ClusterDatabaseContract {
     }
 
     private void saveOneAndStop() {
-        try (Replica node = new Replica(database, MEMORY)) {
+        try (Replica node = new Replica(database)) {
             node.startSleepyCounter(0);
             node.add(0, 1);
         }
     }
 
     @Test
-    void nodeWithoutTheModeFollowsAnEmptyList() {
-        saveOneAndStop();
-
-        try (Replica node = new Replica(
-                database,
-                MEMORY,
-                "distributed-supervisor.cluster.type=",
-                "distributed-supervisor.cluster.lock-directory=")) {
-            assertThat(node.add(0, 1)).isEqualTo(2);
-        }
-        assertThat(database.sql().queryForList("SELECT nodes FROM supervisor_group"))
-                .isEmpty();
-    }
-
-    @Test
     void rowsOwnTheChildrenAfterARestart() {
         saveOneAndStop();
 
-        try (Replica node = new Replica(database, "distributed-supervisor.cluster.records=database")) {
+        try (Replica node = new Replica(database)) {
             assertThat(node.add(0, 1)).isEqualTo(2);
             node.awaitEvicted(0);
             assertThat(node.supervisor.children()).containsOnlyKeys("counter-0");

@@ -117,9 +117,9 @@ class H2SetUpTest extends SetUpContract {
 
     @Test
     @Tag("slow")
-    void unknownPoolWithOneConnectionStarts() {
+    void unknownPoolWithOneConnectionBesideThatOfTheHeartbeatsStarts() {
         HikariDataSource one = poolOf(admin);
-        one.setMaximumPoolSize(1);
+        one.setMaximumPoolSize(2);
         DataSource hidden = new AbstractDataSource() {
             @Override
             public Connection getConnection() throws SQLException {

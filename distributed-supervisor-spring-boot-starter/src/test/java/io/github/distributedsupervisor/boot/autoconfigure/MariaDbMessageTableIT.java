@@ -26,9 +26,7 @@ class MariaDbMessageTableIT {
     private void withTable(ThrowingConsumer<MessageTable> test) {
         StoreContexts.runner()
                 .withPropertyValues(database.mode(cluster))
-                .withPropertyValues(
-                        "distributed-supervisor.cluster.records=database",
-                        "spring.datasource.url=" + database.url() + "?useAffectedRows=true")
+                .withPropertyValues("spring.datasource.url=" + database.url() + "?useAffectedRows=true")
                 .run(context -> {
                     MessageTable table = StoreContexts.storeOf(context).messages();
                     test.accept(table);

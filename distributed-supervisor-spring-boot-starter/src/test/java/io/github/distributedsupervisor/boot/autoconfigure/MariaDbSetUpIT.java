@@ -65,7 +65,7 @@ class MariaDbSetUpIT extends ServerSetUpContract {
         TestDatabase user = createUser();
         sql.execute("SET GLOBAL " + setting);
 
-        assertCallsOutlastARestart(user, ROWS, NEVER);
+        assertCallsOutlastARestart(user, NEVER);
     }
 
     @ParameterizedTest
@@ -76,7 +76,7 @@ class MariaDbSetUpIT extends ServerSetUpContract {
                 "hikari.data-source-properties.sessionVariables=autocommit=0"
             })
     void callsOutlastARestartWhateverThePoolDoesWithNewSessions(String setting) {
-        assertCallsOutlastARestart(createUser(), ROWS, NEVER, "spring.datasource." + setting);
+        assertCallsOutlastARestart(createUser(), NEVER, "spring.datasource." + setting);
     }
 
     @Test

@@ -15,9 +15,7 @@ final class MessageStore implements AutoCloseable {
     private final AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext();
 
     MessageStore(TestDatabase database) {
-        TestPropertyValues.of(database.mode("shop"))
-                .and("distributed-supervisor.cluster.records=database")
-                .applyTo(context);
+        TestPropertyValues.of(database.mode("shop")).applyTo(context);
         context.register(Configurations.getClasses(
                 AutoConfigurations.of(DataSourceAutoConfiguration.class, SupervisorStoreAutoConfiguration.class)));
         context.refresh();

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.github.distributedsupervisor.internal.group.Group;
 import io.github.distributedsupervisor.internal.store.ClusterDatabase;
 import io.github.distributedsupervisor.internal.store.RowTable;
-import io.github.distributedsupervisor.spi.StoredChild;
+import io.github.distributedsupervisor.internal.transactions.StoredChild;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;

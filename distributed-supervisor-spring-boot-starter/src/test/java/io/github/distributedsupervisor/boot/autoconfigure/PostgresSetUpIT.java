@@ -90,7 +90,7 @@ class PostgresSetUpIT extends ServerSetUpContract {
         List<String> ofScript = validIndexes();
         sql.execute("DROP INDEX supervised_child_due");
 
-        assertCallsOutlastARestart(servers.pooled(name, 1), ROWS, "distributed-supervisor.store.max-connections=2");
+        assertCallsOutlastARestart(servers.pooled(name, 1), "distributed-supervisor.store.max-connections=2");
 
         assertThat(validIndexes()).isEqualTo(ofScript);
     }
@@ -181,8 +181,7 @@ class PostgresSetUpIT extends ServerSetUpContract {
     @ParameterizedTest
     @ValueSource(strings = {"simple", "extendedForPrepared", "extendedCacheEverything"})
     void eachQueryModeOfTheDriverWorks(String mode) {
-        assertCallsOutlastARestart(
-                withOption("preferQueryMode=" + mode), "distributed-supervisor.cluster.records=memory");
+        assertCallsOutlastARestart(withOption("preferQueryMode=" + mode));
     }
 
     @ParameterizedTest
@@ -192,7 +191,7 @@ class PostgresSetUpIT extends ServerSetUpContract {
                 "spring.jpa.defer-datasource-initialization=true"
             })
     void optionOfTheDriverThatCannotWorkIsNamed(String order) {
-        assertThatThrownBy(() -> new Replica(withOption("prepareThreshold=-1"), ROWS, order).close())
+        assertThatThrownBy(() -> new Replica(withOption("prepareThreshold=-1"), order).close())
                 .hasStackTraceContaining(
                         InvalidSupervisorSetupException.class.getName() + ": With prepareThreshold=-1");
     }

@@ -1,7 +1,6 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.jayway.jsonpath.JsonPath;
@@ -12,46 +11,17 @@ import java.net.URI;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 
-/** What operators see of {@code cluster.records=database}. */
-@ExtendWith(OutputCaptureExtension.class)
+/** What operators see of the children that only the database has. */
 class RecordsInDatabaseTest {
 
-    private static final String ROWS = "distributed-supervisor.cluster.records=database";
-    private static final String MEMORY = "distributed-supervisor.cluster.records=memory";
-
     private final TestDatabase database = TestDatabase.inMemory();
-
-    @Test
-    @Tag("slow")
-    void nodesThatDisagreeSaySoAndSwitchWhenTheyAgree(CapturedOutput output) {
-        try (Replica old = new Replica(database, MEMORY);
-                Replica updated = new Replica(database, ROWS)) {
-            updated.awaitActiveAmong(2);
-            old.startSleepyCounter(0);
-            old.add(0, 7);
-            await().untilAsserted(() -> assertThat(output)
-                    .contains("cluster.records=database, and the nodes ["
-                            + old.role().address() + "] have not"));
-
-            old.context.close();
-            updated.awaitEvicted(0);
-            assertThat(updated.add(0, 0)).isEqualTo(7);
-            assertThatThrownBy(() -> new Replica(database, MEMORY).close())
-                    .hasStackTraceContaining("does not have that setting");
-        }
-    }
 
     @Test
     void endpointAndMetersShowChildrenThatOnlyTheTableHas() throws IOException {
         try (Replica node = new Replica(
                 database,
-                ROWS,
                 "spring.main.web-application-type=servlet",
                 "server.port=0",
                 "server.address=127.0.0.1",

@@ -15,7 +15,7 @@ import io.github.distributedsupervisor.internal.store.RowTable.Row;
 import io.github.distributedsupervisor.internal.store.RowTable.Take;
 import io.github.distributedsupervisor.internal.store.RowTable.Taken;
 import io.github.distributedsupervisor.internal.store.RowTable.Version;
-import io.github.distributedsupervisor.spi.StoredChild;
+import io.github.distributedsupervisor.internal.transactions.StoredChild;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

@@ -55,7 +55,7 @@ abstract class ServerSetUpContract extends SetUpContract {
     @Test
     void childrenOutlastTheirDatabaseUser() {
         TestDatabase first = createUser();
-        String[] settings = {ROWS, NEVER, "distributed-supervisor.cluster.outage-tolerance=9s"};
+        String[] settings = {NEVER, "distributed-supervisor.cluster.outage-tolerance=9s"};
         try (Replica one = new Replica(first, settings);
                 Replica other = new Replica(first, settings)) {
             other.awaitActiveAmong(2);

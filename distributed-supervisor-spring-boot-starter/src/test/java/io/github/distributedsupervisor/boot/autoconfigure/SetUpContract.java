@@ -33,11 +33,11 @@ import org.springframework.jdbc.datasource.DelegatingDataSource;
 @ExtendWith(OutputCaptureExtension.class)
 abstract class SetUpContract {
 
-    static final String ROWS = "distributed-supervisor.cluster.records=database";
     static final String NEVER = "distributed-supervisor.store.initialize-schema=never";
     static final String UNCHECKED = "without having checked";
     static final String SHARES = "shares the connections of the application";
-    static final List<String> TABLES = List.of("supervised_child", "supervisor_group", "supervisor_member");
+    static final List<String> TABLES =
+            List.of("supervised_child", "supervisor_group", "supervisor_member", "supervised_message");
 
     /** A database with all tables, for a user who may do everything. */
     TestDatabase admin;
@@ -107,7 +107,7 @@ abstract class SetUpContract {
     }
 
     static ApplicationContextRunner mode(TestDatabase database) {
-        return StoreContexts.runner().withPropertyValues(database.mode("shop")).withPropertyValues(ROWS);
+        return StoreContexts.runner().withPropertyValues(database.mode("shop"));
     }
 
     static ApplicationContextRunner storeOn(DataSource dataSource) {

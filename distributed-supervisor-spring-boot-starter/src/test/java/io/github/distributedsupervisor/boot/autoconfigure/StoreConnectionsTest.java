@@ -92,6 +92,8 @@ class StoreConnectionsTest {
     @Test
     void doesNotBypassWrapperThatChoosesTheSchema(CapturedOutput output) {
         admin.execute("CREATE SCHEMA tenant");
+        pool.setMaximumPoolSize(2); // the heartbeats keep one
+
         with(real -> new DelegatingDataSource(real) {
                     @Override
                     public Connection getConnection() throws SQLException {

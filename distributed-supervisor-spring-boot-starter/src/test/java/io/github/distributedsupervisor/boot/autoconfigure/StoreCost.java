@@ -23,11 +23,11 @@ class StoreCost {
     @Test
     void startsPerSecond(@TempDir Path directory) {
         String h2 = "jdbc:h2:file:" + directory.resolve("children");
-        measure("none", h2, "none");
-        measure("H2 file", h2, "jdbc");
+        measure("none", h2, "network");
+        measure("H2 file", h2, "database");
         String postgres = System.getProperty("postgres.url", "");
         if (!postgres.isEmpty()) {
-            measure("PostgreSQL", postgres, "jdbc");
+            measure("PostgreSQL", postgres, "database");
         }
     }
 
@@ -42,10 +42,9 @@ class StoreCost {
                         .run(
                                 "--spring.datasource.url=" + url,
                                 "--spring.datasource.username=" + (url.contains("postgres") ? "postgres" : "sa"),
-                                "--distributed-supervisor.store.type=" + type,
+                                "--distributed-supervisor.cluster.type=" + type,
                                 "--distributed-supervisor.store.initialize-schema=always",
                                 "--distributed-supervisor.cluster.port=" + port,
-                                "--distributed-supervisor.cluster.members=127.0.0.1:" + port,
                                 "--distributed-supervisor.cluster.name=" + cluster));
             }
             DistributedSupervisor supervisor = nodes.get(0).getBean(DistributedSupervisor.class);

@@ -42,11 +42,9 @@ class StoreProcessTest {
     private List<String> properties(String urlOptions) {
         return List.of(
                 "spring.datasource.url=jdbc:h2:file:" + folder.resolve("children") + urlOptions,
-                "distributed-supervisor.store.type=jdbc",
                 "distributed-supervisor.store.initialize-schema=always",
                 "distributed-supervisor.cluster.name=" + cluster,
-                "distributed-supervisor.cluster.port=" + port,
-                "distributed-supervisor.cluster.members=127.0.0.1:" + port);
+                "distributed-supervisor.cluster.port=" + port);
     }
 
     private KeeperProcess process(Job job, String urlOptions, String... options) throws IOException {

@@ -7,6 +7,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import io.github.distributedsupervisor.ChildInfo;
 import io.github.distributedsupervisor.ChildStatus;
 import io.github.distributedsupervisor.DistributedSupervisor;
+import io.github.distributedsupervisor.boot.internal.store.StoreDatabase;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -39,10 +40,8 @@ final class StoredCluster {
                         "--spring.datasource.password=" + database.getPassword(),
                         "--spring.datasource.hikari.connection-timeout=1000",
                         "--spring.datasource.hikari.maximum-pool-size=4",
-                        "--distributed-supervisor.store.type=jdbc",
                         "--distributed-supervisor.store.initialize-schema=always",
                         "--distributed-supervisor.cluster.port=" + port,
-                        "--distributed-supervisor.cluster.members=127.0.0.1:" + port,
                         "--distributed-supervisor.cluster.name=" + name);
         nodes.add(node);
         return node.getBean(DistributedSupervisor.class);
@@ -63,7 +62,9 @@ final class StoredCluster {
         nodes.clear();
     }
 
+    /** The nodes save nothing more, as if their processes had died. */
     void killAll() {
+        nodes.forEach(node -> node.getBean(StoreDatabase.class).close());
         inParallel(nodes.stream().<Runnable>map(node -> () -> terminate(node)).toList());
         stopAll();
     }

@@ -6,7 +6,7 @@ import io.github.distributedsupervisor.internal.store.RowTable;
 import io.github.distributedsupervisor.internal.store.RowTable.Version;
 import io.github.distributedsupervisor.internal.store.StoreReader;
 import io.github.distributedsupervisor.internal.store.WriteResult;
-import io.github.distributedsupervisor.spi.StoredChild;
+import io.github.distributedsupervisor.internal.transactions.StoredChild;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;

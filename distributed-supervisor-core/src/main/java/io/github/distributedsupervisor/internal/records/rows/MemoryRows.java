@@ -5,7 +5,7 @@ import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.SleepingChildren;
 import io.github.distributedsupervisor.internal.store.RowTable;
 import io.github.distributedsupervisor.internal.store.RowTable.Version;
-import io.github.distributedsupervisor.spi.StoredChild;
+import io.github.distributedsupervisor.internal.transactions.StoredChild;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -4,7 +4,7 @@ import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorS
 import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.store.StoreBusyException;
 import io.github.distributedsupervisor.internal.support.LogText;
-import io.github.distributedsupervisor.spi.StoredChild;
+import io.github.distributedsupervisor.internal.transactions.StoredChild;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -84,11 +84,11 @@ final class CommitCheck {
         statements
                 .of(Purpose.WRITE, SECONDS)
                 .touch(
-                        "INSERT INTO " + table + RowSaves.columns() + " VALUES (" + RowSaves.marks() + ")",
+                        "INSERT INTO " + table + ChildColumns.columns() + " VALUES (" + ChildColumns.marks() + ")",
                         OWNER.key(),
                         name,
-                        RowSaves.now(),
-                        RowSaves.valuesOf(row));
+                        ChildColumns.now(),
+                        ChildColumns.valuesOf(row));
     }
 
     /** Also deletes the rows of nodes that ended during their check. */
@@ -162,9 +162,6 @@ final class CommitCheck {
         long began = System.nanoTime();
         try (PreparedStatement query =
                 connection.prepareStatement("SELECT 1 FROM " + table + Owner.WHERE + " AND child_name = ?")) {
-            if (statements.dialect() == null) {
-                query.setQueryTimeout(SECONDS); // its readers may wait for a writer
-            }
             query.setString(1, OWNER.cluster());
             query.setString(2, OWNER.supervisor());
             query.setString(3, name);

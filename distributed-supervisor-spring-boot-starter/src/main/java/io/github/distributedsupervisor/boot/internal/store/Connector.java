@@ -24,12 +24,12 @@ final class Connector {
     private final DataSource given;
     private final DataSource withoutContext;
     private final boolean onlyForStore;
-    private final @Nullable Dialect dialect;
+    private final Dialect dialect;
     private @Nullable Login login;
     private @Nullable Link first;
 
     /** Tries a login, and warns if the connections of the application must be used. */
-    Connector(DataSource given, boolean onlyForStore, @Nullable Dialect dialect) {
+    Connector(DataSource given, boolean onlyForStore, Dialect dialect) {
         this.given = given;
         this.withoutContext = Borrower.of(given);
         this.onlyForStore = onlyForStore;
@@ -43,7 +43,7 @@ final class Connector {
         if (!onlyForStore) {
             LOGGER.warn(
                     "The store of the supervisor shares the connections of the application, because {}. While"
-                            + " transactions hold all of them, no child can start and nothing is saved. The cluster keeps one connection for its heartbeats in the database mode. Give the store"
+                            + " transactions hold all of them, no child can start and nothing is saved. The cluster keeps one connection  for its heartbeats. Give the store"
                             + " a pool of its own: a DataSource with @Bean(name = \"{}\", defaultCandidate = false).",
                     why,
                     StoreDatabase.DATA_SOURCE_BEAN);

@@ -1,20 +1,17 @@
 package io.github.distributedsupervisor.boot.internal.store;
 
 import java.time.Instant;
-import java.util.Optional;
 
 /** Reads the clock of the database as a number, so that no time zone of a session or driver affects it. */
 final class DatabaseClock {
 
     private DatabaseClock() {}
 
-    /** Empty for a database without a dialect, whose time zone portable SQL does not tell. */
-    static Optional<Instant> read(Statements statements) {
-        return Optional.ofNullable(statements.dialect())
-                .map(dialect -> statements
-                        .of(Purpose.READ)
-                        .query(epochMillisIn(dialect), (row, number) -> Instant.ofEpochMilli(row.getLong(1)))
-                        .get(0));
+    static Instant read(Statements statements) {
+        return statements
+                .of(Purpose.READ)
+                .query(epochMillisIn(statements.dialect()), (row, number) -> Instant.ofEpochMilli(row.getLong(1)))
+                .get(0);
     }
 
     private static String epochMillisIn(Dialect dialect) {

@@ -8,7 +8,6 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Collections;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -61,7 +60,7 @@ record DueMessages(Statements statements, String table, Owner owner, Owner pause
     }
 
     private String limit(int rows) {
-        return Objects.requireNonNull(statements.dialect()).limit(rows);
+        return statements.dialect().limit(rows);
     }
 
     /** Returns the table for a query that must follow the index on the due time. See {@link IndexHints#run}. */

@@ -2,7 +2,6 @@ package io.github.distributedsupervisor.boot.internal.store;
 
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -30,7 +29,7 @@ public final class HiddenChildren {
 
     public HiddenChildren(Statements statements, Tables tables) {
         this.reads = statements.of(Purpose.READ);
-        this.dialect = Objects.requireNonNull(statements.dialect());
+        this.dialect = statements.dialect();
         this.tables = tables;
     }
 

@@ -75,7 +75,7 @@ public record JdbcClusterDatabase(
 
     @Override
     public Optional<Instant> readClock() {
-        return DatabaseClock.read(statements);
+        return Optional.of(DatabaseClock.read(statements));
     }
 
     @Override

@@ -7,7 +7,6 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Objects;
 
 /** The row of one supervisor in {@code supervisor_group}. */
 final class JdbcGroupStore implements GroupStore {
@@ -24,7 +23,7 @@ final class JdbcGroupStore implements GroupStore {
     JdbcGroupStore(Statements statements, int seconds, Tables tables, Owner owner) {
         this.statements = statements;
         this.runner = statements.of(Purpose.MEMBERSHIP, seconds);
-        this.dialect = Objects.requireNonNull(statements.dialect());
+        this.dialect = statements.dialect();
         this.tables = tables;
         this.owner = owner;
     }

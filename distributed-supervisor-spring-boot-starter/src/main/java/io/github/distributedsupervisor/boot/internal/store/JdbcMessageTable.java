@@ -17,7 +17,6 @@ import java.sql.Connection;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -90,7 +89,7 @@ public final class JdbcMessageTable implements MessageTable {
         this.pauses = new Owner(owner.cluster(), "~paused " + owner.supervisor());
         this.table = tables.message();
         this.owner = owner;
-        this.dialect = Objects.requireNonNull(statements.dialect());
+        this.dialect = statements.dialect();
         this.forms = place.dialect;
         this.policies = policies;
         this.rows = new DueMessages(statements, table, owner, pauses, new IndexHints(statements, table));
@@ -320,7 +319,7 @@ public final class JdbcMessageTable implements MessageTable {
                 .of(Purpose.BACKGROUND_READ)
                 .query(
                         "SELECT "
-                                + RowSaves.each(
+                                + ChildColumns.each(
                                         List.of(
                                                 due + " AND NOT (" + dead + ")",
                                                 "retry_at = 0 AND due_at > " + now,

@@ -55,7 +55,7 @@ final class JdbcRowTable implements RowTable {
         this.statements = writes.statements();
         this.owner = writes.owner();
         this.table = writes.tables().child();
-        this.dialect = Objects.requireNonNull(statements.dialect());
+        this.dialect = statements.dialect();
         this.postgres = dialect == Dialect.POSTGRESQL;
     }
 

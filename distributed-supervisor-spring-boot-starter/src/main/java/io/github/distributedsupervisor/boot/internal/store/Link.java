@@ -40,7 +40,7 @@ final class Link {
     private @Nullable String usualLockLimits;
 
     /** Closes the connection if it cannot be prepared. */
-    Link(Connection connection, boolean borrowed, @Nullable Dialect dialect) throws SQLException {
+    Link(Connection connection, boolean borrowed, Dialect dialect) throws SQLException {
         this.connection = connection;
         this.borrowed = borrowed;
         try {

@@ -2,7 +2,6 @@ package io.github.distributedsupervisor.boot.internal.store;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.IntStream;
 
 /**
@@ -30,7 +29,7 @@ public final class ListenerRows {
     public ListenerRows(Statements statements, Tables tables, Owner owner, List<List<String>> hosted) {
         this.runner = statements.of(Purpose.MEMBERSHIP, SECONDS);
         this.table = tables.member();
-        this.dialect = Objects.requireNonNull(statements.dialect());
+        this.dialect = statements.dialect();
         this.cluster = owner.cluster();
         this.key = "~listeners " + owner.supervisor();
         this.hosted = hosted;

@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.Calendar;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.TimeZone;
 import java.util.UUID;
 
@@ -53,7 +52,7 @@ public final class MemberTable {
         this.process = UUID.randomUUID() + READS_11 + suffix;
         this.ownName = hazelcastName + suffix;
         this.runner = statements.of(Purpose.MEMBERSHIP, SECONDS);
-        this.dialect = Objects.requireNonNull(statements.dialect());
+        this.dialect = statements.dialect();
         this.table = tables.member();
         this.now = dialect.now();
         this.cluster = cluster;

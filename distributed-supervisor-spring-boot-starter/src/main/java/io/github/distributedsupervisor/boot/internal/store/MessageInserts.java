@@ -5,7 +5,6 @@ import io.github.distributedsupervisor.internal.store.StoreBusyException;
 import io.github.distributedsupervisor.internal.transactions.MessageTable.NewMessage;
 import java.sql.SQLException;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -37,7 +36,7 @@ public final class MessageInserts {
         this.tables = tables;
         this.table = tables.message();
         this.owner = owner;
-        this.dialect = Objects.requireNonNull(statements.dialect());
+        this.dialect = statements.dialect();
         this.inTransaction = "INSERT INTO " + place.message + INSERTED + " SELECT ?, ?, ?, ?, ?, ?"
                 + place.dialect.sendingIf(place.condition());
     }

@@ -80,12 +80,12 @@ final class MysqlDialect extends TransactionDialect {
     private String eachIdleLimit(String text) {
         List<String> ofMariaDb = List.of(
                 "idle_transaction_timeout", "idle_write_transaction_timeout", "idle_readonly_transaction_timeout");
-        return RowSaves.each(List.of("wait_timeout", "net_write_timeout"), text)
-                + (variables.containsKey("idle_transaction_timeout") ? ", " + RowSaves.each(ofMariaDb, text) : "");
+        return ChildColumns.each(List.of("wait_timeout", "net_write_timeout"), text)
+                + (variables.containsKey("idle_transaction_timeout") ? ", " + ChildColumns.each(ofMariaDb, text) : "");
     }
 
     private String eachLimit(String text) {
-        return RowSaves.each(List.of("innodb_lock_wait_timeout", "lock_wait_timeout"), text) + ", "
+        return ChildColumns.each(List.of("innodb_lock_wait_timeout", "lock_wait_timeout"), text) + ", "
                 + eachIdleLimit(text);
     }
 

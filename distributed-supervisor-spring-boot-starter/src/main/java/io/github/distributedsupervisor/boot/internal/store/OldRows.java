@@ -6,7 +6,6 @@ import io.github.distributedsupervisor.internal.store.RecordColumns;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 
 /** Makes the rows of one supervisor fit to own their children. Each change may be repeated, also by another node. */
 final class OldRows {
@@ -24,7 +23,7 @@ final class OldRows {
 
     OldRows(Statements statements, Tables tables, Owner owner) {
         this.statements = statements;
-        this.dialect = Objects.requireNonNull(statements.dialect());
+        this.dialect = statements.dialect();
         this.table = tables.child();
         this.owner = owner;
     }

@@ -32,7 +32,7 @@ record OwnedRowWrites(Statements statements, Tables tables, Owner owner, String 
      * Each row brings its whole key. With the owner as a constant, PostgreSQL may read all its rows for the join, if the statistics do
      * not know it yet. The order keeps two batches from locking rows crosswise.
      */
-    private static final String BATCH = "(SELECT * FROM unnest(?::text[], ?::text[], " + RowSaves.ARRAYS
+    private static final String BATCH = "(SELECT * FROM unnest(?::text[], ?::text[], " + ChildColumns.ARRAYS
             + ", ?::int8[], ?::int8[], ?::int8[], ?::int8[]) WITH ORDINALITY AS n (new_cluster, new_supervisor, new_name, "
             + each("new_#")
             + ", old_incarnation, old_revision, old_term, place) ORDER BY new_name) b";
@@ -76,7 +76,7 @@ record OwnedRowWrites(Statements statements, Tables tables, Owner owner, String 
                     .toList();
             Set<Integer> written = places(
                     updateFrom(BATCH) + COVERS + " AND revision >= old_revision RETURNING place",
-                    RowSaves.now(),
+                    ChildColumns.now(),
                     arraysOf(all));
             return IntStream.rangeClosed(1, rows.size())
                     .mapToObj(written::contains)
@@ -106,7 +106,7 @@ record OwnedRowWrites(Statements statements, Tables tables, Owner owner, String 
                 .sorted(Comparator.comparing(each -> each.child().name()))
                 .map(each -> List.of(each.child().name(), each.lowestRevision(), valuesOf(each)))
                 .toList();
-        return writes().count(sql, values, RowSaves.now(), owner.key()) == rows.size();
+        return writes().count(sql, values, ChildColumns.now(), owner.key()) == rows.size();
     }
 
     private boolean run(Sql update) {
@@ -123,7 +123,8 @@ record OwnedRowWrites(Statements statements, Tables tables, Owner owner, String 
     }
 
     List<?> valuesOfUpdate(Row row, Object... ofConditions) {
-        return List.of(RowSaves.now(), valuesOf(row), owner.key(), row.child().name(), List.of(ofConditions));
+        return List.of(
+                ChildColumns.now(), valuesOf(row), owner.key(), row.child().name(), List.of(ofConditions));
     }
 
     List<Taken> take(List<Take> takes) {
@@ -175,7 +176,7 @@ record OwnedRowWrites(Statements statements, Tables tables, Owner owner, String 
         return writes().write(
                         insert("?, " + each("?") + fence.from()),
                         owner.key(),
-                        RowSaves.now(),
+                        ChildColumns.now(),
                         take.row().child().name(),
                         valuesOf(take.row()),
                         fence.values());
@@ -195,7 +196,8 @@ record OwnedRowWrites(Statements statements, Tables tables, Owner owner, String 
                 + " SELECT place FROM u UNION ALL SELECT place FROM a WHERE new_name IN (SELECT child_name FROM i)"
                 + " UNION ALL SELECT -place FROM a WHERE place NOT IN (SELECT place FROM l) AND EXISTS (" + asRead
                 + " OFFSET 0)";
-        Set<Integer> places = places(sql, arraysOf(takes), fence.values(), RowSaves.now(), owner.key(), RowSaves.now());
+        Set<Integer> places =
+                places(sql, arraysOf(takes), fence.values(), ChildColumns.now(), owner.key(), ChildColumns.now());
         return IntStream.rangeClosed(1, takes.size())
                 .mapToObj(place ->
                         places.contains(place) ? Taken.WRITTEN : places.contains(-place) ? Taken.LOCKED : Taken.REFUSED)
@@ -210,7 +212,7 @@ record OwnedRowWrites(Statements statements, Tables tables, Owner owner, String 
     private String insert(String selection) {
         return "INSERT INTO " + tables.child() + " (cluster_name, supervisor_name, updated_at, child_name, " + each("#")
                 + ") SELECT ?, ?, ?, " + selection
-                + (hasArrays() ? Dialect.POSTGRESQL.unlessPresent(RowSaves.KEY) : "");
+                + (hasArrays() ? Dialect.POSTGRESQL.unlessPresent(ChildColumns.KEY) : "");
     }
 
     private Set<Integer> places(String sql, Object... values) {
@@ -226,7 +228,8 @@ record OwnedRowWrites(Statements statements, Tables tables, Owner owner, String 
                         .map(part -> new ArrayOf(
                                 "text", Collections.nCopies(takes.size(), part).toArray(String[]::new)))
                         .toList(),
-                RowSaves.arraysOf(takes.stream().map(take -> take.row().child()).toList()),
+                ChildColumns.arraysOf(
+                        takes.stream().map(take -> take.row().child()).toList()),
                 numbers(takes, take -> take.row().dueAt()),
                 numbers(read, Version::incarnation),
                 numbers(read, Version::revision),
@@ -238,10 +241,10 @@ record OwnedRowWrites(Statements statements, Tables tables, Owner owner, String 
     }
 
     private static List<Object> valuesOf(Row row) {
-        return List.of(RowSaves.valuesOf(row.child()), row.dueAt());
+        return List.of(ChildColumns.valuesOf(row.child()), row.dueAt());
     }
 
     private static String each(String text) {
-        return RowSaves.each(COLUMNS, text);
+        return ChildColumns.each(COLUMNS, text);
     }
 }

@@ -13,7 +13,6 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -25,7 +24,7 @@ import org.springframework.dao.DuplicateKeyException;
 import org.springframework.jdbc.core.RowMapper;
 
 /**
- * Runs each statement of the store and of the database mode, with its time limits and its durability. Any thread.
+ * Runs each statement of the database set-up, with its time limits and its durability. Any thread.
  *
  * <ul>
  *   <li>A statement and its commit are sent together, so a paused process holds no lock.
@@ -50,7 +49,7 @@ public final class Statements {
     final AtomicLong lostConnections = new AtomicLong();
 
     private final StoreConnections connections;
-    private final @Nullable Dialect dialect;
+    private final Dialect dialect;
     private final @Nullable String flush;
     private final String emptyText;
     private volatile @Nullable TransactionDialect fitted;
@@ -68,24 +67,22 @@ public final class Statements {
         T of(PreparedStatement executed) throws SQLException;
     }
 
-    Statements(StoreConnections connections, @Nullable Dialect dialect, @Nullable String flush, String emptyText) {
+    Statements(StoreConnections connections, Dialect dialect, @Nullable String flush, String emptyText) {
         this.emptyText = emptyText;
         this.connections = connections;
         this.dialect = dialect;
         this.flush = flush;
     }
 
-    /** Null for a database that gets only portable SQL. */
-    @Nullable
     Dialect dialect() {
         return dialect;
     }
 
-    /** Only in the database mode. The first call may ask the server. */
+    /**  The first call may ask the server. */
     TransactionDialect transactions() {
         TransactionDialect known = fitted;
         if (known == null) {
-            known = Objects.requireNonNull(dialect).transactions().fittedTo(of(Purpose.READ)::query);
+            known = dialect.transactions().fittedTo(of(Purpose.READ)::query);
             fitted = known;
         }
         return known;
@@ -138,7 +135,6 @@ public final class Statements {
             this.seconds = seconds;
         }
 
-        @Nullable
         Dialect dialect() {
             return dialect;
         }

@@ -34,9 +34,8 @@ public final class StoreDatabase implements AutoCloseable {
 
     private synchronized Parts parts() {
         if (parts == null) {
-            Dialect dialect =
-                    Dialect.ofProduct(FirstConnection.to(dataSource).product()).orElse(null);
-            String flush = dialect == null ? null : Durability.prepare(dataSource, dialect, settings.table());
+            Dialect dialect = SupportedDatabases.requireForMode(dataSource);
+            String flush = Durability.prepare(dataSource, dialect, settings.table());
             String emptyText = dialect == Dialect.H2 && takesEmptyTextForNull() ? " " : "";
             Connector connector = new Connector(dataSource, onlyForStore, dialect);
             warnOfSharedConnection();

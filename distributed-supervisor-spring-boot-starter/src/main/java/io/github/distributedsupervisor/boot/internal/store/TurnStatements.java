@@ -1,8 +1,8 @@
 package io.github.distributedsupervisor.boot.internal.store;
 
 import io.github.distributedsupervisor.internal.transactions.NotCommittedException;
+import io.github.distributedsupervisor.internal.transactions.StoredChild;
 import io.github.distributedsupervisor.internal.transactions.StoredMessage;
-import io.github.distributedsupervisor.spi.StoredChild;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;

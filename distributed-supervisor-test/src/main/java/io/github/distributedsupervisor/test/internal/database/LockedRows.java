@@ -2,8 +2,8 @@ package io.github.distributedsupervisor.test.internal.database;
 
 import io.github.distributedsupervisor.internal.records.rows.MemoryRows;
 import io.github.distributedsupervisor.internal.transactions.NotCommittedException;
+import io.github.distributedsupervisor.internal.transactions.StoredChild;
 import io.github.distributedsupervisor.internal.transactions.Transactions;
-import io.github.distributedsupervisor.spi.StoredChild;
 import io.github.distributedsupervisor.test.internal.transactions.MemoryTransactions;
 import java.util.List;
 import java.util.function.Supplier;

@@ -1,8 +1,8 @@
 package io.github.distributedsupervisor.test.internal.transactions;
 
+import io.github.distributedsupervisor.internal.transactions.StoredChild;
 import io.github.distributedsupervisor.internal.transactions.StoredMessage;
 import io.github.distributedsupervisor.internal.transactions.Transaction;
-import io.github.distributedsupervisor.spi.StoredChild;
 import org.jspecify.annotations.Nullable;
 
 /** Passes all calls to another transaction. */

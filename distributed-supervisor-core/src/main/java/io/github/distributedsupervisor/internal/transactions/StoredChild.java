@@ -1,8 +1,8 @@
-package io.github.distributedsupervisor.spi;
+package io.github.distributedsupervisor.internal.transactions;
 
 /**
- * The record of a child in a {@link ChildStore}. The supervisor itself reads only {@code content}. With the other
- * fields, the store can compare records and people can read them.
+ * The row of a child. The supervisor itself reads only {@code content}. With the other
+ * fields, statements can compare records and people can read them.
  *
  * @param name the name of the child
  * @param type its type

@@ -1,14 +1,14 @@
 package io.github.distributedsupervisor.boot.internal.store;
 
 import io.github.distributedsupervisor.boot.internal.store.Statements.ArrayOf;
-import io.github.distributedsupervisor.spi.StoredChild;
+import io.github.distributedsupervisor.internal.transactions.StoredChild;
 import java.sql.Timestamp;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Collectors;
 
 /** The columns of the table of children, and their parameters in statements. */
-final class RowSaves {
+final class ChildColumns {
 
     static final String KEY = "cluster_name, supervisor_name, child_name";
     private static final List<String> COLUMNS =
@@ -17,7 +17,7 @@ final class RowSaves {
     /** The parameters for {@link #arraysOf}. With {@code preferQueryMode=simple}, the driver sends no types. */
     static final String ARRAYS = "?::text[], ?::text[], ?::text[], ?::bool[], ?::bytea[], ?::int8[], ?::int8[]";
 
-    private RowSaves() {}
+    private ChildColumns() {}
 
     /** The parameters for {@link #columns}. */
     static String marks() {
