@@ -1,7 +1,11 @@
 package io.github.distributedsupervisor.architecture;
 
+import static io.github.distributedsupervisor.JavaExamples.compact;
+import static io.github.distributedsupervisor.JavaExamples.isPartOf;
+import static io.github.distributedsupervisor.JavaExamples.sources;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.distributedsupervisor.JavaExamples;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -22,13 +26,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PagesTest {
 
     private static final Path ROOT = Path.of("..");
-    private static final String TUTORIAL = "docs/guide/tutorial.md";
 
     private static final Pattern CODE_BLOCK = Pattern.compile("(?ms)^ *```.*?^ *```$");
-    private static final Pattern JAVA_BLOCK = Pattern.compile("(?ms)^ *```java$(.*?)^ *```$");
-    private static final Pattern COMMENT = Pattern.compile("(?m)(?<!\\S)(//.*|/\\*(?s:.*?)\\*/)");
-    private static final Pattern END_OF_LINE = Pattern.compile("(?m);? *$|[.]{3}");
-    private static final Pattern SPACE = Pattern.compile("\\s+");
     private static final Pattern LINK = Pattern.compile("(?:]\\(|src=\")(?!https?:)([^)\"]+)");
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)");
     private static final Pattern TEST = Pattern.compile("`([A-Z]\\w+(?:Test|IT))[`.]");
@@ -60,23 +59,15 @@ class PagesTest {
         assertThat(deadLinks(page)).containsExactly("#end", "other.md#comment", "gone.md", "gone.png");
     }
 
-    /** The tutorial counts as a source, because {@code .ci/tutorial} runs it. */
     @Test
     void javaExamplesAreCompiled() throws IOException {
-        List<String> compiled = new ArrayList<>(List.of(compact(Files.readString(ROOT.resolve(TUTORIAL)))));
-        for (Path source : sources()) {
-            if (source.toString().endsWith(".java")) {
-                compiled.add(compact(Files.readString(source)));
-            }
-        }
         List<String> examples = new ArrayList<>();
         for (Path page : pages()) {
-            JAVA_BLOCK.matcher(Files.readString(page)).results().forEach(block -> examples.add(block.group(1)));
+            examples.addAll(JavaExamples.of(Files.readString(page)));
         }
 
-        assertThat(examples)
-                .hasSizeGreaterThan(60)
-                .allMatch(example -> compiled.stream().anyMatch(source -> isPartOf(example, source)));
+        assertThat(examples).hasSizeGreaterThan(60);
+        assertThat(JavaExamples.notCompiled(examples)).isEmpty();
     }
 
     @Test
@@ -220,24 +211,6 @@ class PagesTest {
         return words;
     }
 
-    /** Whether the compacted source has the example's lines in their order. */
-    private static boolean isPartOf(String example, String source) {
-        int position = 0;
-        for (String line : END_OF_LINE.split(COMMENT.matcher(example).replaceAll(""), -1)) {
-            String code = compact(line);
-            position = source.indexOf(code, position);
-            if (position < 0) {
-                return false;
-            }
-            position += code.length();
-        }
-        return true;
-    }
-
-    private static String compact(String code) {
-        return SPACE.matcher(COMMENT.matcher(code).replaceAll("")).replaceAll("");
-    }
-
     private static List<String> deadLinks(Path page) throws IOException {
         List<String> dead = new ArrayList<>();
         for (String link : find(LINK, page).toList()) {
@@ -278,25 +251,6 @@ class PagesTest {
             assertThat(pages).contains(ROOT.resolve("README.md"));
             return pages;
         }
-    }
-
-    /** Looks only into the sources, because other tests write into the build folders meanwhile. */
-    private static List<Path> sources() throws IOException {
-        List<Path> sources = new ArrayList<>();
-        try (Stream<Path> top = Files.list(ROOT);
-                Stream<Path> examples = Files.list(ROOT.resolve("examples"));
-                Stream<Path> tests = Files.list(ROOT.resolve("tests"))) {
-            for (Path folder : Stream.of(top, examples, tests)
-                    .flatMap(modules -> modules)
-                    .map(module -> module.endsWith("support") ? module : module.resolve("src"))
-                    .filter(Files::isDirectory)
-                    .toList()) {
-                try (Stream<Path> files = Files.walk(folder)) {
-                    files.forEach(sources::add);
-                }
-            }
-        }
-        return sources;
     }
 
     private static Set<String> classes() throws IOException {
