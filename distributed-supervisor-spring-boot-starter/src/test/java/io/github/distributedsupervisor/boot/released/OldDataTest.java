@@ -137,7 +137,7 @@ class OldDataTest {
         afterEachPause =
                 millis -> sql.update("UPDATE supervisor_group SET beat = beat + 1 WHERE ?", millis > silentUntil);
 
-        assertThatThrownBy(() -> open(SHOP))
+        assertThatThrownBy(() -> open(new Owner("shop", "added"), SHOP))
                 .isInstanceOf(InvalidSupervisorSetupException.class)
                 .hasMessageContainingAll(NODE, "still running");
 
@@ -184,7 +184,8 @@ class OldDataTest {
         addChildrenWithDueTimes(1);
         oldMembers = () -> List.of("10.0.0.7:5701");
 
-        assertThatThrownBy(() -> open(SHOP)).hasMessageContaining("still answers at 10.0.0.7:5701");
+        assertThatThrownBy(() -> open(new Owner("shop", "without-children"), SHOP))
+                .hasMessageContaining("still answers at 10.0.0.7:5701");
         assertThat(sql.queryForList("SELECT nodes FROM supervisor_group")).isEmpty();
         oldMembers = List::of;
         open(SHOP);

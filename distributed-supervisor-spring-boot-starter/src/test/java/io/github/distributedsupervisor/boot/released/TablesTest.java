@@ -80,14 +80,21 @@ class TablesTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "3d7459f", "2260b4f0"})
     void replicasMayStartAtTheSameMoment(String release) throws Exception {
+        for (int round = 0; round < (database.platform().equals("h2") ? 10 : 2); round++) {
+            startReplicas(newDatabase(), release);
+        }
+    }
+
+    private void startReplicas(ScratchDatabase database, String release) throws Exception {
         if (!release.isEmpty()) {
             database.createTablesOf(release);
             OldDataTest.addChild(database.sql(), "shop", "default", "ann");
         }
 
         atOnce(6, () -> {
-            schema(null).prepare();
-            schema(null).requireMessages("invoice");
+            StoreSchema schema = new StoreSchema(database.dataSource(), TABLES, null, beans);
+            schema.prepare();
+            schema.requireMessages("invoice");
         });
 
         assertThat(structureOf(database)).isEqualTo(ofTheScript());

@@ -112,10 +112,8 @@ public final class OldData {
         List<Opening> pending = new ArrayList<>();
         owners.forEach(owner -> pending.add(new Opening(owner, lease, successors, once::obtain)));
         try {
-            pending.removeIf(Opening::advance);
-            while (!pending.isEmpty()) {
+            while (!advance(pending)) {
                 time.pause(POLL_MILLIS);
-                pending.removeIf(Opening::advance);
             }
         } catch (DataAccessException | StoreBusyException e) {
             throw new InvalidSupervisorSetupException(
@@ -127,6 +125,15 @@ public final class OldData {
                                     + " rows of the supervisor's tables.",
                     e);
         }
+    }
+
+    /** Writes nothing until all supervisors are ready, because a single mark would keep the old nodes from restarting. */
+    private static boolean advance(List<Opening> pending) {
+        List<Boolean> ready = pending.stream().map(Opening::isReady).toList();
+        if (!ready.contains(false)) {
+            pending.removeIf(Opening::mark);
+        }
+        return pending.isEmpty();
     }
 
     /**
@@ -170,6 +177,7 @@ public final class OldData {
         private final StandbyWatch watch = new StandbyWatch();
         private @Nullable Long beganMillis;
         private Set<String> awaited = Set.of();
+        private Group row = Group.NONE;
 
         Opening(Owner owner, Duration lease, Successors successors, Supplier<List<String>> oldMembers) {
             this.owner = owner;
@@ -179,29 +187,26 @@ public final class OldData {
             this.store = listOf(owner);
         }
 
-        /** Returns whether the list has the mark. */
-        boolean advance() {
-            Group row = store.read();
-            if (row.marked()) {
+        /** Reads the list, and returns whether no old node can run children. */
+        boolean isReady() {
+            row = store.read();
+            if (row.marked() || (row.equals(Group.NONE) && !store.hasChildren())) {
                 return true;
-            }
-            if (row.equals(Group.NONE) && !store.hasChildren()) {
-                return store.insert(markedAfter(row, time.epochMillis()));
             }
             long now = time.millis();
             beganMillis = Objects.requireNonNullElse(beganMillis, now);
             long still = watch.see(row, now);
             long needed = silenceMillis(row, successors.cannotAgree(row.nodes()), lease);
-            if (still >= needed) {
-                return mark(row);
+            if (still < needed && !row.nodes().isEmpty()) {
+                awaitOrRefuse(needed, still == 0, now - beganMillis);
             }
-            if (!row.nodes().isEmpty()) {
-                awaitOrRefuse(row, needed, still == 0, now - beganMillis);
+            if (still >= needed && row.equals(Group.NONE)) {
+                refuseOldMembers();
             }
-            return false;
+            return still >= needed;
         }
 
-        private void awaitOrRefuse(Group row, long neededMillis, boolean hasChanged, long waitedMillis) {
+        private void awaitOrRefuse(long neededMillis, boolean hasChanged, long waitedMillis) {
             String nodes = String.join(", ", row.nodes());
             String listed = "The table '" + tables.group() + "' lists nodes of an earlier release for " + nameOf(owner)
                     + ", which keep the records of the children in their memory: " + nodes + ".";
@@ -229,9 +234,8 @@ public final class OldData {
             }
         }
 
-        private boolean mark(Group row) {
-            boolean unlisted = row.equals(Group.NONE);
-            List<String> members = unlisted ? oldMembers.get() : List.of();
+        private void refuseOldMembers() {
+            List<String> members = oldMembers.get();
             // a new node writes the mark before its member starts, so it is no old one
             if (!members.isEmpty() && !store.read().marked()) {
                 throw new InvalidSupervisorSetupException(
@@ -241,11 +245,18 @@ public final class OldData {
                                 + ". This node would run all children a second time.",
                         "Stop all old nodes, and then start the new ones, which continue with the children.");
             }
+        }
+
+        /** Returns false if the list is no longer the one that was ready. */
+        boolean mark() {
+            if (row.marked()) {
+                return true;
+            }
             OldRows rows = new OldRows(statements, tables, owner);
             while (store.read().equals(row)) {
                 if (!rows.changeSome()) {
                     Group next = markedAfter(row, time.epochMillis());
-                    return unlisted ? store.insert(next) : store.replaceIfStill(row, next);
+                    return row.equals(Group.NONE) ? store.insert(next) : store.replaceIfStill(row, next);
                 }
             }
             return false;

@@ -4,6 +4,7 @@ import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorS
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties.InitializeSchema;
 import io.github.distributedsupervisor.internal.support.LogText;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -32,6 +33,8 @@ public final class StoreSchema {
     private static final int ATTEMPTS = 10;
 
     private static final long PAUSE_MILLIS = 200;
+
+    private static final String OF_MEMBERS = "cluster_name, process_id, hazelcast_name, address, seen_at";
 
     private static final Set<String> NO_TABLE = Set.of("42P01", "42S02", "42S03", "42S04");
     private static final Set<String> NO_COLUMN = Set.of("42703", "42S22");
@@ -81,7 +84,7 @@ public final class StoreSchema {
         require(
                 tables.group(),
                 "cluster_name, supervisor_name, term, beat, nodes, wait_millis, lease_millis, tolerance_millis");
-        require(tables.member(), "cluster_name, process_id, hazelcast_name, address, seen_at");
+        require(tables.member(), OF_MEMBERS);
         checkCase();
         Indexes indexes = new Indexes(dataSource, dialect, tables, this::mayCreate);
         indexes.check();
@@ -118,10 +121,11 @@ public final class StoreSchema {
             }
             SQLException failure = create(table, isColumn(gap));
             gap = whyUnreadable(table, columns);
-            if (gap != null) {
-                if (attempt == ATTEMPTS) {
-                    return failure == null ? gap : failure;
-                }
+            if (gap == null) {
+                LOGGER.info("The table '{}' was missing or incomplete, and is ready now", table);
+            } else if (attempt == ATTEMPTS) {
+                return failure == null ? gap : failure;
+            } else {
                 LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(PAUSE_MILLIS));
             }
         }
@@ -130,13 +134,21 @@ public final class StoreSchema {
 
     /** On PostgreSQL, a second {@code CREATE TABLE} could hide a table that lies later in the search path. */
     private @Nullable SQLException create(String table, boolean exists) {
+        if (dialect == Dialect.H2 && !exists && H2Upgrade.isUnderWay(dataSource, table)) {
+            return null;
+        }
+        List<String> statements = SchemaScript.of(dialect, exists).statementsAbout(table, tables).stream()
+                .filter(statement -> statement.startsWith(exists ? "ALTER TABLE" : "CREATE"))
+                .toList();
         try {
-            for (String statement : SchemaScript.of(dialect, exists).statementsAbout(table, tables)) {
-                if (statement.startsWith(exists ? "ALTER TABLE" : "CREATE")) {
+            for (String statement : statements) {
+                if (dialect == Dialect.H2 && exists) {
+                    require(tables.member(), OF_MEMBERS);
+                    H2Upgrade.runAlone(dataSource, tables, statement);
+                } else {
                     Ddl.run(dataSource, dialect, statement);
                 }
             }
-            LOGGER.info("The table '{}' was {}", table, exists ? "upgraded" : "created");
             return null;
         } catch (SQLException e) {
             return e;

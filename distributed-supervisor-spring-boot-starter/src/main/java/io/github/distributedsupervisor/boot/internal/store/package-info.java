@@ -9,6 +9,12 @@
  * node that stops. It comes back if it sleeps, or if it was on its way to another node, as happens when all nodes stop
  * together. H2 also works in its modes for PostgreSQL, MySQL, Oracle and SQL Server.
  *
+ * <h2>The start</h2>
+ *
+ * <p>Three steps come after the application's migrations and before the member joins. {@code StoreSchema} completes the
+ * tables, {@code HiddenChildren} checks a name that nobody has chosen, and {@code OldData} opens what nodes with their
+ * records in memory have left.
+ *
  * <h2>Connections</h2>
  *
  * <p>Beside the application's pool, <b>a node has at most {@code store.max-connections} connections on the server</b>,
