@@ -526,7 +526,9 @@ class FailedCommitTest {
             assertLines(cart, "a");
             shop.node(0).applicationContext().publishEvent(new Added(name, "d"));
             assertLines(cart, "a");
-            assertThat(restarts()).as("a rollback is no restart").isZero();
+            assertThat(restarts())
+                    .as("the failed commit of an event is a crash, and the others are rollbacks")
+                    .isOne();
         }
 
         @Test
