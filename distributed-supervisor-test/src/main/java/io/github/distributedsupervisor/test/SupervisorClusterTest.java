@@ -84,11 +84,10 @@ public @interface SupervisorClusterTest {
     Class<? extends ClusterConfigurer> configurer() default ClusterConfigurer.class;
 
     /**
-     * Whether a database in memory decides which nodes run children, as with {@code cluster.type=database}. It also
-     * stores the children, and {@link SupervisorCluster#database} makes it unavailable. Two instances of a child are
-     * then an error also during a partition. An application with that setting gets this database without asking,
-     * unless the {@link #properties} set {@code store.type}. The rows own the
-     * children, and calls wait long enough for a failover.
+     * Whether a database in memory decides which nodes run children, as in the database set-up. It also stores the
+     * children, and {@link SupervisorCluster#database} makes it unavailable. An application with a {@code DataSource}
+     * gets this database without asking, unless the {@link #properties} set
+     * {@code supervisor-test.database=application}.
      *
      * @return false by default
      */

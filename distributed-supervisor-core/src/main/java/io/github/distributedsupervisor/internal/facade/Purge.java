@@ -116,11 +116,10 @@ final class Purge {
     private void endUnreadable(ChildRecord placeholder) {
         try {
             if (!parts.context().upkeep().purgeUnreadable(name, this::stopEverywhere)) {
-                throw new SupervisorException(
-                        "child '" + name + "' is not purged, because "
-                                + Objects.requireNonNull(placeholder.history().lastFailure())
-                                        .message()
-                                + ". Then purge it again. Only with cluster.records=database does a purge remove an unreadable child");
+                throw new SupervisorException("child '" + name + "' is not purged, because "
+                        + Objects.requireNonNull(placeholder.history().lastFailure())
+                                .message()
+                        + ". Then purge it again. Only in the database set-up does a purge remove an unreadable child");
             }
         } catch (RecordStoreException e) {
             throw new ChildUnavailableException("child '" + name + "' is not purged yet: " + e.getMessage());

@@ -44,8 +44,8 @@ public record MessageSender(SendingNode parts, Duration delay) implements Durabl
     /** Refuses null, which stands for a set-up without durable messages. */
     public static MessageSender of(@Nullable SendingNode node) {
         if (node == null) {
-            throw new IllegalStateException("durable messages need distributed-supervisor.cluster.type=database and"
-                    + " distributed-supervisor.cluster.records=database");
+            throw new IllegalStateException(
+                    "durable messages need the database set-up: give the application a DataSource");
         }
         return new MessageSender(node, Duration.ZERO);
     }

@@ -19,6 +19,7 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.AbstractBeanDefinition;
 import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.boot.cloud.CloudPlatform;
+import org.springframework.boot.hazelcast.autoconfigure.HazelcastConfigCustomizer;
 import org.springframework.core.env.Environment;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.StringUtils;
@@ -37,7 +38,12 @@ record SetUpFacts(SupervisorProperties properties, Environment environment, Conf
         boolean hadStore = new GivenProperties(environment).textOf("store.type").equalsIgnoreCase("jdbc");
         if (beans.getBeanNamesForType(RowsOfTest.class).length == 0) {
             return new SetUpRules.Facts(
-                    properties.cluster().type(), memoryProperty(), hadStore, database(), platform(environment));
+                    properties.cluster().type(),
+                    memoryProperty(),
+                    hadStore,
+                    hasOwnNetwork(),
+                    database(),
+                    platform(environment));
         }
         // the test kit brings a database and a network of its own, so it only matters whether the application wants one
         boolean wanted = hadStore
@@ -45,7 +51,7 @@ record SetUpFacts(SupervisorProperties properties, Environment environment, Conf
                 || !database().candidates().isEmpty();
         SetUpRules.Database ofKit =
                 new SetUpRules.Database(wanted ? List.of("of the test kit") : List.of(), false, true);
-        return new SetUpRules.Facts(properties.cluster().type(), memoryProperty(), false, ofKit, null);
+        return new SetUpRules.Facts(properties.cluster().type(), memoryProperty(), false, false, ofKit, null);
     }
 
     private @Nullable String memoryProperty() {
@@ -58,10 +64,20 @@ record SetUpFacts(SupervisorProperties properties, Environment environment, Conf
                 .orElse(null);
     }
 
+    private boolean hasOwnNetwork() {
+        return !beans.containsBeanDefinition(SupervisorHazelcastAutoConfiguration.OWN_CONFIG)
+                || Stream.of(beans.getBeanNamesForType(HazelcastConfigCustomizer.class))
+                        .map(name -> String.valueOf(definitionOf(name).getFactoryBeanName()))
+                        .anyMatch(maker -> !maker.startsWith("org.springframework.boot.")
+                                && !maker.equals(SupervisorHazelcastAutoConfiguration.class.getName()));
+    }
+
+    /** A test may leave the data source out on purpose, and has a cluster of its own. */
     private SetUpRules.Database database() {
         return new SetUpRules.Database(
                 candidates(),
-                StringUtils.hasText(environment.getProperty("spring.datasource.url")),
+                StringUtils.hasText(environment.getProperty("spring.datasource.url"))
+                        && !TestContexts.isTest(environment),
                 JDBC_MODULE.stream().allMatch(type -> ClassUtils.isPresent(type, beans.getBeanClassLoader())));
     }
 

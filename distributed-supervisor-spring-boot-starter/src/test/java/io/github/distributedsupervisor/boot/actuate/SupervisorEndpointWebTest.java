@@ -13,6 +13,7 @@ import io.github.distributedsupervisor.ChildStatus;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.Schedule;
 import io.github.distributedsupervisor.SupervisorNode;
+import io.github.distributedsupervisor.boot.Clusters;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.Socket;
@@ -50,6 +51,7 @@ import org.springframework.context.annotation.Import;
 class SupervisorEndpointWebTest {
 
     private static final HttpClient CLIENT = HttpClient.newHttpClient();
+    private static final String DATABASE = "--" + Clusters.h2().get(0);
     private static ConfigurableApplicationContext readOnly;
     private static ConfigurableApplicationContext unrestricted;
     private static DistributedSupervisor supervisor;
@@ -88,7 +90,7 @@ class SupervisorEndpointWebTest {
 
     private static ConfigurableApplicationContext start(String... arguments) {
         List<String> all = new ArrayList<>(List.of(arguments));
-        all.addAll(List.of("--server.port=0", "--management.endpoints.web.exposure.include=supervisor"));
+        all.addAll(List.of(DATABASE, "--server.port=0", "--management.endpoints.web.exposure.include=supervisor"));
         return new SpringApplication(Application.class).run(all.toArray(String[]::new));
     }
 

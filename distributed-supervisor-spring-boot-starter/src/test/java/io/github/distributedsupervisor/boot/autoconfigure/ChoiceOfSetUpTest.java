@@ -13,6 +13,7 @@ import com.hazelcast.instance.BuildInfoProvider;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.boot.internal.settings.RemovedProperties;
 import io.github.distributedsupervisor.boot.internal.settings.SetUp;
+import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;
@@ -23,10 +24,13 @@ import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.support.AbstractBeanDefinition;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.hazelcast.autoconfigure.HazelcastConfigCustomizer;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
@@ -36,6 +40,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
 import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 
@@ -48,8 +53,8 @@ class ChoiceOfSetUpTest {
     private final TestDatabase database = TestDatabase.inMemory();
 
     /** Chooses, but connects to nothing. */
-    private final ApplicationContextRunner choice =
-            new ApplicationContextRunner().withUserConfiguration(SupervisorHazelcastAutoConfiguration.class);
+    private final ApplicationContextRunner choice = new ApplicationContextRunner()
+            .withConfiguration(AutoConfigurations.of(SupervisorHazelcastAutoConfiguration.class));
 
     private final ApplicationContextRunner node = SupervisorRunner.create(SupervisorStoreAutoConfiguration.class);
 
@@ -258,6 +263,31 @@ class ChoiceOfSetUpTest {
         } else {
             assertChosen(withMembers, "memory");
         }
+    }
+
+    @Test
+    void impliedMemoryNeedsAnAnswerOfTheDatabase(@TempDir Path empty) {
+        ApplicationContextRunner withMembers = node.withBean(
+                        DataSource.class,
+                        () -> new DriverManagerDataSource("jdbc:h2:file:" + empty.resolve("none") + ";IFEXISTS=TRUE"))
+                .withPropertyValues(properties("cluster.members=127.0.0.1"));
+
+        assertRefused(withMembers, "does not tell whether it has children", "cluster.type=network");
+        assertChosen(withMembers.withPropertyValues(properties("cluster.type=network")), "memory");
+    }
+
+    @Test
+    void storeIsIgnoredUnlessTheApplicationConfiguresHazelcast() {
+        ApplicationContextRunner stored =
+                node.withBean(DataSource.class, database::unpooled).withPropertyValues(properties("store.type=jdbc"));
+
+        assertChosen(stored, "database");
+        assertRefused(stored.withBean(HazelcastConfigCustomizer.class, () -> config -> {}), "stop all nodes");
+        assertRefused(
+                withUnusedSource(choice, "orders", "plain")
+                        .withPropertyValues(properties("store.type=jdbc"))
+                        .withBean(Config.class, Config::new),
+                "stop all nodes");
     }
 
     static class SourceFromHazelcast {

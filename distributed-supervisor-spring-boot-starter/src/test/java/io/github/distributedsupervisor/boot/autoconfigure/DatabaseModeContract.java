@@ -45,7 +45,7 @@ import org.springframework.context.event.EventListener;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
 
-/** Whole applications with {@code cluster.type=database}. */
+/** Whole applications in the database set-up. */
 @ExtendWith(OutputCaptureExtension.class)
 abstract class DatabaseModeContract {
 

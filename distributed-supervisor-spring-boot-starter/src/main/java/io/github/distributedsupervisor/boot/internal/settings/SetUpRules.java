@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>{@code cluster.members}, {@code cluster.kubernetes.service-dns} and {@code min-nodes} mean memory, so that
  *       adding JPA to such a cluster does not begin a second one beside it.
  *   <li>One {@code DataSource} means database. The first connection refuses an unsupported product.
- *   <li>Several candidates fail the start, as does a database without Spring's JDBC module.
+ *   <li>Several candidates fail the start, as does a configured database that has no {@code DataSource}.
  *   <li>On a cloud platform the start fails, because each replica would form its own cluster and run each job.
  *   <li>Anything else is memory, on this machine.
  * </ol>
@@ -28,6 +28,11 @@ public final class SetUpRules {
     private static final String IN_A_TEST =
             " In a test, add @AutoConfigureTestSupervisor, or set distributed-supervisor.enabled=false.";
 
+    private static final String KEEP_STORED =
+            "To keep the children, stop all nodes, set distributed-supervisor.cluster.type=database, remove"
+                    + " distributed-supervisor.store.type and distributed-supervisor.min-nodes, and start the nodes"
+                    + " (docs/operations/upgrading.md).";
+
     private SetUpRules() {}
 
     /**
@@ -36,6 +41,7 @@ public final class SetUpRules {
      * @param type the value of {@code cluster.type}
      * @param memoryProperty the first property that is set and describes a cluster in memory
      * @param hadStore whether the removed property {@code store.type} says that children are stored
+     * @param ownNetwork whether the application configures or customizes Hazelcast
      * @param database what the application has of a database
      * @param platform the cloud platform on which the process runs
      */
@@ -43,6 +49,7 @@ public final class SetUpRules {
             @Nullable ClusterType type,
             @Nullable String memoryProperty,
             boolean hadStore,
+            boolean ownNetwork,
             Database database,
             @Nullable String platform) {}
 
@@ -59,9 +66,9 @@ public final class SetUpRules {
             candidates = List.copyOf(candidates);
         }
 
-        /** Without the module, Spring Boot silently ignores the URL. */
+        /** Without the module, or beside R2DBC, Spring Boot silently ignores the URL. */
         private boolean isMeant() {
-            return !candidates.isEmpty() || (hasUrl && !hasModule);
+            return !candidates.isEmpty() || hasUrl;
         }
     }
 
@@ -79,6 +86,13 @@ public final class SetUpRules {
         }
         if (facts.database().isMeant() || facts.hadStore()) {
             String bean = requireDataSource(facts.database(), "The supervisor keeps its children in the database");
+            if (facts.hadStore() && facts.ownNetwork()) {
+                throw new InvalidSupervisorSetupException(
+                        "distributed-supervisor.store.type is 'jdbc', and the application configures Hazelcast itself. So"
+                                + " this node cannot see whether nodes with that store still run, and might run their"
+                                + " children a second time.",
+                        KEEP_STORED);
+            }
             return new SetUp(ClusterType.DATABASE, "the application has the DataSource '" + bean + "'");
         }
         if (facts.platform() != null) {
@@ -98,9 +112,7 @@ public final class SetUpRules {
             throw new InvalidSupervisorSetupException(
                     "distributed-supervisor.store.type is 'jdbc', but " + reason + ". That is the memory set-up, which"
                             + " has no store, so it would not see the stored children.",
-                    "To keep them, stop all nodes, set distributed-supervisor.cluster.type=database, remove"
-                            + " distributed-supervisor.store.type and distributed-supervisor.min-nodes, and start the"
-                            + " nodes (docs/operations/upgrading.md). To begin without them, remove"
+                    KEEP_STORED + " To begin without them, remove"
                             + " distributed-supervisor.store.type, and set distributed-supervisor.cluster.type=network.");
         }
         return new SetUp(ClusterType.NETWORK, reason);
@@ -116,7 +128,7 @@ public final class SetUpRules {
             throw new InvalidSupervisorSetupException(
                     need + ", but the application has no DataSource.",
                     ADD_JDBC + " If Spring Boot creates no DataSource, as beside R2DBC, declare one with the name"
-                            + " supervisorStoreDataSource." + IN_A_TEST);
+                            + " supervisorStoreDataSource." + OR_MEMORY + IN_A_TEST);
         }
         if (database.candidates().size() > 1) {
             throw new InvalidSupervisorSetupException(

@@ -314,7 +314,7 @@ public record SupervisorProperties(
      * Limits and delays for restarts of children. The spec of a child can have a limit of its own.
      *
      * @param maxRestarts Maximum number of restarts of a child within the period. A child that needs more is
-     *     quarantined. The default limit applies only to a state that cannot be read.
+     *     quarantined. Unless this or 'within' is set, the limit applies only to a state that cannot be read.
      * @param within Period in which restarts are counted.
      * @param backoff Delays before restarts.
      */
@@ -337,7 +337,7 @@ public record SupervisorProperties(
      *
      * @param initial Delay before the second restart of a child; the first restart is immediate.
      * @param multiplier Factor between two delays, from 1 to 100.
-     * @param max Maximum delay.
+     * @param max Maximum delay. Unless one of these properties is set, an entity waits at most 10 s.
      * @param jitter Maximum part of a delay that is randomly left out, from 0 to 1, so that children that crashed at
      *     the same time do not restart at the same time.
      * @param resetAfter Time that a child must run until its delays start again from the beginning.

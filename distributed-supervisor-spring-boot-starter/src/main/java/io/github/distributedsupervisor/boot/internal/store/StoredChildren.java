@@ -24,18 +24,30 @@ public final class StoredChildren {
 
     private static final int SECONDS = 10;
 
+    /** The class of these SQL states. */
+    private static final String NO_SUCH_OBJECT_OR_RIGHT = "42";
+
     private StoredChildren() {}
 
-    /**
-     * Refuses the start if the table has children under one of these names. A database that does not answer stops no
-     * start, because a cluster in memory must not depend on it.
-     */
+    /** Refuses the start if the table has children under one of these names, or the database does not tell. */
     public static void refuseHidden(SetUp setUp, DataSource dataSource, Tables tables, Collection<String> names) {
         Optional<String> found;
         try (Connection connection = dataSource.getConnection()) {
             found = find(connection, tables, names);
-        } catch (SQLException | RuntimeException e) {
-            LOGGER.debug("Cannot look for children in the table '{}'", tables.child(), e);
+        } catch (SQLException e) {
+            if (String.valueOf(e.getSQLState()).startsWith(NO_SUCH_OBJECT_OR_RIGHT)) {
+                LOGGER.debug("The table '{}' belongs to another schema or user", tables.child(), e);
+                return;
+            }
+            throw new InvalidSupervisorSetupException(
+                    "The set-up is " + setUp + ", but the database does not tell whether it has children of this"
+                            + " cluster, which this node would not see: " + e.getMessage(),
+                    "Start the database. If this cluster is meant to run in memory, set"
+                            + " distributed-supervisor.cluster.type=network; it then never asks the database.",
+                    e);
+        } catch (IllegalStateException e) {
+            LOGGER.debug(
+                    "The DataSource routes and has no default target, so no supervisor has stored children in it", e);
             return;
         }
         if (found.isPresent()) {

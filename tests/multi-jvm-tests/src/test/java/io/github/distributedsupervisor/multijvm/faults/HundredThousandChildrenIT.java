@@ -75,6 +75,7 @@ class HundredThousandChildrenIT {
                             cluster,
                             port,
                             "--distributed-supervisor.backup-count=1",
+                            "--distributed-supervisor.cluster.type=network",
                             "--spring.autoconfigure.exclude=org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration",
                             "--spring.data.jpa.repositories.enabled=false",
                             "--management.endpoints.web.exposure.include=supervisor",
