@@ -141,6 +141,7 @@ final class DatabaseMode implements CompatibleMembers, AutoCloseable {
         oldData.open(
                 owners,
                 properties.lease(),
+                () -> OutageTolerance.millis(tolerance().value()),
                 folder == null ? Successors.NONE : new LockFiles(folder),
                 () -> OldMembers.find(properties.cluster(), clusterName(), this::newMember));
     }

@@ -14,6 +14,7 @@ import io.github.distributedsupervisor.boot.internal.store.StoreDatabase;
 import io.github.distributedsupervisor.boot.internal.store.Tables;
 import io.github.distributedsupervisor.internal.group.Group;
 import io.github.distributedsupervisor.internal.group.Successors;
+import java.sql.Timestamp;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
@@ -117,6 +118,50 @@ class OldDataTest {
         assertThat(sql.queryForList("SELECT nodes FROM supervisor_group", String.class))
                 .containsExactly(Group.MARK, Group.MARK);
         assertThat(now).as("one wait for both").hasValue(TOLERANCE + HOLD);
+    }
+
+    @Test
+    void waitContinuesInTheNextProcessWhileTheListStaysTheSame() {
+        addList(SHOP, NODE, TOLERANCE);
+
+        startAndKillAfter(100_000);
+        sql.update("UPDATE supervisor_group SET beat = beat + 1");
+        startAndKillAfter(60_000);
+        startAndKillAfter(50_000);
+        long began = now.get();
+        open(SHOP);
+
+        assertThat(now.get() - began).isEqualTo(TOLERANCE + HOLD - 60_000 - 50_000);
+        assertThat(sql.queryForList("SELECT * FROM supervisor_member")).isEmpty();
+    }
+
+    private void startAndKillAfter(long millis) {
+        long end = now.get() + millis;
+        afterEachPause = time -> {
+            if (time > end) {
+                throw new IllegalStateException("killed");
+            }
+        };
+        assertThatThrownBy(() -> open(SHOP)).hasMessage("killed");
+        afterEachPause = time -> {};
+    }
+
+    @Test
+    void membersWhoseListIsGoneGetTheirTolerance() {
+        addChildrenWithDueTimes(1);
+        sql.update(
+                "INSERT INTO supervisor_member VALUES ('shop', 'p', 'shop-hz5.7', '10.0.0.7:5701', ?)",
+                new Timestamp(86_400_000));
+        afterEachPause =
+                millis -> sql.update("UPDATE supervisor_member SET seen_at = ?", new Timestamp(86_400_000 + millis));
+
+        assertThatThrownBy(() -> open(SHOP)).hasMessageContainingAll("10.0.0.7:5701", "still running");
+        afterEachPause = millis -> {};
+        long began = now.get();
+        open(SHOP);
+
+        assertThat(now.get() - began).isEqualTo(TOLERANCE + HOLD);
+        assertThat(list()).isEqualTo(Group.MARK);
     }
 
     @Test
@@ -314,7 +359,7 @@ class OldDataTest {
     }
 
     private void open(Owner... owners) {
-        step().open(List.of(owners), Duration.ofSeconds(3), successors, oldMembers);
+        step().open(List.of(owners), Duration.ofSeconds(3), () -> TOLERANCE, successors, oldMembers);
     }
 
     private OldData step() {

@@ -48,6 +48,19 @@ class PostgresTablesIT extends TablesTest {
         assertThat(output).doesNotContain("WARN");
     }
 
+    /** An index is invalid while an administrator builds it concurrently. */
+    @Test
+    void invalidIndexIsNotDroppedUnasked() {
+        schema(null).prepare();
+        String due = " WHERE indexrelid = 'supervised_child_due'::regclass";
+        database.sql().update("UPDATE pg_index SET indisvalid = FALSE" + due);
+
+        schema(null).prepare();
+
+        assertThat(database.sql().queryForObject("SELECT indisvalid FROM pg_index" + due, Boolean.class))
+                .isFalse();
+    }
+
     @Test
     void tableLaterInTheSearchPathIsUpgradedAndNotHidden() {
         database.createTablesOf("3d7459f");

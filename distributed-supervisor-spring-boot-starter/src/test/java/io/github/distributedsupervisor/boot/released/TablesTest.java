@@ -30,9 +30,11 @@ import org.flywaydb.core.Flyway;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
+import org.springframework.jdbc.core.JdbcTemplate;
 
 /** The tables of a new database and of each release become complete, by the node itself or by one script. */
 class TablesTest {
@@ -201,6 +203,30 @@ class TablesTest {
         schema(null).prepare();
 
         assertThat(structureOf(database)).isEqualTo(before).isNotEqualTo(ofTheScript());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"14, true, , false", "14, true, ALWAYS, true", "14, false, , true", "1, true, , true"})
+    void indexOfManyChildrenIsNotBuiltUnaskedBesideRunningNodes(
+            int doublings, boolean running, @Nullable InitializeSchema mode, boolean built) throws SQLException {
+        database.run(script());
+        JdbcTemplate sql = database.sql();
+        boolean mysql = database.platform().equals("mysql");
+        sql.execute("DROP INDEX supervised_child_due" + (mysql ? " ON supervised_child" : ""));
+        OldDataTest.addChild(sql, "shop", "default", "ann");
+        for (char next = 'a'; next < 'a' + doublings; next++) {
+            sql.update(
+                    "INSERT INTO supervised_child SELECT cluster_name, supervisor_name, CONCAT(child_name, '" + next
+                            + "'), child_type, phase, removed, incarnation, revision, updated_at, content, 0 FROM supervised_child");
+        }
+        sql.update(
+                "INSERT INTO supervisor_group (cluster_name, supervisor_name, nodes) VALUES ('shop', 'default', '~rows 1@a:1')");
+        sql.update("INSERT INTO supervisor_member VALUES ('shop', 'p', 'shop', 'a:1', "
+                + (mysql ? "UTC_TIMESTAMP" : "CURRENT_TIMESTAMP") + (running ? ")" : " - INTERVAL '1' HOUR)"));
+
+        schema(mode).prepare();
+
+        assertThat(structureOf(database).equals(ofTheScript())).isEqualTo(built);
     }
 
     @Test

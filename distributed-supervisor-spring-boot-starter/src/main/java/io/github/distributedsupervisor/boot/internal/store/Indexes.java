@@ -20,15 +20,18 @@ final class Indexes {
 
     private static final Logger LOGGER = LogText.logger(Indexes.class);
 
-    /** An index of so few messages is built before a sender notices the lock. */
-    private static final int FEW_MESSAGES = 10_000;
+    /** An index of so few rows is built before a writer notices the lock. */
+    private static final int FEW_ROWS = 10_000;
 
     private final DataSource dataSource;
     private final Dialect dialect;
     private final Tables tables;
     private final BooleanSupplier mayCreate;
+    private final boolean always;
 
-    Indexes(DataSource dataSource, Dialect dialect, Tables tables, BooleanSupplier mayCreate) {
+    /** @param always whether the user has asked for indexes even where their creation holds up running nodes */
+    Indexes(DataSource dataSource, Dialect dialect, Tables tables, BooleanSupplier mayCreate, boolean always) {
+        this.always = always;
         this.dataSource = dataSource;
         this.dialect = dialect;
         this.tables = tables;
@@ -57,7 +60,7 @@ final class Indexes {
                     .filter(index -> !anyServes(present, index)
                             && namesakeIn(present, index).isEmpty())
                     .toList();
-            if (!missing.isEmpty() && mayCreate.getAsBoolean() && hasFewMessages()) {
+            if (!missing.isEmpty() && mayCreate.getAsBoolean() && hasFewRows(tables.message())) {
                 for (Index index : missing) {
                     Ddl.run(dataSource, dialect, creationOf(index, tables.message(), ""));
                 }
@@ -67,9 +70,17 @@ final class Indexes {
         }
     }
 
-    private boolean hasFewMessages() {
-        String sql = "SELECT id FROM " + tables.message() + dialect.limit(FEW_MESSAGES);
-        return new JdbcTemplate(dataSource).queryForList(sql, Long.class).size() < FEW_MESSAGES;
+    private boolean hasFewRows(String table) {
+        String sql = "SELECT 1 FROM " + table + dialect.limit(FEW_ROWS);
+        return new JdbcTemplate(dataSource).queryForList(sql, Integer.class).size() < FEW_ROWS;
+    }
+
+    /** Whether any cluster has a list that names a node, and a member that has renewed its row lately. */
+    private boolean nodesRun() {
+        String sql = "SELECT 1 FROM " + tables.group() + " g JOIN " + tables.member()
+                + " m ON m.cluster_name = g.cluster_name WHERE g.nodes LIKE '%@%' AND m.seen_at > " + dialect.now()
+                + " - INTERVAL '30' SECOND" + dialect.limit(1);
+        return !new JdbcTemplate(dataSource).queryForList(sql).isEmpty();
     }
 
     /** Those that the scripts create apart from the table, or that the table of an earlier release lacks. */
@@ -138,10 +149,11 @@ final class Indexes {
             return;
         }
         Optional<Index> namesake = namesakeIn(present, needed);
-        // an administrator has made or switched off any other; only a failed build on PostgreSQL leaves rubbish
+        // an administrator has made or switched off any other; an invalid one on PostgreSQL has failed, or is being
+        // built
         boolean replaceable = namesake.isEmpty()
-                || (dialect == Dialect.POSTGRESQL && !namesake.get().usable());
-        if (!replaceable || !mayCreate.getAsBoolean()) {
+                || (always && dialect == Dialect.POSTGRESQL && !namesake.get().usable());
+        if (!replaceable || !mayCreate.getAsBoolean() || !(always || hasFewRows(tables.child()) || !nodesRun())) {
             warn(needed, namesake, "");
             return;
         }

@@ -24,7 +24,7 @@ public final class MemberTable {
     private static final String OWN = OF_CLUSTER + " AND process_id = ?";
 
     /** Follows the id of a client, and its Hazelcast name, which hides the row from earlier releases. */
-    private static final String OF_CLIENT = "~client";
+    static final String OF_CLIENT = "~client";
 
     /** Follows the id of a process. Releases before 0.5.0 lack it, and nodes of 0.6.0 look for it. */
     private static final String READS_11 = "/11";

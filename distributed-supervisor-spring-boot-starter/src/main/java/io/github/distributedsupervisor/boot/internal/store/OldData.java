@@ -5,16 +5,18 @@ import io.github.distributedsupervisor.boot.internal.settings.ProcessRole;
 import io.github.distributedsupervisor.internal.group.Group;
 import io.github.distributedsupervisor.internal.group.GroupRules;
 import io.github.distributedsupervisor.internal.group.GroupStore;
-import io.github.distributedsupervisor.internal.group.StandbyWatch;
 import io.github.distributedsupervisor.internal.group.Successors;
 import io.github.distributedsupervisor.internal.store.StoreBusyException;
 import io.github.distributedsupervisor.internal.support.LogText;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.springframework.core.NestedExceptionUtils;
@@ -29,7 +31,7 @@ import org.springframework.util.function.SingletonSupplier;
  * for that, prepares the rows, and then writes an empty list with the mark, which the first node takes at once.
  *
  * <p>That last statement is the only one that decides anything, and it demands that the list has not changed or beaten
- * since the wait began. So several nodes may take the step at once, and after a crash the next one begins it again.
+ * since the wait began. So several nodes may take the step at once, and after a crash the next one continues it.
  */
 public final class OldData {
 
@@ -104,13 +106,19 @@ public final class OldData {
      * Returns when each supervisor has a list with the mark. Their waits run at the same time.
      *
      * @param lease that of this node
+     * @param toleranceMillis that of this node, which stands in for that of nodes whose list is gone
      * @param successors knows the nodes that have died on this machine
      * @param oldMembers looks for nodes that run without a list, and returns their addresses
      */
-    public void open(List<Owner> owners, Duration lease, Successors successors, Supplier<List<String>> oldMembers) {
+    public void open(
+            List<Owner> owners,
+            Duration lease,
+            LongSupplier toleranceMillis,
+            Successors successors,
+            Supplier<List<String>> oldMembers) {
         SingletonSupplier<List<String>> once = SingletonSupplier.of(oldMembers);
         List<Opening> pending = new ArrayList<>();
-        owners.forEach(owner -> pending.add(new Opening(owner, lease, successors, once::obtain)));
+        owners.forEach(owner -> pending.add(new Opening(owner, lease, toleranceMillis, successors, once::obtain)));
         try {
             while (!advance(pending)) {
                 time.pause(POLL_MILLIS);
@@ -138,19 +146,16 @@ public final class OldData {
 
     /**
      * How long a list must have stood still until no old node has a lease, by the rules for a standby and for a removed
-     * node. Nodes whose list was deleted write it again within a lease.
+     * node.
      */
-    static long silenceMillis(Group row, boolean oneIsDead, Duration lease) {
-        if (row.equals(Group.NONE)) {
-            return lease.toMillis();
-        }
+    private static long silenceMillis(Group row, boolean oneIsDead) {
         long still = new GroupRules().stillMillis(row, oneIsDead);
         long hold = Math.max(row.waitMillis(), row.nodes().isEmpty() ? 0 : row.holdMillis());
         return still > Group.FOREVER - hold ? Group.FOREVER : still + hold;
     }
 
     /** The incarnations of a term that is at least the epoch second exceed all earlier ones, also those without a list. */
-    static Group markedAfter(Group old, long epochMillis) {
+    private static Group markedAfter(Group old, long epochMillis) {
         long term = Math.max(old.term() + 1, epochMillis / 1_000);
         return Group.of(term, 0, Group.MARK, 0, old.leaseMillis(), old.toleranceMillis());
     }
@@ -171,17 +176,25 @@ public final class OldData {
     private final class Opening {
         private final Owner owner;
         private final Duration lease;
+        private final LongSupplier toleranceMillis;
         private final Successors successors;
         private final Supplier<List<String>> oldMembers;
         private final GroupStore store;
-        private final StandbyWatch watch = new StandbyWatch();
+        private final Silence silence;
         private @Nullable Long beganMillis;
         private Set<String> awaited = Set.of();
         private Group row = Group.NONE;
 
-        Opening(Owner owner, Duration lease, Successors successors, Supplier<List<String>> oldMembers) {
+        Opening(
+                Owner owner,
+                Duration lease,
+                LongSupplier toleranceMillis,
+                Successors successors,
+                Supplier<List<String>> oldMembers) {
             this.owner = owner;
             this.lease = lease;
+            this.toleranceMillis = toleranceMillis;
+            this.silence = new Silence(statements, tables, owner, time::millis);
             this.successors = successors;
             this.oldMembers = oldMembers;
             this.store = listOf(owner);
@@ -193,44 +206,80 @@ public final class OldData {
             if (row.marked() || (row.equals(Group.NONE) && !store.hasChildren())) {
                 return true;
             }
-            long now = time.millis();
-            beganMillis = Objects.requireNonNullElse(beganMillis, now);
-            long still = watch.see(row, now);
-            long needed = silenceMillis(row, successors.cannotAgree(row.nodes()), lease);
-            if (still < needed && !row.nodes().isEmpty()) {
-                awaitOrRefuse(needed, still == 0, now - beganMillis);
+            Group watched = row.equals(Group.NONE) ? standInForList() : row;
+            if (!store.read().equals(row)) {
+                return false; // the members may include a new node that has written the list meanwhile
             }
-            if (still >= needed && row.equals(Group.NONE)) {
+            beganMillis = Objects.requireNonNullElse(beganMillis, time.millis());
+            Silence.Millis still = silence.see(watched);
+            long needed = silenceMillis(watched, successors.cannotAgree(watched.nodes()));
+            // after an outage of the database, nodes that still run need a moment to beat again
+            boolean ended = still.total() >= needed && still.own() >= Math.min(needed, watched.holdMillis());
+            if (!ended && !watched.nodes().isEmpty()) {
+                awaitOrRefuse(watched, needed, still.own() == 0, time.millis() - beganMillis);
+            }
+            if (ended && row.equals(Group.NONE)) {
                 refuseOldMembers();
             }
-            return still >= needed;
+            return ended;
         }
 
-        private void awaitOrRefuse(long neededMillis, boolean hasChanged, long waitedMillis) {
-            String nodes = String.join(", ", row.nodes());
-            String listed = "The table '" + tables.group() + "' lists nodes of an earlier release for " + nameOf(owner)
-                    + ", which keep the records of the children in their memory: " + nodes + ".";
-            String empty = "UPDATE " + tables.group() + " SET nodes = " + literal(statements.emptyText())
-                    + " WHERE cluster_name = " + literal(owner.cluster()) + " AND supervisor_name = "
-                    + literal(owner.supervisor()) + " AND nodes = " + literal(row.list());
-            if (waitedMillis > LEASES_OF_PATIENCE * row.leaseMillis() && hasChanged) {
+        /**
+         * Nodes of the database set-up write a deleted list again within a lease, unless they are cut off from the
+         * database. Then they run on for their tolerance, so their rows as members count as a list that names them.
+         */
+        private Group standInForList() {
+            List<Map.Entry<String, Long>> members = statements
+                    .of(Purpose.READ)
+                    .query(
+                            "SELECT address, seen_at FROM " + tables.member()
+                                    + " WHERE cluster_name = ? AND hazelcast_name NOT LIKE ?",
+                            (member, number) -> Map.entry(
+                                    member.getString(1), member.getTimestamp(2).getTime()),
+                            owner.cluster(),
+                            "%" + MemberTable.OF_CLIENT);
+            return Group.of(
+                    Group.NONE.term(),
+                    members.stream().mapToLong(Map.Entry::getValue).sum(),
+                    members.stream().map(Map.Entry::getKey).collect(Collectors.joining(" ")),
+                    lease.toMillis(),
+                    lease.toMillis(),
+                    members.isEmpty() ? 0 : toleranceMillis.getAsLong());
+        }
+
+        private void awaitOrRefuse(Group watched, long neededMillis, boolean hasChanged, long waitedMillis) {
+            boolean unlisted = row.equals(Group.NONE);
+            String nodes = String.join(", ", watched.nodes());
+            String found = unlisted
+                    ? "The database has children but no list of active nodes for " + nameOf(owner) + ", and the table '"
+                            + tables.member() + "' has the nodes " + nodes + "."
+                    : "The table '" + tables.group() + "' lists nodes of an earlier release for " + nameOf(owner)
+                            + ", which keep the records of the children in their memory: " + nodes + ".";
+            String ofCluster = " WHERE cluster_name = " + literal(owner.cluster());
+            String removal = unlisted
+                    ? "DELETE FROM " + tables.member() + ofCluster
+                    : "UPDATE " + tables.group() + " SET nodes = " + literal(statements.emptyText()) + ofCluster
+                            + " AND supervisor_name = " + literal(owner.supervisor()) + " AND nodes = "
+                            + literal(row.list());
+            boolean impatient = waitedMillis > LEASES_OF_PATIENCE * watched.leaseMillis();
+            if (impatient && hasChanged) {
                 throw new InvalidSupervisorSetupException(
-                        listed + " They are still running, and this node cannot run beside them.",
+                        found + " They are still running, and this node cannot run beside them.",
                         "Stop all of them, and then start the new nodes, which continue with the children.");
             }
-            if (waitedMillis > LEASES_OF_PATIENCE * row.leaseMillis() && neededMillis == Group.FOREVER) {
+            if (impatient && neededMillis == Group.FOREVER) {
                 throw new InvalidSupervisorSetupException(
-                        listed + " With their unlimited outage tolerance, they may run children without the database.",
-                        "Make sure that all of them have ended, and then run: " + empty);
+                        found + " With an unlimited outage tolerance, they may run children without the database.",
+                        "Make sure that all of them have ended, and then run: " + removal);
             }
-            if (!row.nodes().equals(awaited) && neededMillis != Group.FOREVER) {
-                awaited = row.nodes();
+            if (!watched.nodes().equals(awaited) && neededMillis != Group.FOREVER) {
+                awaited = watched.nodes();
                 LOGGER.info(
                         "{} This node starts when they have left, or have been silent for {} s. If all of them have"
                                 + " ended, this statement shortens the wait: {}",
-                        listed,
+                        found,
                         neededMillis / 1_000,
-                        empty);
+                        removal);
             }
         }
 
@@ -249,9 +298,14 @@ public final class OldData {
 
         /** Returns false if the list is no longer the one that was ready. */
         boolean mark() {
-            if (row.marked()) {
-                return true;
+            boolean marked = row.marked() || writeMark();
+            if (marked) {
+                silence.forget();
             }
+            return marked;
+        }
+
+        private boolean writeMark() {
             OldRows rows = new OldRows(statements, tables, owner);
             while (store.read().equals(row)) {
                 if (!rows.changeSome()) {

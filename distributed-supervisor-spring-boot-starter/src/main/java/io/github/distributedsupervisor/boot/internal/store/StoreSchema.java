@@ -42,6 +42,7 @@ public final class StoreSchema {
     private final DataSource dataSource;
     private final Tables tables;
     private final Dialect dialect;
+    private final boolean always;
 
     /** Why the node must not create anything. It is asked only when something is missing. */
     private final SingletonSupplier<Optional<String>> prohibition;
@@ -56,6 +57,7 @@ public final class StoreSchema {
             DataSource dataSource, Tables tables, @Nullable InitializeSchema mode, ListableBeanFactory beans) {
         this.dataSource = dataSource;
         this.tables = tables;
+        this.always = mode == InitializeSchema.ALWAYS;
         this.dialect = SupportedDatabases.requireForMode(dataSource);
         this.prohibition = SingletonSupplier.of(() -> prohibition(dataSource, mode, beans));
     }
@@ -86,7 +88,7 @@ public final class StoreSchema {
                 "cluster_name, supervisor_name, term, beat, nodes, wait_millis, lease_millis, tolerance_millis");
         require(tables.member(), OF_MEMBERS);
         checkCase();
-        Indexes indexes = new Indexes(dataSource, dialect, tables, this::mayCreate);
+        Indexes indexes = new Indexes(dataSource, dialect, tables, this::mayCreate, always);
         indexes.check();
         if (complete(tables.message(), "id") == null) {
             indexes.completeMessages();
