@@ -47,7 +47,7 @@ public final class ChildQueries {
     /** Occurs neither in the ids of nodes nor in the names of children. */
     private static final char SEPARATOR = '/';
 
-    /** Precedes the name of a stuck child in an answer to COUNT. Earlier releases skip it as an unknown status. */
+    /** Precedes the name of a stuck child in an answer to COUNT.  */
     private static final String STUCK = "1000:";
 
     private static final int MAX_STUCK = 100;

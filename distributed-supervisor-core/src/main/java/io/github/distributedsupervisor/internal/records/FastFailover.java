@@ -3,7 +3,7 @@ package io.github.distributedsupervisor.internal.records;
 /**
  * A promise of a host in the record of its child: no answer leaves before the row has changed after its turn. So another node may
  * take the child at once. Like {@link BetweenRuns}, it stands in the place of the target, which a child with a host does not have.
- * So it needs no new format, an earlier release waits as usual, and the claim of any release ends it.
+ * So it needs no new format, and any claim ends it.
  *
  * <ul>
  *   <li>{@code Turns} asks for a new write whenever somebody learns of the state: for a result, an exception, a

@@ -101,7 +101,7 @@ public record StoredSpec(
 
         /**
          * Notes a failed attempt, so that its child can sleep until the retry. The note is stored as the last run,
-         * which ends at the time of the retry. Earlier releases read the note, and retry at once.
+         * which ends at the time of the retry.
          */
         public PlannedRun attempted(long firedAt, String failure, long retryAt) {
             return new PlannedRun(name, schedule, missed, next, new PastRun(next, firedAt, retryAt, failure));

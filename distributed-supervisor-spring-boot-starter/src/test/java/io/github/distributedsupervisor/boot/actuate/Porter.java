@@ -1,7 +1,9 @@
 package io.github.distributedsupervisor.boot.actuate;
 
 import io.github.distributedsupervisor.Child;
+import io.github.distributedsupervisor.Due;
 import io.github.distributedsupervisor.SupervisedChild;
+import io.github.distributedsupervisor.exception.ChildReplyException;
 import org.springframework.context.annotation.Scope;
 
 /** Answers a call with its message, or crashes. */
@@ -22,5 +24,10 @@ class Porter implements Child {
             throw new IllegalStateException(text);
         }
         return message;
+    }
+
+    @Override
+    public void onSchedule(Due due) {
+        throw new ChildReplyException("it has no work for " + due.name());
     }
 }

@@ -12,7 +12,7 @@ final class Recounts {
     private static final long ROWS_FOR_A_CHANGE = 100;
     private static final long MILLIS_FOR_A_ROW = 10;
 
-    /** An administrator, a restore and nodes of version 0.3 change rows without telling. */
+    /** An administrator and a restore change rows without telling. */
     private static final long LEAST_IDLE_MILLIS = 60_000;
 
     private static final long IDLE_MILLIS_FOR_A_ROW = 50;

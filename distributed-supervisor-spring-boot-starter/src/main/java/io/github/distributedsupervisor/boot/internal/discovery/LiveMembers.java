@@ -14,7 +14,7 @@ import java.util.Map;
  */
 final class LiveMembers {
 
-    /** Each member renews its row within this time. Those of earlier releases do it every five seconds. */
+    /** Each member renews its row within this time.  */
     static final Duration RENEWED_WITHIN = Duration.ofSeconds(7);
 
     private static final Duration EXPIRES_AFTER = Duration.ofSeconds(20);
