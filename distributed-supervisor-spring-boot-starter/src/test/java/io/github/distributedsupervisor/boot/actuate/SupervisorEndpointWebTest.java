@@ -230,7 +230,7 @@ class SupervisorEndpointWebTest {
         assertThat(JsonPath.<List<String>>read(body, last + "failure"))
                 .first()
                 .asString()
-                .contains("onSchedule");
+                .contains("no work for beat");
         supervisor.terminateChild("planned");
     }
 

@@ -25,6 +25,7 @@ import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.DriverManager;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -118,6 +119,8 @@ class AheadOfTimeTest {
         }
         generation.writeGeneratedContent();
         compile(files);
+
+        DriverManager.getDrivers(); // it looks for drivers only once, and later tests need those of this class loader
 
         // generated code uses package-private members, so one class loader must load all classes
         ClassLoader before = Thread.currentThread().getContextClassLoader();

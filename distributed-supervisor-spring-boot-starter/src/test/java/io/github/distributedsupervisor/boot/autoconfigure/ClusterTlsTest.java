@@ -28,6 +28,7 @@ import java.security.cert.Certificate;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -319,7 +320,8 @@ class ClusterTlsTest {
 
     private static Config config(Map<String, String> properties) {
         Cluster bound = new Binder(new MapConfigurationPropertySource(properties)).bindOrCreate("", Cluster.class);
-        return HazelcastConfigs.ownConfig(ClusterType.NETWORK, bound, null, null);
+        return HazelcastConfigs.ownConfig(
+                Objects.requireNonNullElse(bound.type(), ClusterType.NETWORK), bound, null, null);
     }
 
     /** A node that looks for these others only. */
