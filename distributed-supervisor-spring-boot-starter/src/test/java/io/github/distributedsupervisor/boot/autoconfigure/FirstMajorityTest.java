@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.annotation.Scope;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
 
@@ -30,6 +31,7 @@ class FirstMajorityTest {
     private static final String PREFIX = "distributed-supervisor.";
 
     @SupervisedChild("porter")
+    @Scope("prototype")
     static class Porter implements Child {}
 
     @EnableScheduling
