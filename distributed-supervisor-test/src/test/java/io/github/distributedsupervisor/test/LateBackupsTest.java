@@ -71,6 +71,7 @@ class LateBackupsTest {
         cluster.partition(0);
         cluster.awaitSettled();
         cluster.node(0).hazelcast().getMap(MAP).set(KEY, "value");
+        cluster.supervisor(0).operations().acceptLostNodes(); // so that the side that joins has the only record
         cluster.supervisor(0)
                 .startChild(ChildSpec.of(SplitMergeTest.Diary.class).name("made-alone"));
 

@@ -32,7 +32,10 @@ class TwoNodesWithoutDatabaseTest {
 
     @Test
     void noWorkerRunsInAPartitionAndAllAnswerAfterIt() {
-        WORKERS.forEach(name -> call(0, name, "before"));
+        for (String name : WORKERS) {
+            call(0, name, "before");
+            call(0, name, "checkpoint");
+        }
 
         cluster.partition(0);
         cluster.awaitSettled();
