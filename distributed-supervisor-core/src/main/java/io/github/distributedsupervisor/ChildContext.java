@@ -40,8 +40,7 @@ public interface ChildContext {
      * it as a fencing token with writes to external resources, so that they can refuse writes of an instance that was
      * replaced.
      *
-     * <p>Without a {@link Quorum}, two instances can have the same incarnation while the network is split. After such a
-     * split, the incarnation of a running instance can grow. So call this method for each write.
+     * <p>After a network partition, the incarnation of a running instance can grow. So call this method for each write.
      *
      * @return the incarnation
      */

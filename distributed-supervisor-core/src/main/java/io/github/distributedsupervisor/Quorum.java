@@ -15,7 +15,7 @@ import java.util.Locale;
  *   <li>A node whose death is proven by {@linkplain DistributedSupervisorBuilder#lockDirectory its lock file} counts as
  *       shut down. So two processes on one machine fail over.
  *   <li>A new cluster forms only with a majority of the members in Hazelcast's TCP/IP member list, which should name all
- *       of them on each node. Kubernetes and ranges of addresses give no such list, so they need {@link #atLeast}.
+ *       of them on each node. Kubernetes, ranges of addresses and a single host name give no such list, so they need {@link #atLeast}.
  * </ul>
  *
  * <h2>Limits</h2>

@@ -1,14 +1,17 @@
 package io.github.distributedsupervisor.internal.group;
 
 import static java.nio.file.StandardOpenOption.CREATE_NEW;
+import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import io.github.distributedsupervisor.internal.support.LogText;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
@@ -38,6 +41,9 @@ public final class LockFiles implements Successors {
      * of a file can free all locks that the process has on it.
      */
     private static final Map<Path, FileChannel> LOCKED = new ConcurrentHashMap<>();
+
+    /** Begins a system property for each of those files, so that a copy of this class in another class loader knows them. */
+    private static final String HELD = "distributed-supervisor.locked.";
 
     private final Path directory;
     private @Nullable Path own;
@@ -93,6 +99,10 @@ public final class LockFiles implements Successors {
         Path file = directory.toRealPath().resolve(nameOf(self));
         FileChannel channel;
         synchronized (LOCKED) {
+            if (Files.exists(file)) {
+                throw new FileAlreadyExistsException(file.toString());
+            }
+            System.setProperty(HELD + file, "true");
             channel = FileChannel.open(file, CREATE_NEW, WRITE);
             own = file;
             LOCKED.put(file, channel);
@@ -101,11 +111,31 @@ public final class LockFiles implements Successors {
         deleteOldFiles();
     }
 
-    /** Replaces the text in the file of this node. A death in between leaves it empty. */
+    /** Replaces the text in the file of this node. A death in between or a failure leaves it empty, or removes it. */
     public void write(String note) throws IOException {
         FileChannel channel = own == null ? null : LOCKED.get(own);
-        if (channel != null) {
-            channel.truncate(0).write(StandardCharsets.US_ASCII.encode(note));
+        if (channel == null) {
+            return;
+        }
+        try {
+            ByteBuffer bytes = StandardCharsets.US_ASCII.encode(note);
+            channel.truncate(0).write(bytes);
+            if (bytes.hasRemaining()) {
+                throw new IOException("only a part was written");
+            }
+        } catch (IOException e) {
+            if (!isEmptied(channel)) {
+                remove();
+            }
+            throw e;
+        }
+    }
+
+    private static boolean isEmptied(FileChannel channel) {
+        try {
+            return channel.truncate(0).size() == 0;
+        } catch (IOException e) {
+            return false;
         }
     }
 
@@ -172,11 +202,18 @@ public final class LockFiles implements Successors {
     }
 
     private static boolean canLock(Path file) throws IOException {
-        FileChannel channel = FileChannel.open(file, WRITE, LinkOption.NOFOLLOW_LINKS);
+        if (!Files.exists(file)) { // first, because the property is set before the file exists
+            throw new NoSuchFileException(file.toString());
+        }
+        if (System.getProperty(HELD + file) != null) {
+            return false;
+        }
+        FileChannel channel = FileChannel.open(file, READ, LinkOption.NOFOLLOW_LINKS);
         try {
-            return channel.tryLock() != null;
+            // shared, so that another process that looks at the same moment does not take this lock for the owner's
+            return channel.tryLock(0, Long.MAX_VALUE, true) != null;
         } catch (OverlappingFileLockException e) {
-            LOCKED.put(file, channel); // a copy of this class in another class loader has the lock
+            LOCKED.put(file, channel); // other code in this process has a lock
             return false;
         } finally {
             if (!LOCKED.containsKey(file)) {
@@ -204,6 +241,7 @@ public final class LockFiles implements Successors {
             } catch (IOException e) {
                 LOG.debug("cannot release {}", file, e);
             }
+            System.clearProperty(HELD + file);
         }
     }
 }

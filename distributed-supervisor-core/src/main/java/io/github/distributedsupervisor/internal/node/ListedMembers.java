@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -33,11 +34,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param resolver gives the addresses of a host; none if it has none yet
  * @param isLocal whether an address is one of this machine
+ * @param hostName the name of this container, which may not resolve yet; empty if it is not known
  */
-record ListedMembers(Function<String, List<InetAddress>> resolver, Predicate<InetAddress> isLocal) {
+record ListedMembers(Function<String, List<InetAddress>> resolver, Predicate<InetAddress> isLocal, String hostName) {
 
     private static final Pattern HOST_AND_PORT = Pattern.compile("(\\[.*]|[^:]*)(?::(\\d{1,5}))?");
     private static final Pattern RANGE = Pattern.compile("[\\d.*-]*[*-][\\d.*-]*");
+    private static final Pattern LITERAL = Pattern.compile("[\\d.]+|.*:.*");
     private static final int ANY_PORT = 0;
 
     private record Entry(String host, int port) {}
@@ -45,7 +48,8 @@ record ListedMembers(Function<String, List<InetAddress>> resolver, Predicate<Ine
     /** See {@link #count}. */
     static int of(HazelcastInstance member, Quorum quorum) {
         Address self = member.getCluster().getLocalMember().getAddress();
-        return new ListedMembers(ListedMembers::resolve, ListedMembers::isOwn)
+        String hostName = Objects.requireNonNullElse(System.getenv("HOSTNAME"), "");
+        return new ListedMembers(ListedMembers::resolve, ListedMembers::isOwn, hostName)
                 .count(member.getConfig(), new InetSocketAddress(self.getHost(), self.getPort()), quorum);
     }
 
@@ -69,11 +73,15 @@ record ListedMembers(Function<String, List<InetAddress>> resolver, Predicate<Ine
         List<Entry> entries = join.getTcpIpConfig().getMembers().stream()
                 .filter(text -> !text.isBlank())
                 .map(ListedMembers::parse)
+                .distinct()
                 .toList();
         for (Entry entry : entries) {
             if (RANGE.matcher(entry.host()).matches()) {
                 return searched("among the addresses " + entry.host(), quorum);
             }
+        }
+        if (entries.size() == 1 && mayNameAllReplicas(entries.get(0).host())) {
+            return searched("under the name '" + entries.get(0).host() + "'", quorum);
         }
         int usualPort = advanced.isEnabled()
                         && advanced.getEndpointConfigs().get(EndpointQualifier.MEMBER)
@@ -81,6 +89,15 @@ record ListedMembers(Function<String, List<InetAddress>> resolver, Predicate<Ine
                 ? endpoint.getPort()
                 : config.getNetworkConfig().getPort();
         return distinct(entries, self, usualPort);
+    }
+
+    /** Such a name gives only the replicas that run, or that the name service knows at the moment. */
+    private boolean mayNameAllReplicas(String host) {
+        if (LITERAL.matcher(host).matches()) {
+            return false;
+        }
+        List<InetAddress> addresses = resolver.apply(host);
+        return addresses.isEmpty() || !addresses.stream().allMatch(InetAddress::isLoopbackAddress);
     }
 
     private static int searched(String where, Quorum quorum) {
@@ -101,14 +118,19 @@ record ListedMembers(Function<String, List<InetAddress>> resolver, Predicate<Ine
         for (Entry entry : entries) {
             int port = entry.port() == ANY_PORT ? usualPort : entry.port();
             List<InetAddress> addresses = addressesOf(entry.host(), self.getAddress());
+            boolean here =
+                    addresses.isEmpty() && entry.host().split("\\.", -1)[0].equalsIgnoreCase(hostName);
             if (addresses.isEmpty()) {
                 members.add(new Entry(entry.host(), port));
             }
             for (InetAddress address : addresses) {
-                members.add(new Entry(address.getHostAddress(), port));
-                namesSelf |= (entry.port() == ANY_PORT || entry.port() == self.getPort())
-                        && (address.equals(self.getAddress()) || isLocal.test(address));
+                boolean local = address.equals(self.getAddress()) || isLocal.test(address);
+                if (!(local && here)) { // the addresses that one name gives to this machine are one member
+                    members.add(new Entry(address.getHostAddress(), port));
+                }
+                here |= local;
             }
+            namesSelf |= here && (entry.port() == ANY_PORT || entry.port() == self.getPort());
         }
         return members.size() + (namesSelf ? 0 : 1);
     }

@@ -6,6 +6,7 @@ import io.github.distributedsupervisor.internal.cluster.Authority;
 import io.github.distributedsupervisor.internal.group.LockFiles;
 import io.github.distributedsupervisor.internal.quorum.ProcessLocks;
 import io.github.distributedsupervisor.internal.support.LogText;
+import io.github.distributedsupervisor.internal.support.Time;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -24,14 +25,21 @@ final class MemberLocks implements ProcessLocks {
 
     private static final Logger LOG = LogText.logger(MemberLocks.class);
 
+    /** A cleaner of temporary files deletes those that have not changed for days. Also the pause after a failure. */
+    static final long RENEW_MILLIS = 60_000;
+
+    private final Time time;
     private final LockFiles files;
     private final String supervisor;
     private final long marginMillis;
     private @Nullable String heldAs;
     private Set<String> written = Set.of();
+    private boolean locked;
+    private long renewMillis;
     private boolean released;
 
-    MemberLocks(Path directory, String supervisor, Duration lease) {
+    MemberLocks(Path directory, String supervisor, Duration lease, Time time) {
+        this.time = time;
         this.marginMillis = Authority.marginOf(lease).toMillis();
         this.files = new LockFiles(directory);
         this.supervisor = supervisor;
@@ -43,7 +51,10 @@ final class MemberLocks implements ProcessLocks {
         try {
             Path temporary = Path.of(System.getProperty("java.io.tmpdir"));
             locks = new MemberLocks(
-                    directory == null ? LockFiles.folderOfThisUserIn(temporary) : directory, supervisor, lease);
+                    directory == null ? LockFiles.folderOfThisUserIn(temporary) : directory,
+                    supervisor,
+                    lease,
+                    Time.SYSTEM);
         } catch (IOException e) {
             LOG.debug("there is no folder for lock files, so the death of this node cannot be proven", e);
             return NONE;
@@ -83,19 +94,32 @@ final class MemberLocks implements ProcessLocks {
         if (released) {
             return;
         }
-        try {
-            if (!self.equals(heldAs)) {
-                remove();
-                heldAs = self;
-                files.lock(idOf(self));
-            }
-            if (!note.equals(written)) {
-                written = note;
+        boolean due = time.millis() >= renewMillis;
+        // a file that was locked is never created again, because it would look free for a moment
+        if (!self.equals(heldAs) || (due && !locked)) {
+            lock(self);
+            due = true;
+        }
+        if (due || !note.equals(written)) {
+            renewMillis = time.millis() + RENEW_MILLIS;
+            written = note;
+            try {
                 files.write(String.join("\n", note));
+            } catch (IOException e) {
+                LOG.debug("cannot write the lock file, so the death of this node does not count as a stop", e);
             }
+        }
+    }
+
+    private void lock(String self) {
+        remove();
+        heldAs = self;
+        try {
+            files.lock(idOf(self));
+            locked = true;
         } catch (IOException e) {
-            files.remove(); // an outdated note must prove nothing
-            LOG.debug("cannot write a lock file, so the death of this node cannot be proven", e);
+            files.remove();
+            LOG.debug("cannot lock a file, so the death of this node cannot be proven", e);
         }
     }
 
@@ -103,14 +127,17 @@ final class MemberLocks implements ProcessLocks {
     public synchronized void remove() {
         files.remove();
         heldAs = null;
+        locked = false;
         written = Set.of();
     }
 
     /** The lease ends with the member, also if the process lives on. The supervisor's threads may have ended. */
     @Override
     public void memberEnded() {
+        Thread thread = new Thread(this::release, "supervisor-" + supervisor + "-unlock");
+        thread.setDaemon(true);
         CompletableFuture.delayedExecutor(marginMillis, TimeUnit.MILLISECONDS, Runnable::run)
-                .execute(this::release);
+                .execute(thread::start);
     }
 
     /** Frees the lock as the end of the process would. */

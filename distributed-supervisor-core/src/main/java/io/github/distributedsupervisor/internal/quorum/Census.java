@@ -28,7 +28,7 @@ final class Census {
     /** How many members the cluster is meant to have; 0 as soon as this node knows that it has formed. */
     private volatile int listed;
     /** The members that have said that they take no part. */
-    private volatile int bystanders;
+    private volatile Set<String> bystanders = Set.of();
 
     Census(Time time, int listed) {
         this.time = time;
@@ -50,6 +50,10 @@ final class Census {
         return Math.max(electorate.size(), present.size() + unknown);
     }
 
+    Set<String> bystanders() {
+        return bystanders;
+    }
+
     int listed() {
         return listed;
     }
@@ -57,7 +61,7 @@ final class Census {
     /** How many nodes a new cluster needs to have a majority of the listed members; 0 when it has formed. */
     int founders() {
         int all = listed;
-        return all == 0 ? 0 : all / 2 + 1 - bystanders;
+        return all == 0 ? 0 : all / 2 + 1 - bystanders.size();
     }
 
     void formed() {
@@ -75,7 +79,10 @@ final class Census {
         }
         unknown = Math.max(silent.size(), unheard.size());
         present = nodes;
-        bystanders = members.size() - nodes.size() - silent.size();
+        Set<String> rest = new HashSet<>(members);
+        rest.removeAll(nodes);
+        rest.removeAll(silent);
+        bystanders = rest;
         lastQuorum.sees(members);
         change(known -> known.forgetting(time.epochMillis() - Authority.FORGET_DEPARTURES_MILLIS));
     }
@@ -110,7 +117,7 @@ final class Census {
     void moved() {
         present = Set.of();
         unknown = 0;
-        bystanders = 0;
+        bystanders = Set.of();
         lastQuorum.moved();
     }
 
@@ -122,7 +129,7 @@ final class Census {
             change(known -> known.lowered(present.size(), decision, time.epochMillis()));
         }
         lastQuorum.reset(present);
-        missing = Math.max(missing, listed - present.size() - bystanders);
+        missing = Math.max(missing, listed - present.size() - bystanders.size());
         formed();
         return missing;
     }

@@ -5,11 +5,13 @@ import io.github.distributedsupervisor.internal.cluster.LeasePolicy;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
 import io.github.distributedsupervisor.internal.decisions.NodeState;
+import io.github.distributedsupervisor.internal.protocol.Announcement;
 import io.github.distributedsupervisor.internal.quorum.ProcessLocks.Sight;
 import io.github.distributedsupervisor.internal.support.FatalError;
 import io.github.distributedsupervisor.internal.support.LogText;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.TreeSet;
 import org.slf4j.Logger;
 
 /**
@@ -29,7 +31,9 @@ final class DeathWatch {
     private final ProcessLocks locks;
     /** The nodes whose locks this node has seen held. Only for these does it know that a free lock means anything. */
     private final Set<String> watched = new HashSet<>();
-    /** The members at the last time when they included a quorum. */
+    /** The nodes that this one has counted. */
+    private final Set<String> counted = new HashSet<>();
+    /** The members that may take part, at the last time when they included a quorum. */
     private Set<String> note = Set.of();
 
     private boolean ended;
@@ -67,8 +71,9 @@ final class DeathWatch {
         }
         String self = directory.self();
         Set<String> members = directory.members();
+        counted.addAll(guard.present());
         if (guard.hasQuorumAmong(members)) {
-            note = members;
+            note = mayTakePart(members);
         }
         if (directory.state() == NodeState.ABSENT) {
             locks.remove();
@@ -81,10 +86,28 @@ final class DeathWatch {
         others.forEach(node -> lookAt(node, self));
         if (guard.missesNobodyAmong(members)) {
             watched.retainAll(members); // the others were replaced, so their deaths must not reduce the number
+            counted.retainAll(members);
         }
         if (guard.watches(Set.copyOf(watched))) {
             keeper.turnNow();
         }
+    }
+
+    private Set<String> mayTakePart(Set<String> members) {
+        Set<String> bystanders = new HashSet<>(guard.bystanders());
+        for (Announcement other : directory.others()) {
+            if (other.state() != NodeState.ABSENT) {
+                bystanders.remove(other.node()); // it has joined since the last lease round
+            }
+        }
+        Set<String> nodes = new TreeSet<>(members);
+        nodes.removeAll(bystanders);
+        return nodes;
+    }
+
+    private boolean hasCounted(Set<String> nodes) {
+        Set<String> departed = guard.electorate().departed().keySet();
+        return nodes.stream().allMatch(node -> counted.contains(node) || departed.contains(node));
     }
 
     private void lookAt(String node, String self) {
@@ -93,7 +116,7 @@ final class DeathWatch {
             watched.add(node);
         } else if (watched.remove(node) && sight instanceof Sight.Free free) {
             LOG.info("the lock file of node {} proves that it has died", node);
-            guard.died(node, free.note().contains(self));
+            guard.died(node, free.note().contains(self) && hasCounted(free.note()));
         }
     }
 

@@ -267,6 +267,11 @@ public class QuorumGuard extends Authority {
         return living;
     }
 
+    /** The members that took no part at the last lease round. */
+    Set<String> bystanders() {
+        return census.bystanders();
+    }
+
     private int presentAmong(Set<String> members) {
         return (int) present().stream().filter(members::contains).count();
     }
@@ -284,8 +289,8 @@ public class QuorumGuard extends Authority {
     /**
      * Called when the death of a node is proven, so that nobody has to wait for its lease.
      *
-     * @param together whether this node was a member when the dead one last had a quorum. Otherwise that quorum may have
-     *     admitted nodes that this one does not know, so the number stays
+     * @param together whether this node was in the last quorum of the dead one, and has counted all its other nodes.
+     *     Otherwise nodes may run that this one does not know, so the number stays
      */
     synchronized void died(String node, boolean together) {
         deaths.add(node, together, time.millis());

@@ -87,8 +87,9 @@
  * majority of the living, and any two share a node. Two more rules are needed:
  *
  * <ul>
- *   <li>The dead node may have gone on without this one, and admitted nodes that this one has never counted. So each node
- *       notes in its lock who were members when it last had a quorum, and only these subtract it.
+ *   <li>The dead node may have gone on without this one, or admitted nodes that this one has never counted. So each node
+ *       notes in its lock who took part when it last had a quorum. Another subtracts it only if it is one of these, and
+ *       has counted them all.
  *   <li>Dead nodes may have confirmed the lease of a node that is cut off, and the smaller quorum would not know of that
  *       lease. So they are subtracted only after 4/3 of a lease, unless at most two nodes remain, which must both agree
  *       to any takeover ({@code Deaths}).

@@ -25,9 +25,11 @@ class ListedMembersTest {
             "one", List.of("10.0.0.1"),
             "two", List.of("10.0.0.2", "[fd00::2]"),
             "all", List.of("10.0.0.1", "10.0.0.2", "10.0.0.3"),
+            "twice", List.of("10.0.0.1", "127.0.1.1"),
             "localhost", List.of("127.0.0.1", "[::1]"));
 
-    private final ListedMembers listed = new ListedMembers(ListedMembersTest::resolve, InetAddress::isLoopbackAddress);
+    private final ListedMembers listed =
+            new ListedMembers(ListedMembersTest::resolve, InetAddress::isLoopbackAddress, "pod-0");
 
     private static List<InetAddress> resolve(String host) {
         List<String> own = host.matches("[\\d.]+|.*:.*") ? List.of(host) : List.of();
@@ -58,7 +60,10 @@ class ListedMembersTest {
             10.0.0.1, 10.0.0.1:5702                           | 2
             10.0.0.1:5702, 10.0.0.1:5703                      | 3
             one, two, not-yet, NOT-YET                        | 3
-            all                                               | 3
+            all, two                                          | 3
+            pod-0.rooms, pod-1.rooms, pod-2.rooms             | 3
+            twice, two, 10.0.0.3                              | 3
+            localhost                                         | 1
             127.0.0.1                                         | 1
             localhost, 127.0.0.1                              | 1
             127.0.0.1:5701, 127.0.0.1:5702, localhost:5703    | 3
@@ -84,7 +89,7 @@ class ListedMembersTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"10.0.0.*", "10.0.0.1-9:5701", "kubernetes"})
+    @ValueSource(strings = {"10.0.0.*", "10.0.0.1-9:5701", "all", "one:5701", "not-yet", "kubernetes"})
     void searchNeedsANumber(String where) {
         Config config = where.equals("kubernetes") ? new Config() : listing(where);
         config.getNetworkConfig().getJoin().getKubernetesConfig().setEnabled(where.equals("kubernetes"));

@@ -131,6 +131,55 @@ class MajorityRulesTest {
     }
 
     @Test
+    void nodeThatHasMissedAJoinDoesNotSubtractTheDeadOne() {
+        begin(Set.of());
+        othersJoinBeforeThePausedNodeIsRemoved();
+
+        begin(Set.of(Mitigation.DIED_TOGETHER));
+        assertThatThrownBy(this::othersJoinBeforeThePausedNodeIsRemoved).isInstanceOf(Simulation.Violation.class);
+    }
+
+    private void othersJoinBeforeThePausedNodeIsRemoved() {
+        simulation.listed = 2;
+        List<SimulatedNode> nodes = start(2);
+        SimulatedNode paused = nodes.get(1);
+        run(paused);
+        paused.pause();
+        List<SimulatedNode> added = List.of(simulation.newNode(0), simulation.newNode(0));
+        simulation.faults.separate(List.of(paused), simulation.nodes(), 2);
+
+        simulation.grid.join(added.get(0));
+        simulation.runFor(1_500);
+        simulation.end(nodes.get(0), 50);
+        simulation.runFor(300);
+        simulation.grid.join(added.get(1));
+        simulation.runFor(1_500);
+        simulation.grid.checkAfter(0);
+        simulation.runFor(REST);
+        paused.resume(false);
+        simulation.grid.checkAfter(0);
+        simulation.runFor(REST);
+        askFor(added.get(0));
+
+        assertThat(added).allMatch(SimulatedNode::mayRun);
+        assertThat(paused.mayRun()).isFalse();
+    }
+
+    @Test
+    void memberWithoutASupervisorDoesNotSpoilTheProof() {
+        begin(Set.of());
+        List<SimulatedNode> nodes = start(2);
+        SimulatedNode foreign = simulation.newNode(0);
+        foreign.becomeForeign();
+        join(foreign);
+        run(nodes.get(1));
+
+        simulation.end(nodes.get(1), 50);
+
+        simulation.await(() -> nodes.get(0).host().hosts(NAME));
+    }
+
+    @Test
     void pausedOrCutOffNodeIsNotTakenForDead() {
         begin(Set.of());
         List<SimulatedNode> nodes = start(2);

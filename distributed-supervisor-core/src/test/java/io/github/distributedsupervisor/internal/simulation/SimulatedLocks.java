@@ -3,7 +3,6 @@ package io.github.distributedsupervisor.internal.simulation;
 import io.github.distributedsupervisor.internal.quorum.ProcessLocks;
 import java.util.HashSet;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The lock file of one process, and what it sees of those on its machine. */
@@ -27,14 +26,15 @@ final class SimulatedLocks implements ProcessLocks {
                 boolean takenForHeld = seen.add(id) && !simulation.uses(Mitigation.LOCK_SEEN_HELD);
                 return takenForHeld || (simulation.locksWork && !other.ended())
                         ? new Sight.Held()
-                        : new Sight.Free(simulation.uses(Mitigation.DIED_TOGETHER) ? other.locks.note : all());
+                        : new Sight.Free(simulation.uses(Mitigation.DIED_TOGETHER) ? other.locks.note : ownView());
             }
         }
         return new Sight.Missing();
     }
 
-    private Set<String> all() {
-        return simulation.nodes().stream().map(SimulatedNode::id).collect(Collectors.toSet());
+    /** A note in which this node finds itself, and nobody whom it does not know. */
+    private Set<String> ownView() {
+        return Set.of(node.id());
     }
 
     @Override

@@ -4,7 +4,6 @@ import io.github.distributedsupervisor.DistributedSupervisorBuilder;
 import io.github.distributedsupervisor.Quorum;
 import io.github.distributedsupervisor.boot.internal.settings.GivenProperties;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
-import io.github.distributedsupervisor.boot.internal.store.LockDirectory;
 import io.github.distributedsupervisor.spi.PlacementStrategy;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,10 +32,6 @@ record BuilderSettings(ConfigurableListableBeanFactory beanFactory, Environment 
     };
 
     void apply(DistributedSupervisorBuilder builder, SupervisorProperties properties) {
-        String locks = properties.cluster().lockDirectory();
-        if (locks != null) {
-            builder.lockDirectory(LockDirectory.configured(locks));
-        }
         builder.nodeName(StringUtils.hasText(properties.nodeName()) ? properties.nodeName() : null)
                 .callTimeout(properties.callTimeoutOrDefault())
                 .startTimeout(properties.startTimeout())

@@ -19,6 +19,7 @@ import io.github.distributedsupervisor.boot.internal.settings.SetUpRules;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
 import io.github.distributedsupervisor.boot.internal.settings.TrainingRun;
 import io.github.distributedsupervisor.boot.internal.store.JdbcClusterDatabase;
+import io.github.distributedsupervisor.boot.internal.store.LockDirectory;
 import io.github.distributedsupervisor.boot.internal.store.StoredChildren;
 import io.github.distributedsupervisor.boot.internal.store.Tables;
 import io.github.distributedsupervisor.internal.group.ClientMember;
@@ -153,6 +154,10 @@ class SupervisorFactory {
                     "The configuration of the supervisor '" + name + "' is not valid: " + e.getMessage(),
                     "Correct the properties that begin with 'distributed-supervisor.'.",
                     e);
+        }
+        String locks = first.cluster().lockDirectory();
+        if (locks != null && ofTest == null && !setUp.isDatabase()) {
+            builder.lockDirectory(LockDirectory.configured(locks));
         }
         ChildTypes types = ChildTypes.find(beanFactory);
         types.registerWith(builder);
