@@ -117,13 +117,16 @@ class H2SetUpTest extends SetUpContract {
 
     @Test
     @Tag("slow")
-    void unknownPoolWithOneConnectionBesideThatOfTheHeartbeatsStarts() {
-        HikariDataSource one = poolOf(admin);
-        one.setMaximumPoolSize(2);
+    void checkOfCommitsDoesNotWaitForASecondConnectionOfAnUnknownPool() {
+HikariDataSource one = poolOf(admin);
+one.setMaximumPoolSize(1);
         DataSource hidden = new AbstractDataSource() {
             @Override
             public Connection getConnection() throws SQLException {
-                return one.getConnection();
+                if (output.getAll().contains(UNCHECKED)) {
+one.setMaximumPoolSize(2); // the heartbeats keep one from now on
+}
+return one.getConnection();
             }
 
             @Override
