@@ -9,7 +9,7 @@ import java.lang.annotation.Target;
 
 /**
  * Marks a {@link Stateful} child, or an interface of it, whose answered calls are never lost. Its state is captured after each message, timer
- * and run, and saved if it has changed. An answer leaves only when that state is confirmed: by the store if there is
+ * and run, and saved if it has changed. An answer leaves only when that state is confirmed: by the database if there is
  * one, otherwise by the backups. Meanwhile the child handles further messages, which then share one write.
  *
  * <p>When the state is not confirmed, the caller gets an {@link

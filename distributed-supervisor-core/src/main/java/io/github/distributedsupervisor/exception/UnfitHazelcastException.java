@@ -17,7 +17,7 @@ public final class UnfitHazelcastException extends IllegalStateException {
         LITE_MEMBER,
         /** The map that holds the records of the children has eviction, expiration or a near cache. */
         LOSES_RECORDS,
-        /** This node has a store and the others do not, or the reverse. */
+        /** This node has a database and the others do not, or the reverse. */
         OTHER_STORE,
         /** A supervisor with this name already runs on this member. */
         NAME_IN_USE,

@@ -99,7 +99,7 @@ public final class HazelcastEvents implements MembershipListener, MigrationListe
         LOG.error(
                 "the records in {} partitions are lost, because too many nodes were lost at once. Their children are"
                         + " gone, except for those that run on the remaining nodes. Start them again, unless the lost nodes"
-                        + " were only cut off. To prevent this, raise distributed-supervisor.backup-count or add a store",
+                        + " were only cut off. To prevent this, raise distributed-supervisor.backup-count or use a database",
                 lostPartitions.getAndSet(0));
     }
 

@@ -11,9 +11,8 @@ import java.util.function.ToIntFunction;
 
 /**
  * Knows which of the names that this node coordinates are taken, even when their records are missing. When someone
- * removes a record from the Hazelcast map, its name is not free: the host of a running child writes the record again,
- * and the record of a sleeping or quarantined child is restored from the store. So is a tombstone with receipts, which
- * the next child of that name must get. Any thread.
+ * removes a record from the Hazelcast map, its name is not free: the host of a running child writes the record again.
+ * With a database, the row answers instead. Any thread.
  */
 public class TakenNames {
 

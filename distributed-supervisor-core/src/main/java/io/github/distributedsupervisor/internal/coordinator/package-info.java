@@ -30,8 +30,8 @@
  *
  * <p>After the loss of a node, a record may come from a backup that has missed the last change, so the child may
  * already run elsewhere. Before a takeover, the coordinator therefore asks all nodes what they run, and waits until
- * each has answered or was removed. For the same reason, a missing record does not free a name at once. The name stays
- * taken until the store was read, or for three sweeps after the record has vanished.
+ * each has answered or was removed. For the same reason, a missing record does not free a name at once. Without a
+ * database, the name stays taken for three sweeps after the record has vanished.
  *
  * <h2>Moves</h2>
  *

@@ -26,7 +26,7 @@ public final class RecordRepair {
      * it. Any thread.
      */
     public void handOff(ChildRecord record) {
-        boolean putAway = context.directory().view().readyNodes().isEmpty(); // then the store has a newer state
+        boolean putAway = context.directory().view().readyNodes().isEmpty(); // then the row may have a newer state
         if (!putAway && children.renounce(record)) {
             context.saves()
                     .compareAndSet(

@@ -21,7 +21,7 @@ final class DatabaseFaults {
     /** How many of the next proposals are random ones. */
     private int whims;
 
-    private boolean showsLockFiles = true;
+    private int percentWithLockFiles = 40;
     private @Nullable SimulatedNode leaver;
 
     DatabaseFaults(Simulation simulation) {
@@ -149,12 +149,16 @@ final class DatabaseFaults {
     }
 
     void hideLockFiles() {
-        showsLockFiles = false;
-    }
+        percentWithLockFiles = 0;
+}
+
+void showLockFiles() {
+percentWithLockFiles = 100;
+}
 
     /** Some machines show a new process the lock files of all earlier ones. */
     Successors successors() {
-        boolean sees = simulation.chance(40) && showsLockFiles;
+        boolean sees = simulation.chance(percentWithLockFiles);
         return id -> sees
                 && simulation.nodes().stream()
                         .anyMatch(node -> node.groupId().equals(id)

@@ -24,19 +24,52 @@ class RowRulesTest {
         assertThatThrownBy(() -> script.accept(new RowScript(rule))).hasMessageContaining(failure);
     }
 
-    @Test
-    void standbyLeavesRunningChildrenAloneForTheTolerance() {
-        needs(Mitigation.REST_OF_TOLERANCE, "two instances", script -> {
-            SimulatedNode first = script.add();
-            script.startAwake(first);
-            SimulatedNode standby = script.simulation.newNode(0);
-            script.isolate(standby);
-            script.add(standby);
-
-            script.database.cutOff(first);
+    @ParameterizedTest
+    @EnumSource(names = {"REST_OF_TOLERANCE", "TOLERANCE_ENDS", "STANDBY_WAITS", "SUCCESSOR_OF_DEAD"})
+    void standbyLeavesRunningChildrenAloneForTheTolerance(Mitigation rule) {
+        needs(rule, "two instances", script -> {
+            SimulatedNode standby = standbyBesideAHostWithoutDatabase(script);
             script.run(2 * TOLERANCE);
-
             assertThat(script.last().node()).isSameAs(standby);
+        });
+    }
+
+    private static SimulatedNode standbyBesideAHostWithoutDatabase(RowScript script) {
+        SimulatedNode first = script.add();
+        script.startAwake(first);
+        script.simulation.databaseFaults.showLockFiles();
+        SimulatedNode standby = script.simulation.newNode(0);
+        script.isolate(standby);
+        script.add(standby);
+        script.database.cutOff(first);
+        return standby;
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"WAIT_PASSED_ON", "REMAINDER_PASSED_ON"})
+    void nodeThatJoinsAWaitingOneDoesNotEndItsWait(Mitigation rule) {
+        needs(rule, "two instances", script -> {
+            SimulatedNode standby = standbyBesideAHostWithoutDatabase(script);
+            SimulatedNode host = script.last().node();
+            script.simulation.await(() -> script.database.row().lists(standby.groupId()));
+            SimulatedNode added = script.simulation.newNode(0);
+            script.simulation.faults.separate(List.of(added), List.of(host), 2);
+            script.add(added);
+            script.run(2 * TOLERANCE);
+            assertThat(script.last().node()).isNotSameAs(host);
+        });
+    }
+
+    @Test
+    void majorityWithoutTheDatabaseGetsNoLease() {
+        needs(Mitigation.ALL_AGREE, "two instances", script -> {
+            List<SimulatedNode> majority = List.of(script.add(), script.add());
+            SimulatedNode winner = script.add();
+            script.startAwake(majority.get(0));
+            majority.forEach(script.database::cutOff);
+            script.isolate(winner);
+            script.run(TOLERANCE);
+            assertThat(script.last().node()).isSameAs(winner);
         });
     }
 
