@@ -175,7 +175,7 @@ class BadRecordTest {
         cluster = TestCluster.of(2, database::serve);
 
         assertOthersWork();
-        assertShownAndRefused();
+        assertThatThrownBy(() -> cluster.first().operations().child(BAD)).hasMessageContainingAll(BAD, "bad sector");
     }
 
     @Test

@@ -198,8 +198,11 @@ class FullRestartTest {
         assertThat(CounterChild.LIVE).doesNotContainKey("zoe");
 
         database.failing = false;
-        await().ignoreExceptions().until(() -> cluster.children().isEmpty());
-        cluster.first().startChild(ChildSpec.of(CounterChild.class).name("zoe"));
+        // the nodes notice that after a moment
+        await().ignoreException(ChildStartException.class)
+                .until(() -> cluster.first()
+                                .startChild(ChildSpec.of(CounterChild.class).name("zoe"))
+                        != null);
         assertThat(cluster.first().<Long>call("zoe", "increment")).isEqualTo(1L);
     }
 

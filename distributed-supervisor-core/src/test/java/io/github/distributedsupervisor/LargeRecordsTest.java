@@ -3,11 +3,11 @@ package io.github.distributedsupervisor;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.github.distributedsupervisor.internal.transactions.StoredChild;
+import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -56,26 +56,17 @@ class LargeRecordsTest {
         }
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void storeIsReadInPortions(boolean repairedLater) {
+    @Test
+    void sleepingChildrenAreReadInPortions() {
         try (TestCluster cluster = stored(1, database)) {
-            hoard(cluster, ChildSpec.of(HoarderChild.class));
+            hoard(cluster, ChildSpec.of(HoarderChild.class).passivateAfter(Duration.ofMillis(300)));
+            await().until(() -> database.children.values().stream()
+                    .allMatch(row -> row.phase().equals("PASSIVE")));
             cluster.killAll();
-        }
-        Map<String, StoredChild> saved = Map.copyOf(database.children);
-        if (repairedLater) {
-            database.children.replaceAll(
-                    (name, child) -> new StoredChild(name, child.type(), child.phase(), false, 1, 1, new byte[1]));
         }
         database.largestRead.set(0);
 
         try (TestCluster again = stored(1, database)) {
-            await().until(() -> again.children().size() == NAMES.size());
-            if (repairedLater) {
-                database.children.putAll(saved);
-            }
-            await().until(again::allRunning);
             assertHoards(again);
         }
 

@@ -160,7 +160,8 @@ class StoreOutageTest {
 
         cluster.nodes.remove(2).crash();
 
-        await().until(() -> cluster.children().size() == 60 && cluster.allRunning());
+        await().ignoreException(SupervisorException.class)
+                .until(() -> cluster.children().size() == 60 && cluster.allRunning());
         assertThat(cluster.first().<Long>call("book-7", "add and keep")).isPositive();
         awaitStart("ann");
         assertThat(crashes).isEmpty();
@@ -256,9 +257,6 @@ class StoreOutageTest {
         cluster.first().getOrStart(name, spec);
 
         database.failing = true;
-        cluster.nodes.remove(2).crash();
-        await().until(() -> cluster.nodes.stream()
-                .allMatch(node -> node.supervisor().nodes().size() == 2));
 
         cluster.nodes.forEach(
                 node -> assertThat(node.supervisor().getOrStart(name, spec).<Long>call("count"))

@@ -23,6 +23,8 @@ final class DatabaseFaults {
 
     private int percentWithLockFiles = 40;
     private @Nullable SimulatedNode leaver;
+    private Runnable atNextChange = () -> {};
+    private Runnable atNextProposal = () -> {};
 
     DatabaseFaults(Simulation simulation) {
         this.simulation = simulation;
@@ -103,6 +105,9 @@ final class DatabaseFaults {
 
     /** The author does not learn that its change was written. The old nodes lose the database and the new nodes. */
     void written(SimulatedNode author, Group old, Group next) {
+        Runnable scripted = atNextChange;
+        atNextChange = () -> {};
+        scripted.run();
         if (atChange == 0 || simulation.calm() || !old.lists(author.groupId())) {
             return;
         }
@@ -125,6 +130,11 @@ final class DatabaseFaults {
             public @Nullable Set<String> proposal(
                     Standing self, Members members, boolean mayLeave, boolean closes, long now) {
                 Set<String> sensible = super.proposal(self, members, mayLeave, closes, now);
+                if (sensible != null) {
+                    Runnable scripted = atNextProposal;
+                    atNextProposal = () -> {};
+                    scripted.run();
+                }
                 if (leaver != null && leaver.groupId().equals(self.id())) {
                     simulation.database.cutOff(leaver);
                     leaver = null;
@@ -148,13 +158,23 @@ final class DatabaseFaults {
         leaver = node;
     }
 
+    /** Causes a fault after the next list is written, and before its author learns of that. */
+    void atNextChange(Runnable fault) {
+        atNextChange = fault;
+    }
+
+    /** Causes a fault after a node has chosen the next list, and before it sends the statement. */
+    void atNextProposal(Runnable fault) {
+        atNextProposal = fault;
+    }
+
     void hideLockFiles() {
         percentWithLockFiles = 0;
-}
+    }
 
-void showLockFiles() {
-percentWithLockFiles = 100;
-}
+    void showLockFiles() {
+        percentWithLockFiles = 100;
+    }
 
     /** Some machines show a new process the lock files of all earlier ones. */
     Successors successors() {

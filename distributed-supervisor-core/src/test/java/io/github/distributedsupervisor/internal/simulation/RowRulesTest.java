@@ -6,10 +6,12 @@ import static io.github.distributedsupervisor.internal.simulation.RowScript.TOLE
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.distributedsupervisor.internal.group.Group;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Outcome;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
@@ -57,6 +59,93 @@ class RowRulesTest {
             script.add(added);
             script.run(2 * TOLERANCE);
             assertThat(script.last().node()).isNotSameAs(host);
+        });
+    }
+
+    @Test
+    void beatOfAReplacedNodeFails() {
+        needs(Mitigation.BEAT_IN_TERM, "two instances", script -> {
+            SimulatedNode standby = standbyBesideAHostWithoutDatabase(script);
+            script.simulation.await(() -> script.database.row().lists(standby.groupId()));
+            script.database.reconnect();
+            script.run(2 * TOLERANCE);
+            assertThat(script.last().node()).isSameAs(standby);
+        });
+    }
+
+    @Test
+    void nodeThatWasDroppedAMomentAgoCannotDropTheWinner() {
+        needs(Mitigation.ONE_CHANGE, "the winner", script -> {
+            SimulatedNode first = script.add();
+            SimulatedNode second = script.add();
+            Group both = script.database.row();
+            Group ofWinner = Group.of(both.term() + 1, 0, Group.MARK + "winner@elsewhere", 0, LEASE, TOLERANCE);
+            script.simulation.databaseFaults.atNextProposal(() -> script.database.overwrite(ofWinner));
+            script.simulation.end(second, 0);
+            script.run(2 * LEASE);
+            assertThat(script.database.row().nodes()).as("the winner").doesNotContain(first.groupId());
+        });
+    }
+
+    @Test
+    void proposalWhoseAnswerIsLostEndsTheLeasesThatItDrops() {
+        needs(Mitigation.NO_WHILE_DROPPING, "two instances", script -> {
+            SimulatedNode host = script.add();
+            SimulatedNode author = script.add();
+            script.startAwake(host);
+            SimulatedNode standby = script.simulation.newNode(0);
+            script.isolate(standby);
+            script.add(standby);
+            script.database.cutOff(host);
+            script.simulation.databaseFaults.proposeToLeaveInVain(author);
+            script.simulation.await(() -> !author.authority().isAdmitted());
+            Group old = script.database.row();
+            script.database.overwrite(new Group(old.term() + 1, 0, Set.of(), old.holdMillis(), LEASE, TOLERANCE, true));
+            script.run(TOLERANCE);
+            assertThat(script.last().node()).isSameAs(standby);
+        });
+    }
+
+    @Test
+    void nodeThatMayHaveAddedAnotherOneNeedsItsAnswer() {
+        needs(Mitigation.NEWCOMERS_NAMED, "two instances", script -> {
+            SimulatedNode host = script.add();
+            script.startAwake(host);
+            script.simulation.databaseFaults.atNextChange(() -> {
+                script.database.cutOff(host);
+                script.isolate(host);
+            });
+            SimulatedNode newcomer = script.add();
+            script.run(TOLERANCE);
+            assertThat(script.last().node()).isSameAs(newcomer);
+        });
+    }
+
+    @Test
+    void namesakeOfAChildThatARestoreHasLostGetsAHigherIncarnation() {
+        needs(Mitigation.INCARNATION_OF_TERM, "incarnation", script -> {
+            SimulatedNode first = script.add();
+            script.startAwake(first);
+            script.simulation.end(first, 0);
+            script.database.overwrite(List.of());
+            SimulatedNode next = script.add();
+            script.run(2 * TOLERANCE);
+            script.startAwake(next);
+            assertThat(script.begun.get(1).incarnation())
+                    .as("the incarnation")
+                    .isGreaterThan(script.begun.get(0).incarnation());
+        });
+    }
+
+    /** Early in a network partition, both sides still beat. */
+    @Test
+    void beatConfirmsNoChangeThatOnlyTheMapHas() {
+        needs(Mitigation.AGREED_CHECKPOINT, "confirmed", script -> {
+            SimulatedNode host = script.add();
+            script.simulation.faults.separate(List.of(script.add()), List.of(host), 2);
+            CompletableFuture<?> confirmation = host.links.confirmation();
+            script.run(LEASE / 2);
+            assertThat(confirmation.isDone()).as("confirmed").isFalse();
         });
     }
 

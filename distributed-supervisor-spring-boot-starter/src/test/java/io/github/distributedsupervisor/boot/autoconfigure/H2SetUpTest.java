@@ -118,15 +118,15 @@ class H2SetUpTest extends SetUpContract {
     @Test
     @Tag("slow")
     void checkOfCommitsDoesNotWaitForASecondConnectionOfAnUnknownPool() {
-HikariDataSource one = poolOf(admin);
-one.setMaximumPoolSize(1);
+        HikariDataSource one = poolOf(admin);
+        one.setMaximumPoolSize(1);
         DataSource hidden = new AbstractDataSource() {
             @Override
             public Connection getConnection() throws SQLException {
                 if (output.getAll().contains(UNCHECKED)) {
-one.setMaximumPoolSize(2); // the heartbeats keep one from now on
-}
-return one.getConnection();
+                    one.setMaximumPoolSize(2); // the heartbeats keep one from now on
+                }
+                return one.getConnection();
             }
 
             @Override
