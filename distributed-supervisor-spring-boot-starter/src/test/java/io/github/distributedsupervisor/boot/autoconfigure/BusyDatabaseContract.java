@@ -32,6 +32,8 @@ import org.springframework.transaction.support.TransactionTemplate;
 /** The store shares its database with the application and with other nodes. Each database must pass these tests. */
 abstract class BusyDatabaseContract {
 
+    private final String cluster = UUID.randomUUID().toString();
+
     abstract String url();
 
     abstract String user();
@@ -43,6 +45,7 @@ abstract class BusyDatabaseContract {
             "spring.datasource.url=" + url(),
             "spring.datasource.username=" + user(),
             "spring.datasource.password=" + password(),
+            "distributed-supervisor.cluster.name=" + cluster,
             "distributed-supervisor.store.initialize-schema=always"
         };
     }
@@ -50,7 +53,8 @@ abstract class BusyDatabaseContract {
     final ApplicationContextRunner node() {
         return SupervisorRunner.create(DataSourceAutoConfiguration.class, SupervisorStoreAutoConfiguration.class)
                 .withBean(Keeper.class, Keeper::new, definition -> definition.setScope("prototype"))
-                .withPropertyValues(properties());
+                .withPropertyValues(properties())
+                .withPropertyValues("distributed-supervisor.cluster.name=" + UUID.randomUUID());
     }
 
     final DataSource unpooled() {
@@ -101,7 +105,7 @@ abstract class BusyDatabaseContract {
     @Test
     void nodesCreateTheTableAtTheSameMoment() throws Exception {
         int nodes = 4;
-        String cluster = UUID.randomUUID().toString();
+
         JdbcTemplate sql = new JdbcTemplate(unpooled());
         StoreContexts.runner().withPropertyValues(properties()).run(context -> {
             SupervisorProperties.Store store =

@@ -12,7 +12,6 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import javax.sql.DataSource;
@@ -29,7 +28,6 @@ abstract class DatabaseServerContract extends BusyDatabaseContract {
     private static final int CHILDREN = 200;
     private static final Duration PATIENCE = Duration.ofSeconds(45);
 
-    private final String cluster = UUID.randomUUID().toString();
     private Relay relay;
     private JdbcTemplate sql;
 

@@ -11,4 +11,9 @@ class EntitiesInMemoryTest extends EntitiesTest {
     SupervisorClusterBuilder builder() {
         return withRecordsInMemory();
     }
+
+    @Override
+    boolean hasDatabase() {
+        return false;
+    }
 }

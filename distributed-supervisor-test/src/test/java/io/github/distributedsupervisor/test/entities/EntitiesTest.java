@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.test.entities;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.github.distributedsupervisor.ChildRef;
 import io.github.distributedsupervisor.ChildSpec;
@@ -43,6 +44,10 @@ class EntitiesTest {
 
     SupervisorClusterBuilder builder() {
         return withRecordsInMemory().database(Duration.ofMinutes(1));
+    }
+
+    boolean hasDatabase() {
+        return true;
     }
 
     static SupervisorClusterBuilder withRecordsInMemory() {
@@ -226,6 +231,7 @@ class EntitiesTest {
     @Test
     @Tag("slow")
     void tombstoneAnswersOnlyWhenItIsStored() {
+        assumeTrue(hasDatabase());
         Cart cart = cluster.supervisor()
                 .startChild(ChildSpec.of("cart").name("unstored").shutdown(Shutdown.timeout(Duration.ofMillis(300))))
                 .as(Cart.class);
@@ -330,6 +336,7 @@ class EntitiesTest {
     @Test
     @Tag("slow")
     void endIsNotAnsweredBeforeItIsSavedAndSurvivesTheNode() {
+        assumeTrue(hasDatabase());
         try (SupervisorCluster own = builder().start()) {
             own.supervisor().entity("cart", "7", Cart.class).add("a");
             int host = own.supervisor(0).localChildren().isEmpty() ? 1 : 0;
