@@ -1,3 +1,3 @@
-# Only the price feeds. The nodes keep their children in memory.
+# Only the price feeds. Without a data source, the nodes keep their children in memory.
 spring.autoconfigure.exclude: org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration
-distributed-supervisor.cluster.type: network
+spring.datasource.url: "" # takes back the one of application.yaml
