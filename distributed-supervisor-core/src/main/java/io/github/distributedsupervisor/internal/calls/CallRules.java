@@ -11,7 +11,6 @@ import java.util.Set;
  * What travels between a caller and a child besides the message and its answer.
  *
  * @param answers class names of the unchecked exceptions that are answers for all types of children
- * @param defaults decides what a turn takes back and what it saves
  */
 public record CallRules(
         Set<String> answers, CallerContexts contexts, ExceptionWriter writer, ExceptionReader reader, OnceRules once) {

@@ -23,7 +23,6 @@ final class FailedCommits {
     private final Ending ending;
     private final ChildThread thread;
     private final InstanceState state;
-    private final ProcessServices services;
 
     /** The last exception that the factory has reported, until the message or run has dealt with it. */
     private @Nullable Throwable reported;
@@ -52,7 +51,6 @@ final class FailedCommits {
         this.child = parts.child();
         this.ending = parts.ending();
         this.thread = parts.thread();
-        this.services = parts.services();
         this.state = state;
     }
 

@@ -98,7 +98,6 @@ final class Roles {
         }
         Reported before = reported;
         boolean changed = before == null || before.kind() != role.kind();
-        Standing self = guard.standing();
         boolean alarming = role.kind() == NodeRole.Kind.CUT_OFF
                 || (role.kind() == NodeRole.Kind.STANDBY && guard.seeksPlace() && !guard.isWithActiveNode());
         boolean reminds = alarming && before != null && time.millis() - before.loggedMillis() >= REMINDER_MILLIS;

@@ -19,7 +19,7 @@ public interface ProcessLocks {
         /** The node lives, even if it is paused or cut off. */
         record Held() implements Sight {}
 
-        /** @param note the last note of the node */
+        /** Nobody holds the lock, and this is the last note of the node. */
         record Free(Set<String> note) implements Sight {}
     }
 

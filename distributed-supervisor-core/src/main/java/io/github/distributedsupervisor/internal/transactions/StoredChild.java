@@ -12,5 +12,6 @@ package io.github.distributedsupervisor.internal.transactions;
  * @param revision increases with each change within an incarnation
  * @param content the record, in a format that later versions of the library read
  */
+@SuppressWarnings("ArrayRecordComponent") // never compared
 public record StoredChild(
         String name, String type, String phase, boolean removed, long incarnation, long revision, byte[] content) {}

@@ -39,7 +39,7 @@ class SlowWritesTest {
         ChildRecord starting = simulation.grid.record(NAME);
         assertThat(starting.phase()).isEqualTo(Phase.STARTING);
 
-        anyNode().records().compareAndSet(starting, starting.stopping(starting.changedAt()));
+        var unused = anyNode().records().compareAndSet(starting, starting.stopping(starting.changedAt()));
         simulation.runFor(2 * Simulation.SWEEP);
         answered.complete(true);
         simulation.runFor(10_000);

@@ -40,7 +40,7 @@ enum Check {
         Kind durable = program.kind().isAnnotated() ? Kind.DURABLE_ANNOTATED : Kind.DURABLE;
         Kind transactional = program.kind().isAnnotated() ? Kind.TRANSACTIONAL_ANNOTATED : Kind.TRANSACTIONAL;
         return switch (this) {
-            case MODEL -> againstModel(program, runner.run(program), runner);
+            case MODEL -> againstModel(program, runner.run(program));
             case WITH_REFUSED_CALLS -> compare(program, withRefusedCalls(program), runner);
             case WITH_TRANSACTIONAL ->
                 compare(
@@ -55,7 +55,7 @@ enum Check {
         };
     }
 
-    private static Optional<Mismatch> againstModel(Program program, List<Map<Aspect, Object>> run, Runner runner) {
+    private static Optional<Mismatch> againstModel(Program program, List<Map<Aspect, Object>> run) {
         Model model = new Model(program.kind());
         for (int i = 0; i < run.size(); i++) {
             Step step = program.steps().get(i);
@@ -74,8 +74,8 @@ enum Check {
         List<Map<Aspect, Object>> first = runner.run(one);
         List<Map<Aspect, Object>> second = runner.run(other);
         return difference(other, last(other.steps()), SAVED, last(first), last(second))
-                .or(() -> againstModel(one, first, runner))
-                .or(() -> againstModel(other, second, runner));
+                .or(() -> againstModel(one, first))
+                .or(() -> againstModel(other, second));
     }
 
     private Optional<Mismatch> difference(

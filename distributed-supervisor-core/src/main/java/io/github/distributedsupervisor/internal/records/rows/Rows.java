@@ -179,7 +179,7 @@ final class Rows {
             return CompletableFuture.failedFuture(outage.cause());
         }
         CompletableFuture<T> result = new CompletableFuture<>();
-        writes.calls.<T>call(CALL_MILLIS, statement::get, (value, failure) -> {
+        writes.calls.<T>call(CALL_MILLIS, statement, (value, failure) -> {
             if (value == null) {
                 writes.probe.ask();
                 result.completeExceptionally(Objects.requireNonNull(failure));

@@ -72,7 +72,11 @@ public final class SetUpRules {
         }
     }
 
-    /** @throws InvalidSupervisorSetupException if no set-up is safe */
+    /**
+     * Chooses the set-up.
+     *
+     * @throws InvalidSupervisorSetupException if no set-up is safe
+     */
     public static SetUp choose(Facts facts) {
         if (facts.type() == ClusterType.DATABASE) {
             requireDataSource(facts.database(), ClusterType.IS_DATABASE);

@@ -127,7 +127,7 @@ public final class WitnessLog {
      * @throws IllegalArgumentException when the text is not a valid line
      */
     public void add(String line) {
-        String[] words = line.split(" ");
+        String[] words = line.stripTrailing().split(" ", -1);
         if (words.length < 5) {
             throw new IllegalArgumentException("not a line of a witness: " + line);
         }
