@@ -152,8 +152,9 @@ final class SimulatedFaults {
         Collections.shuffle(all, simulation.random);
         SimulatedNode added = simulation.newNode();
         all.add(0, added);
-        // with a list of the members, the new node may also reach nobody
-        separate(all.subList(0, simulation.hasList && simulation.chance(50) ? 1 : all.size() / 2), all, 2);
+        // in memory, only a list of the members holds back a new node that reaches nobody
+        int side = simulation.mode == Mode.MAJORITY ? Math.max(2, all.size() / 2) : all.size() / 2;
+        separate(all.subList(0, simulation.hasList && simulation.chance(50) ? 1 : side), all, 2);
         simulation.grid.checkAfter(simulation.between(300, 2_000));
         simulation.after(simulation.between(2_000, 5_000), () -> simulation.grid.join(added));
     }
