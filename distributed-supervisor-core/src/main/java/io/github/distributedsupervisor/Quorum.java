@@ -30,6 +30,7 @@ import java.util.Locale;
  *       only just joined;
  *   <li>without a list of the members, as with multicast, when a process starts without reaching the others. A lower
  *       bound above half of the nodes prevents this;
+ *   <li>when a node dies in the moment in which another one joins, while a third node of its machine is paused or cut off;
  *   <li>when a supervisor is closed and built again on the same Hazelcast member.
  * </ul>
  *

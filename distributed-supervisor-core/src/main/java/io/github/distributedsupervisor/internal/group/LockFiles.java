@@ -43,10 +43,12 @@ public final class LockFiles implements Successors {
     private static final Map<Path, FileChannel> LOCKED = new ConcurrentHashMap<>();
 
     /** Begins a system property for each of those files, so that a copy of this class in another class loader knows them. */
-    private static final String HELD = "distributed-supervisor.locked.";
+    // not below the prefix of the starter, which reports unknown properties there
+    private static final String HELD = "io.github.distributedsupervisor.locked.";
 
     private final Path directory;
     private @Nullable Path own;
+    private String written = "";
 
     public LockFiles(Path directory) {
         this.directory = directory;
@@ -111,7 +113,7 @@ public final class LockFiles implements Successors {
         deleteOldFiles();
     }
 
-    /** Replaces the text in the file of this node. A death in between or a failure leaves it empty, or removes it. */
+    /** Replaces the text in the file of this node. A death while it changes, or a failure, leaves it empty or removes it. */
     public void write(String note) throws IOException {
         FileChannel channel = own == null ? null : LOCKED.get(own);
         if (channel == null) {
@@ -119,7 +121,11 @@ public final class LockFiles implements Successors {
         }
         try {
             ByteBuffer bytes = StandardCharsets.US_ASCII.encode(note);
-            channel.truncate(0).write(bytes);
+            if (!note.equals(written)) {
+                channel.truncate(0);
+            }
+            written = note;
+            channel.write(bytes, 0);
             if (bytes.hasRemaining()) {
                 throw new IOException("only a part was written");
             }

@@ -9,9 +9,11 @@ import io.github.distributedsupervisor.internal.protocol.Announcement;
 import io.github.distributedsupervisor.internal.quorum.ProcessLocks.Sight;
 import io.github.distributedsupervisor.internal.support.FatalError;
 import io.github.distributedsupervisor.internal.support.LogText;
+import io.github.distributedsupervisor.internal.support.Timer;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
@@ -36,6 +38,7 @@ final class DeathWatch {
     /** The members that may take part, at the last time when they included a quorum. */
     private Set<String> note = Set.of();
 
+    private volatile @Nullable Timer thread;
     private boolean ended;
 
     DeathWatch(LeasePolicy.Parts parts, QuorumGuard guard, ProcessLocks locks) {
@@ -48,7 +51,18 @@ final class DeathWatch {
 
     void start() {
         if (locks != ProcessLocks.NONE) {
-            context.threads().ownThread("locks").repeat(0, PERIOD_MILLIS, this::turn);
+            Timer own = context.threads().ownThread("locks");
+            own.repeat(0, PERIOD_MILLIS, this::turn);
+            thread = own;
+            guard.onNewcomer(keeper::turnNow); // a lease round counts it, and only then the note can name it
+        }
+    }
+
+    /** Called when other nodes are present than before, so that a death just after a join is proven too. */
+    void lookSoon() {
+        Timer own = thread;
+        if (own != null) {
+            own.after(0, this::turn);
         }
     }
 

@@ -36,6 +36,8 @@ public class QuorumGuard extends Authority {
     /** The nodes whose deaths this node can prove. */
     private Set<String> watched = Set.of();
 
+    private Runnable onNewcomer = () -> {};
+
     public QuorumGuard(QuorumSetup setup, ClusterTime time, Lease lease) {
         super(time, lease);
         this.quorum = setup.quorum();
@@ -71,8 +73,16 @@ public class QuorumGuard extends Authority {
         boolean confirmed = mayConfirm() && !deaths.includes(node) && leases.confirm(node);
         if (confirmed) {
             clearance.sees(node);
+            if (!present().contains(node)) {
+                onNewcomer.run();
+            }
         }
         return confirmed;
+    }
+
+    /** The action runs when this node confirms one that it has not counted yet. It must not block. */
+    synchronized void onNewcomer(Runnable action) {
+        onNewcomer = action;
     }
 
     /** False while a quorum with this node could start children from outdated records. */

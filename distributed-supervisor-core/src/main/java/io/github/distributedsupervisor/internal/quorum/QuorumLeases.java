@@ -57,7 +57,11 @@ final class QuorumLeases extends LeasePolicy {
     @Override
     protected void renew(Lease.Moment asked, boolean urgent) {
         directory.askNewMembers(); // a member may not have known this node when it was asked for the first time
+        Set<String> before = guard.present();
         Set<String> peers = directory.electorate().keySet();
+        if (!guard.present().equals(before)) {
+            deaths.lookSoon();
+        }
         Round round =
                 new Round(asked, guard.needed(), guard.present(), ConcurrentHashMap.newKeySet(), new AtomicBoolean());
         if (directory.state() != NodeState.ABSENT && guard.mayConfirm()) {
