@@ -152,6 +152,8 @@ final class Presence implements DiscoveryService {
             }
             failing = true;
             running = List.of();
+            // the last read may have come just after a stall, and a partition must heal during an outage too
+            withClients = searched(members.running(), clients.running());
             stillRows.interrupt();
             return Set.of();
         }
@@ -179,12 +181,15 @@ final class Presence implements DiscoveryService {
         }
         running = members.running();
         others = nodesAt(members.joinable());
-        withClients = Stream.concat(nodesAt(members.mergeable()).stream(), nodesAt(clients.mergeable()).stream())
-                .toList();
+        withClients = searched(members.mergeable(), clients.mergeable());
         if (compared.containsAll(running) || missing.check()) {
             compared = running;
         }
         return rows;
+    }
+
+    private static List<DiscoveryNode> searched(List<String> ofNodes, List<String> ofClients) {
+        return nodesAt(Stream.concat(ofNodes.stream(), ofClients.stream()).toList());
     }
 
     private static List<DiscoveryNode> nodesAt(List<String> addresses) {
