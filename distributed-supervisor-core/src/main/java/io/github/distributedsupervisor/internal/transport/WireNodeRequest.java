@@ -96,9 +96,7 @@ final class WireNodeRequest {
             number = claim.incarnation();
             numbers = Map.of(name, ordinalOf(claim.reason()));
             ChildRecord asleep = claim.asleep();
-            states = asleep == null
-                    ? List.of()
-                    : List.of(RecordFormat.toStored(asleep).content());
+            states = asleep == null ? List.of() : List.of(RecordFormat.toBytes(asleep.requireWhole()));
         } else if (request instanceof ChildRequest.Wake wake) {
             spec = wake.onDemand();
         } else if (request instanceof ChildRequest.ReleaseFromQuarantine release) {

@@ -157,7 +157,7 @@ class HazelcastConfigsTest {
 
     @Test
     void databaseModeListsNoMembersAndNamesTheVersionOfHazelcast() {
-        Config config = own(bound(Map.of("type", "database", "name", "shop")));
+        Config config = HazelcastConfigs.ownConfig(ClusterType.DATABASE, bound(Map.of()), "shop", null);
 
         assertThat(config.getClusterName()).matches("shop-hz5\\.\\d+");
         assertThat(config.getNetworkConfig().getJoin().getTcpIpConfig().isEnabled())

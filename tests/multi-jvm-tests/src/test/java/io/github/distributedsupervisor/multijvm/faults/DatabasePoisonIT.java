@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class DatabasePoisonIT {
 
     private static final String CHILD = "poison-0";
-    private static final Duration PATIENCE = Duration.ofSeconds(120);
+    private static final Duration PATIENCE = Duration.ofMinutes(2);
     private static final int[] NODES = {0, 1, 2, 3, 4};
     private static final int CHILDREN = Integer.getInteger("faults.children", 500);
     private static final int MOST_LOST = 2;
