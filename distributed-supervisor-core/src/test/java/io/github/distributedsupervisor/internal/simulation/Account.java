@@ -131,7 +131,7 @@ class Account implements Child, Stateful<Long>, AccountCalls, AccountMessages {
         begin(null);
         simulation.messages.referee.receives(last, number);
         if (!simulation.calm() && simulation.chance(15)) {
-            process.node().messages.sendOrThrow();
+            simulation.messages.referee.isToItself(process.node().messages.sendOrThrow());
         }
         if (!simulation.calm() && simulation.chance(10)) {
             context.terminate();

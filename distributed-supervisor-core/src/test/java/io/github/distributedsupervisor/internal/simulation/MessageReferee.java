@@ -12,16 +12,18 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A service sends up to three messages in each transaction. Their ids are drawn at once, but the transaction ends up
  * to ten seconds later, also if its node has died. It may roll back, or commit without a hint. Hints are also lost on
- * their way. Some messages terminate the account, and some make it send one to itself. {@code MessageReferee} checks:
+ * their way. Some messages terminate the account, and some make it send one to itself. Such a message ends
+ * with the account that has sent it, when a turn that terminates the account commits. {@code MessageReferee} checks:
  *
  * <ul>
  *   <li>When the method begins: Its message was committed.
- *   <li>When its turn commits: The message has not taken effect before. None waits that was committed before this one was
- *       inserted, or precedes it in its transaction.
+ *   <li>When its turn commits: The message has neither taken effect before nor ended. None waits that was committed
+ *       before this one was inserted, or precedes it in its transaction.
+ *   <li>When a row is deleted without a turn: Its message has ended.
  *   <li>When a failure is saved: The message is neither refused nor a dead letter, because the account crashes only three
  *       times.
- *   <li>At the end: Each committed message has taken effect, unless the account is in quarantine, or a lost node whose
- *       clock was ahead has planned the next attempt.
+ *   <li>At the end: Each committed message has taken effect or ended, and no row is left, unless the account is in
+ *       quarantine, or a lost node whose clock was ahead has planned the next attempt.
  * </ul>
  *
  * <p>{@code MessageSimulationTest} also shows a failure without the deletion or the sweep, with a cursor, and when the highest ids are read
@@ -35,6 +37,7 @@ final class MessageReferee {
     private final Simulation simulation;
     private final List<Message> messages = new ArrayList<>();
     private final Map<Turn, Message> received = new HashMap<>();
+    private final Map<Long, Message> byRow = new HashMap<>();
 
     /** Orders the inserts and the commits, also within one millisecond. */
     private long ticks;
@@ -47,6 +50,8 @@ final class MessageReferee {
         final Object transaction;
         final long insertedAt;
         long committedAt = NEVER;
+        boolean toItself;
+        boolean ended;
 
         @Nullable
         Turn effect;
@@ -58,7 +63,7 @@ final class MessageReferee {
         }
 
         boolean waits() {
-            return committedAt != NEVER && effect == null;
+            return committedAt != NEVER && effect == null && !ended;
         }
 
         boolean comesBefore(Message other) {
@@ -83,6 +88,33 @@ final class MessageReferee {
     int inserts(Object transaction) {
         messages.add(new Message(messages.size(), transaction, ++ticks));
         return messages.size() - 1;
+    }
+
+    /** Called when the newest message gets its id. */
+    void hasRow(long id) {
+        byRow.put(id, messages.get(messages.size() - 1));
+    }
+
+    void isToItself(int number) {
+        messages.get(number).toItself = true;
+    }
+
+    /** Called when a turn that terminates the account has committed, together with its own messages. */
+    void accountEnds() {
+        for (Message message : messages) {
+            if (message.toItself && message.waits()) {
+                simulation.trace("MESSAGE", message.number, "ENDS with its sender");
+                message.ended = true;
+            }
+        }
+    }
+
+    /** Called when a row is deleted although no method has run for it. */
+    void dropped(long id) {
+        Message message = byRow.get(id);
+        simulation.trace("MESSAGE", message.number, "IS DROPPED");
+        simulation.referee.check(
+                message.ended, () -> "a message is dropped that has not ended with its sender: " + message.number);
     }
 
     void committed(Object transaction) {
@@ -115,6 +147,8 @@ final class MessageReferee {
         simulation.referee.check(
                 message.effect == null,
                 () -> "a message takes effect twice: " + message.number + " in " + message.effect + " and " + turn);
+        simulation.referee.check(
+                !message.ended, () -> "a message has outlived its sender: " + message.number + " in " + turn);
         for (Message other : messages) {
             simulation.referee.check(
                     !other.waits() || !other.comesBefore(message),

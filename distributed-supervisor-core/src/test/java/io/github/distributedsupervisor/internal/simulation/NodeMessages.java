@@ -75,10 +75,12 @@ final class NodeMessages implements MemberListener {
         }
     }
 
-    void sendOrThrow() {
+    /** Returns the number of the message. */
+    int sendOrThrow() {
         int number = messages.referee.inserts(messages.current());
         simulation.trace(node, "sends message", number);
         account.receive(number);
+        return number;
     }
 
     /** The network reports most losses. Some hints vanish instead, and stay open until their time is over. */

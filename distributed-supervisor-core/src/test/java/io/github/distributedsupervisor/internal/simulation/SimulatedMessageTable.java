@@ -87,6 +87,20 @@ record SimulatedMessageTable(Simulation simulation, SimulatedMessages messages, 
     }
 
     @Override
+    public boolean drop(StoredMessage message) {
+        NavigableMap<Long, StoredMessage> rows = rows();
+        simulation.table.awaitLock();
+        StoredChild receiver = connection.run(tables -> tables.children.get(message.receiver()));
+        StoredMessage row = rows.get(message.id());
+        if ((receiver != null && !receiver.removed()) || row == null || row.dueSince() != message.dueSince()) {
+            return false;
+        }
+        messages.referee.dropped(message.id());
+        rows.remove(message.id());
+        return true;
+    }
+
+    @Override
     public void clear() {
         throw new UnsupportedOperationException();
     }
@@ -134,11 +148,6 @@ record SimulatedMessageTable(Simulation simulation, SimulatedMessages messages, 
     @Override
     public Set<String> pausedTypes() {
         return Set.of();
-    }
-
-    @Override
-    public boolean drop(StoredMessage message) {
-        throw new AssertionError("each message may create the account");
     }
 
     @Override

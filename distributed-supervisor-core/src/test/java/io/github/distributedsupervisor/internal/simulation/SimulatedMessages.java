@@ -83,7 +83,11 @@ final class SimulatedMessages {
     /** Describes what is still to happen; null when there is nothing. */
     @Nullable
     String work() {
-        return open > 0 ? "a transaction of the service is open" : referee.missing();
+        if (open > 0) {
+            return "a transaction of the service is open";
+        }
+        String missing = referee.missing();
+        return missing != null || rows.isEmpty() ? missing : "a message stays in the table: row " + rows.firstKey();
     }
 
     // ---- transactions
@@ -108,6 +112,7 @@ final class SimulatedMessages {
         /** Draws the id now, as a sequence does. */
         void insert(NewMessage message, Runnable hint) {
             inserted.add(new StoredMessage(++lastId, message.receiver(), message.dueSince(), message.content(), null));
+            referee.hasRow(lastId);
             hints.add(hint);
         }
 
@@ -119,6 +124,14 @@ final class SimulatedMessages {
 
         void commitWith(Turn turn) {
             referee.takesEffect(turn);
+            commit();
+            if (turn.isLastOfLife()) {
+                referee.accountEnds();
+            }
+        }
+
+        void commitWithoutTurn() {
+            referee.dropped(Objects.requireNonNull(deleted).id());
             commit();
         }
 

@@ -114,6 +114,11 @@ final class SimulatedTable {
                 () -> "a turn has committed on an outdated state: " + turn + ", but the table has " + current);
         committed.add(turn);
         current = turn;
+        commit(row);
+    }
+
+    /** Commits the row of a transaction that has inserted nothing. */
+    void commit(StoredChild row) {
         simulation.database.children.put(row.name(), row);
         written(row.name());
     }

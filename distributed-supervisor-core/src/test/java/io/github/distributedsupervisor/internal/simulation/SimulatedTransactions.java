@@ -43,9 +43,16 @@ final class SimulatedTransactions implements Transactions {
 
     @Override
     public @Nullable Boundary boundaryOf(Child child, Class<?> type, Method method) {
-        if (method.getName().equals("read")) {
-            return null;
-        }
+        return method.getName().equals("read") ? null : boundary((Account) child);
+    }
+
+    /** Deletes a message that an earlier account has sent to itself. No method has run for it. */
+    @Override
+    public Boundary afterMethod() {
+        return boundary(null);
+    }
+
+    private Boundary boundary(@Nullable Account account) {
         return new Boundary() {
             @Override
             public Permits permits() {
@@ -54,7 +61,7 @@ final class SimulatedTransactions implements Transactions {
 
             @Override
             public Transaction begin(String name) {
-                return connection.run(tables -> new Open((Account) child));
+                return connection.run(tables -> new Open(account));
             }
         };
     }
@@ -87,11 +94,13 @@ final class SimulatedTransactions implements Transactions {
 
     private final class Open implements Transaction {
 
-        private final Account account;
+        /** Null when no method runs in the transaction. */
+        private final @Nullable Account account;
+
         private final SimulatedMessages.@Nullable Changes messages;
         private @Nullable StoredChild written;
 
-        Open(Account account) {
+        Open(@Nullable Account account) {
             this.account = account;
             this.messages = simulation.messages == null ? null : simulation.messages.begin();
         }
@@ -121,15 +130,10 @@ final class SimulatedTransactions implements Transactions {
         @Override
         public void commit(Steps steps) {
             steps.writeRow();
-            TurnReferee.Turn turn = account.lastTurn();
-            Runnable onServer = () -> {
-                simulation.table.commit(turn, Objects.requireNonNull(written));
-                if (messages != null) {
-                    messages.commitWith(turn);
-                }
-            };
+            TurnReferee.Turn turn = account == null ? null : account.lastTurn();
+            Runnable onServer = () -> commitOnServer(turn);
             Fate fate = nextFate();
-            simulation.trace("the commit of turn", turn.number, "is", fate);
+            simulation.trace("the commit of turn", turn == null ? "none" : turn.number, "is", fate);
             switch (fate) {
                 case COMMITTED, ANSWER_LOST -> onServer.run();
                 case CONFLICT -> throw new Conflict();
@@ -147,6 +151,19 @@ final class SimulatedTransactions implements Transactions {
             steps.committed();
             if (messages != null) {
                 messages.hint();
+            }
+        }
+
+        private void commitOnServer(TurnReferee.@Nullable Turn turn) {
+            StoredChild row = Objects.requireNonNull(written);
+            if (turn == null) {
+                simulation.table.commit(row);
+                Objects.requireNonNull(messages).commitWithoutTurn();
+                return;
+            }
+            simulation.table.commit(turn, row);
+            if (messages != null) {
+                messages.commitWith(turn);
             }
         }
 

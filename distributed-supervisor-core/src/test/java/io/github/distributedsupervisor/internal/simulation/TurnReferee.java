@@ -102,6 +102,10 @@ final class TurnReferee {
             mayEnd();
         }
 
+        boolean isLastOfLife() {
+            return closes;
+        }
+
         /** Only a child without a reminder expires. */
         void sleeps() {
             if (due == null) {
