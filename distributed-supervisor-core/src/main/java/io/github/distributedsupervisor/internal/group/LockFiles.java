@@ -42,8 +42,10 @@ public final class LockFiles implements Successors {
      */
     private static final Map<Path, FileChannel> LOCKED = new ConcurrentHashMap<>();
 
-    /** Begins a system property for each of those files, so that a copy of this class in another class loader knows them. */
-    // not below the prefix of the starter, which reports unknown properties there
+    /**
+     * Begins a system property for each of those files, so that a copy of this class in another class loader knows them.
+     * The starter would report one with its own prefix as unknown.
+     */
     private static final String HELD = "io.github.distributedsupervisor.locked.";
 
     private final Path directory;

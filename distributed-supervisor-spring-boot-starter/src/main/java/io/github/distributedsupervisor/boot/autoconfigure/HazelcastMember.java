@@ -69,8 +69,8 @@ final class HazelcastMember {
         }
         List<String> members = join.getTcpIpConfig().getMembers();
         if (members.stream().allMatch(HazelcastConfigs::isLoopback)) {
-            return "Only processes of this machine are looked for. To find others set"
-                    + " distributed-supervisor.cluster.members and distributed-supervisor.cluster.interface.";
+            return "Only processes of this machine are looked for. To find those of other machines, list them in"
+                    + " distributed-supervisor.cluster.members, and set distributed-supervisor.cluster.interface.";
         }
         return "None of " + members + " answered. They need the same cluster name, and their ports must be reachable.";
     }

@@ -99,7 +99,7 @@ record StartSummary(List<String> guarantees, List<String> risks) {
     private void addNetwork(SupervisorProperties.Cluster cluster, boolean database) {
         if (isLoopbackOnly(cluster)) {
             risks.add("Nodes on other machines cannot reach this one. Set distributed-supervisor.cluster.interface=auto"
-                    + (database ? "." : ", and list the nodes in distributed-supervisor.cluster.members."));
+                    + (database ? "." : ", and list their addresses in distributed-supervisor.cluster.members."));
         }
         if (cluster.ssl().bundle() == null) {
             risks.add("Whoever reaches the Hazelcast port can join. Set distributed-supervisor.cluster.ssl.bundle"

@@ -269,7 +269,7 @@ class SupervisorFactory {
             return;
         }
         Set<String> names = new LinkedHashSet<>();
-        names.add(SetUp.nameInDatabase(first.cluster(), environment.getProperty("spring.application.name")));
+        names.add(nameInDatabase());
         // a store beside a cluster in memory has kept its rows under the name of the Hazelcast cluster
         beanFactory
                 .getBeanProvider(HazelcastInstance.class)
@@ -298,7 +298,7 @@ class SupervisorFactory {
         if (isClient()) {
             LOGGER.info(
                     "This process is a client of the cluster '{}': it runs no child, job or listener, and joins at its first call",
-                    SetUp.nameInDatabase(first.cluster(), environment.getProperty("spring.application.name")));
+                    nameInDatabase());
             return;
         }
         HazelcastInstance hazelcast =
@@ -313,7 +313,7 @@ class SupervisorFactory {
                         "Supervisor '{}' has joined the cluster '{}' at {}; the database decides, outage-tolerance: {},"
                                 + " role: {}",
                         supervisor.name(),
-                        hazelcast.getConfig().getClusterName(),
+                        nameInDatabase(),
                         role.address(),
                         beanFactory.getBeanProvider(DatabaseMode.class).stream()
                                 .map(mode -> mode.tolerance().value())
@@ -336,6 +336,11 @@ class SupervisorFactory {
                     propertiesOf(bean).minNodes());
         });
         logSummary();
+    }
+
+    /** The value for {@code cluster.name}. Hazelcast's name has a suffix, under which no child is stored. */
+    private String nameInDatabase() {
+        return SetUp.nameInDatabase(first.cluster(), environment.getProperty("spring.application.name"));
     }
 
     /** The test kit replaces the database and the network, so the properties say nothing about its nodes. */
