@@ -119,7 +119,8 @@ final class GroupKeeper {
     /** Any thread. */
     void close() {
         closed = true;
-        database.execute(() -> guard.setup.successors().end(!unlisted.isDone()));
+        // not on a thread of the node, because these end next and drop their waiting tasks
+        guard.setup.successors().end(!unlisted.isDone());
     }
 
     /** Throws nothing, because the turns would not be repeated after that. */

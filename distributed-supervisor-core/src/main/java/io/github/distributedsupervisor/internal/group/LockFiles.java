@@ -49,7 +49,7 @@ public final class LockFiles implements Successors {
     private static final String HELD = "io.github.distributedsupervisor.locked.";
 
     private final Path directory;
-    private @Nullable Path own;
+    private volatile @Nullable Path own;
     private String written = "";
 
     public LockFiles(Path directory) {
