@@ -88,8 +88,7 @@ public @interface Durable {
     /**
      * Whether the SQL of the child's methods commits together with its state. Each method with a writing
      * {@code @Transactional} then runs in one transaction that also saves the state, the receipt, the reminders and a
-     * termination. Such a child need not be {@link Stateful}. It needs the recommended set-up, in which
-     * {@code distributed-supervisor.cluster.type: database} keeps the records in the database.
+     * termination. Such a child need not be {@link Stateful}. It needs a database.
      *
      * @return false by default
      */
@@ -99,8 +98,7 @@ public @interface Durable {
      * Whether another node takes the child as soon as its node has left the cluster, without waiting for the end of that node's
      * lease. No answer then leaves before the child's row was written after its turn, so a replaced instance answers nothing.
      * <b>A call that only reads costs a write, and fails while the database is down.</b> Two instances can exist for some time, so
-     * their timers and effects outside the state can overlap. It needs the recommended set-up, in which
-     * {@code distributed-supervisor.cluster.type: database} keeps the records in the database.
+     * their timers and effects outside the state can overlap. It needs a database.
      *
      * @return false by default
      */

@@ -519,7 +519,7 @@ final class DefaultOperations implements SupervisorOperations {
     }
 
     /**
-     * Like {@link #record}, but with a quorum the record is not outdated. On a node that is cut off without knowing
+     * Like {@link #record}, but the record is not outdated. On a node that is cut off without knowing
      * it, this fails, because no quorum confirms the lease of that node.
      */
     Optional<ChildRecord> confirmedRecord(String name, Duration patience) {

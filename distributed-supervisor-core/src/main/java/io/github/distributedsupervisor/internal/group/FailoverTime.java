@@ -2,7 +2,7 @@ package io.github.distributedsupervisor.internal.group;
 
 import java.time.Duration;
 
-/** How long a caller must wait to outlast a failover in the database mode. */
+/** How long a caller must wait to outlast a failover in the database set-up. */
 public final class FailoverTime {
 
     /** For the change of the list of nodes, and the start of the child. */

@@ -9,7 +9,7 @@ import java.util.TreeSet;
 import java.util.function.ToLongFunction;
 
 /**
- * The safety rules of the database mode, as pure functions. {@code docs/design/database-cluster.md} says why they
+ * The safety rules of the database set-up, as pure functions. {@code docs/design/database-cluster.md} says why they
  * suffice. The simulation overrides one at a time to show that each is needed.
  */
 public class GroupRules {

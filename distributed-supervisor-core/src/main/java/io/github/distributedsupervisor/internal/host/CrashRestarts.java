@@ -31,7 +31,7 @@ record CrashRestarts(@Nullable RestartBackOff chosenBackOff, Time time) {
     private static final long SETBACK_MILLIS = 1_000;
     private static final int MOST_SETBACKS = 6;
 
-    /** Limits the default back-off. A call waits longer in the database mode, so it succeeds once its entity can start. */
+    /** Limits the default back-off. A call waits longer in the database set-up, so it succeeds once its entity can start. */
     private static final long LONGEST_ENTITY_DELAY_MILLIS = 10_000;
 
     enum Next {

@@ -112,7 +112,7 @@ public final class RecordMerge {
     }
 
     /**
-     * In the database mode, an incarnation is a million times a term in epoch seconds. In the other modes it is about
+     * In the database set-up, an incarnation is a million times a term in epoch seconds. In memory it is about
      * the time in epoch millis, and the result is 0.
      */
     private static long termOf(ChildRecord record) {

@@ -23,7 +23,7 @@ final class IgnoredProperties implements BindHandler {
     private static final Set<String> ONLY_OF_FIRST =
             Set.of("cluster", "console", "enabled", "endpoint", "name", "role", "store", "supervisors");
 
-    /** The database mode reads them also with the application's own Hazelcast configuration. */
+    /** The database set-up reads them also with the application's own Hazelcast configuration. */
     private static final Set<String> OF_DATABASE_MODE = Set.of("name", "outagetolerance");
 
     private final boolean ownMember;

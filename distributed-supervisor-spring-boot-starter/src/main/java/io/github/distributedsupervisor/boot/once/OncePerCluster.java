@@ -130,7 +130,7 @@ public @interface OncePerCluster {
     String value() default "";
 
     /**
-     * For a scheduled method in the recommended set-up, with the records in the database: whether each run begins only after
+     * For a scheduled method in an application with a database: whether each run begins only after
      * the database has noted it. Between two runs, another node then takes over without waiting for the lease of a lost
      * one. In return, the method does not run while the database is down. Without that setting, this has no effect.
      *
@@ -140,8 +140,7 @@ public @interface OncePerCluster {
 
     /**
      * For a scheduled method with {@code @Transactional}: whether its SQL commits together with the end of its run, and so
-     * once for each due time. After a conflict or an outage, the run is repeated. This needs the recommended set-up, in which
-     * {@code distributed-supervisor.cluster.type: database} keeps the records in the database.
+     * once for each due time. After a conflict or an outage, the run is repeated. This needs a database.
      *
      * @return false by default
      */

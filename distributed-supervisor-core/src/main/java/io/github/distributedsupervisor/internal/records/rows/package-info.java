@@ -1,5 +1,5 @@
 /**
- * Lets the row of each child decide who owns it. This is the recommended set-up.
+ * Lets the row of each child decide who owns it. This is the database set-up.
  *
  * <p>These rules apply to passivated children:
  *

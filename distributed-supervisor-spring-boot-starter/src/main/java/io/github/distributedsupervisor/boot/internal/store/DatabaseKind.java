@@ -2,7 +2,7 @@ package io.github.distributedsupervisor.boot.internal.store;
 
 import javax.sql.DataSource;
 
-/** The databases of the database mode, by what they are good for. */
+/** The databases of the database set-up, by what they are good for. */
 public enum DatabaseKind {
     POSTGRESQL,
 

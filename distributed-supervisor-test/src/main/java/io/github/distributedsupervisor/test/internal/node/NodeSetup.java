@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param configurer makes the changes that the test wants
  * @param locks the folder for lock files without a database
  * @param database the way to the database of the test
- * @param outageTolerance null unless the test asks for the database mode
+ * @param outageTolerance null unless the test asks for the database set-up
  */
 public record NodeSetup(
         int index,
