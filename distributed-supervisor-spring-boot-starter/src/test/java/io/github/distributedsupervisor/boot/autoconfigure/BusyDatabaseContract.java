@@ -7,6 +7,7 @@ import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
 import io.github.distributedsupervisor.boot.internal.store.StoreSchema;
 import io.github.distributedsupervisor.boot.internal.store.Tables;
+import io.github.distributedsupervisor.internal.transactions.StoredChild;
 import java.sql.Connection;
 import java.util.ArrayList;
 import java.util.List;
@@ -110,6 +111,8 @@ abstract class BusyDatabaseContract {
         StoreContexts.runner().withPropertyValues(properties()).run(context -> {
             SupervisorProperties.Store store =
                     context.getBean(SupervisorProperties.class).store();
+            ChildRows rows = StoreContexts.rowsOf(context);
+            rows.save(StoreContexts.ann(1)); // lists the node, so that the threads compete only for the table
             for (int round = 0; round < 30; round++) {
                 sql.execute("DROP TABLE supervised_child");
                 CyclicBarrier connected = new CyclicBarrier(nodes);
@@ -122,11 +125,11 @@ abstract class BusyDatabaseContract {
                                 context);
                         meet(connected);
                         schema.prepare();
-                        StoreContexts.rowsOf(context).save(StoreContexts.ann(node));
+                        rows.save(new StoredChild("room-" + node, "room", "RUNNING", false, 1, node, new byte[1]));
                     }
                 });
                 assertThat(sql.queryForList("SELECT revision FROM supervised_child", Integer.class))
-                        .containsExactly(nodes - 1);
+                        .containsExactlyInAnyOrder(0, 1, 2, 3);
             }
         });
     }
