@@ -65,9 +65,9 @@ import java.time.Duration;
  * <p>If a node lacks the method of a message or cannot read its arguments, or the receiver is in quarantine, the
  * message is tried every few seconds. It uses up no attempt, and the later ones wait.
  *
- * <p>The trace of the sender continues in the receiver. All that {@code propagate} names travels too, and is saved in
- * the row: the user, the MDC and your own values. Method security on the receiver therefore sees the user and the
- * authorities from the time of the send, and without {@code propagate: security} it sees no user. A message that it
+ * <p>The trace of the sender continues in the receiver. Its context travels too, and is saved in
+ * the row: the user, the MDC, the locale and your own values. Method security on the receiver therefore sees the user and the
+ * authorities from the time of the send. A message that it
  * denies is refused.
  *
  * <p>A node alternates between the types of receivers, so give urgent messages their own type. Messages leave a quarter

@@ -22,8 +22,8 @@ import java.lang.annotation.Target;
  * <p>{@code keepFor} takes no placeholder. An unchecked refusal by validation or security leaves the key free.
  *
  * <p>A retry does not pass the child's method security. A receipt therefore goes only to
- * a caller with the same user name and propagated values, except the authorities, the MDC and the keys in
- * {@code receipts-ignore}. Without Spring, override {@code ContextPropagator.identityOf}.
+ * a caller with the same user name and tenant. A {@code ContextPropagator} of the application says in
+ * {@code identityOf} whether its value counts too.
  *
  * <h2>Inherited and default methods</h2>
  *
@@ -48,7 +48,7 @@ import java.lang.annotation.Target;
  * <h2>Changed classes</h2>
  *
  * <p>A retry still matches after the classes of its arguments have changed, because a receipt has a hash of each field.
- * The hashes take about 60 bytes, 7 for each field and 12 for each propagated value, from a second budget of the same
+ * The hashes take about 60 bytes, 7 for each field and 12 each for the user and the tenant, from a second budget of the same
  * size. Beyond that budget, or beyond 250 different fields, classes and constants, a receipt survives only renames. A
  * renamed method counts as another request.
  */

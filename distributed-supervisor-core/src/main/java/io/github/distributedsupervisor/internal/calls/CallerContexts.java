@@ -3,7 +3,9 @@ package io.github.distributedsupervisor.internal.calls;
 import io.github.distributedsupervisor.exception.InvalidMessageException;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.SizeLimits;
-import io.github.distributedsupervisor.internal.transactions.EmptyContext;
+import io.github.distributedsupervisor.internal.transactions.CarriedContext;
+import io.github.distributedsupervisor.internal.transactions.CarriedContext.Role;
+import io.github.distributedsupervisor.internal.transactions.CarriedContext.Travel;
 import io.github.distributedsupervisor.spi.ContextPropagator;
 import io.github.distributedsupervisor.spi.MessageCodec;
 import java.util.ArrayList;
@@ -24,35 +26,54 @@ public final class CallerContexts {
     private static final Logger LOG = LogText.logger(CallerContexts.class);
     static final String HEADER = "context:";
 
-    private final List<ContextPropagator> propagators;
+    /**
+     * Begins the header that says that the sender has no user or no tenant. A sender that does not propagate them says
+     * nothing, so the retry of its request key may come from anybody.
+     */
+    private static final String WITHOUT = HEADER + ".no-";
+
+    /** Limits a value that travels although the application has not asked for it. */
+    private static final SizeLimits SMALL = new SizeLimits(8 * 1024, 0);
+
+    private final List<CarriedContext> propagators;
+    private final List<DerivedContext> derivations;
     private final MessageCodec codec;
     private final SizeLimits limits;
 
     /** The values that one child has in place of those of its callers, by the name of their context. */
     private final Map<String, Object> derived;
 
-    public CallerContexts(List<ContextPropagator> propagators, MessageCodec codec, SizeLimits limits) {
-        this(propagators, codec, limits, Map.of());
-    }
-
-    private CallerContexts(
-            List<ContextPropagator> propagators, MessageCodec codec, SizeLimits limits, Map<String, Object> derived) {
-        this.derived = derived;
-        this.propagators = List.copyOf(propagators);
+    public CallerContexts(List<ContextPropagator> all, MessageCodec codec, SizeLimits limits) {
+        this.propagators = all.stream()
+                .map(each -> CarriedContext.of(each instanceof DerivedContext context ? context.carrier() : each))
+                .toList();
+        this.derivations = all.stream()
+                .filter(DerivedContext.class::isInstance)
+                .map(DerivedContext.class::cast)
+                .toList();
         this.codec = codec;
         this.limits = limits;
+        this.derived = Map.of();
+    }
+
+    private CallerContexts(CallerContexts base, Map<String, Object> derived) {
+        this.propagators = base.propagators;
+        this.derivations = base.derivations;
+        this.codec = base.codec;
+        this.limits = base.limits;
+        this.derived = Map.copyOf(derived);
     }
 
     /** The contexts of one child. Runs user code. */
     public CallerContexts forChild(String type, String name) {
         Map<String, Object> values = new HashMap<>();
-        for (ContextPropagator propagator : propagators) {
-            Object value = propagator instanceof DerivedContext context ? context.valueOf(type, name) : null;
+        for (DerivedContext context : derivations) {
+            Object value = context.valueOf(type, name);
             if (value != null) {
-                values.put(propagator.name(), value);
+                values.put(context.name(), value);
             }
         }
-        return values.isEmpty() ? this : new CallerContexts(propagators, codec, limits, Map.copyOf(values));
+        return values.isEmpty() ? this : new CallerContexts(this, values);
     }
 
     /** Like {@link #restore}, for the values that are derived from the name of the child. */
@@ -72,9 +93,7 @@ public final class CallerContexts {
         resets.add(enterDerived());
         for (ContextPropagator propagator : propagators) {
             try {
-                if (propagator instanceof EmptyContext empty) {
-                    resets.add(empty.cleanUp());
-                } else if (!derived.containsKey(propagator.name()) && propagator.capture() == null) {
+                if (!derived.containsKey(propagator.name())) {
                     resets.add(propagator.restore(null));
                 }
             } catch (RuntimeException | LinkageError e) {
@@ -90,14 +109,32 @@ public final class CallerContexts {
             return Map.of();
         }
         Map<String, String> headers = new HashMap<>();
-        for (ContextPropagator propagator : propagators) {
-            Object value = propagator.capture();
-            if (value != null) {
-                byte[] bytes = encode(value, propagator.name(), child);
+        for (CarriedContext propagator : propagators) {
+            byte[] bytes = propagator.travel() == Travel.IF_POSSIBLE
+                    ? captureIfPossible(propagator, child)
+                    : capture(propagator, child);
+            if (bytes != null) {
                 headers.put(HEADER + propagator.name(), Base64.getEncoder().encodeToString(bytes));
+            } else if (propagator.role() != Role.NONE) {
+                headers.put(WITHOUT + propagator.name(), "");
             }
         }
         return headers;
+    }
+
+    private byte @Nullable [] capture(ContextPropagator propagator, String child) {
+        Object value = propagator.capture();
+        return value == null ? null : encode(value, propagator.name(), child);
+    }
+
+    private byte @Nullable [] captureIfPossible(ContextPropagator propagator, String child) {
+        try {
+            byte[] bytes = capture(propagator, child);
+            return bytes == null ? null : SMALL.checkMessage("the context", child, bytes);
+        } catch (RuntimeException e) {
+            LOG.debug("the context '{}' stays with the sender of a message to child '{}'", propagator.name(), child, e);
+            return null;
+        }
     }
 
     /** The headers of a message without the context, which is not the observer's business. */
@@ -131,14 +168,18 @@ public final class CallerContexts {
         return propagators.isEmpty() ? () -> {} : set(false, propagator -> valueIn(headers, propagator));
     }
 
-    private Runnable set(boolean ofChild, Function<ContextPropagator, @Nullable Object> values) {
+    private Runnable set(boolean ofChild, Function<CarriedContext, @Nullable Object> values) {
         List<Runnable> resets = new ArrayList<>();
-        for (ContextPropagator propagator : propagators) {
+        for (CarriedContext propagator : propagators) {
             try {
                 if (derived.containsKey(propagator.name()) == ofChild) {
                     resets.add(propagator.restore(values.apply(propagator)));
                 }
             } catch (Throwable e) {
+                if (!ofChild && propagator.travel() != Travel.ALWAYS && e instanceof RuntimeException) {
+                    LOG.debug("a message runs without the context '{}' of its sender", propagator.name(), e);
+                    continue;
+                }
                 reset(resets);
                 throw new InvalidMessageException(
                         "the context '" + propagator.name() + "' of the " + (ofChild ? "child" : "sender")
@@ -149,11 +190,13 @@ public final class CallerContexts {
         return () -> reset(resets);
     }
 
-    /** Who has sent a message, by the name of each context. Runs user code. */
+    /** Who has sent a message, by the name of each context that its sender knows. Runs user code. */
     public Map<String, @Nullable Object> identitiesIn(Map<String, String> headers) {
         Map<String, @Nullable Object> identities = new HashMap<>();
-        for (ContextPropagator propagator : propagators) {
-            if (!(propagator instanceof EmptyContext)) {
+        for (CarriedContext propagator : propagators) {
+            if (propagator.role() != Role.NONE
+                    && (headers.containsKey(HEADER + propagator.name())
+                            || headers.containsKey(WITHOUT + propagator.name()))) {
                 Object value = valueIn(headers, propagator);
                 identities.put(propagator.name(), value == null ? null : propagator.identityOf(value));
             }
@@ -161,8 +204,8 @@ public final class CallerContexts {
         return identities;
     }
 
-    private @Nullable Object valueIn(Map<String, String> headers, ContextPropagator propagator) {
-        String text = headers.get(HEADER + propagator.name());
+    private @Nullable Object valueIn(Map<String, String> headers, CarriedContext propagator) {
+        String text = propagator.travel() == Travel.NEVER ? null : headers.get(HEADER + propagator.name());
         return text == null ? null : codec.decode(Base64.getDecoder().decode(text));
     }
 

@@ -68,7 +68,7 @@ public final class KeyedRequest {
             for (Map.Entry<String, Long> own : caller.entrySet()) {
                 if (own.getKey().hashCode() == name && own.getValue() != identity) {
                     return "a call with another value of the context '" + own.getKey()
-                            + "', such as another user or tenant (if that value may differ between repetitions, list it in distributed-supervisor.receipts-ignore)";
+                            + "', such as another user or tenant";
                 }
             }
         }

@@ -1,38 +1,91 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
+import io.github.distributedsupervisor.boot.internal.Credentials;
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
+import io.github.distributedsupervisor.exception.InvalidMessageException;
 import io.github.distributedsupervisor.spi.ContextPropagator;
 import io.micrometer.context.ContextRegistry;
 import io.micrometer.context.ThreadLocalAccessor;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.BeanCreationException;
+import org.springframework.beans.factory.BeanCurrentlyInCreationException;
 import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.util.function.SingletonSupplier;
 
 /** Carries the value of a {@link ThreadLocalAccessor} that is a bean or is in Micrometer's {@link ContextRegistry}. */
 final class AccessorPropagator implements ContextPropagator {
 
+    /** The accessors of these libraries hold the user, the MDC, the locale, the trace and the request. */
+    private static final Pattern OF_LIBRARY = Pattern.compile("(io\\.micrometer|org\\.springframework)\\..*Accessor");
+
     private final String key;
-    private final boolean identifies;
+    private final boolean named;
     private final SingletonSupplier<ThreadLocalAccessor<Object>> accessor;
 
-    AccessorPropagator(String key, boolean identifies, BeanFactory beanFactory) {
+    /** @param named whether the application has asked for this value, whatever it contains */
+    @SuppressWarnings("unchecked") // it gets only values that the accessor of the same key has returned
+    private AccessorPropagator(String key, boolean named, Supplier<ThreadLocalAccessor<?>> accessor) {
         this.key = key;
-        this.identifies = identifies;
-        this.accessor = SingletonSupplier.of(() -> find(key, beanFactory));
+        this.named = named;
+        this.accessor = SingletonSupplier.of(() -> (ThreadLocalAccessor<Object>) accessor.get());
     }
 
-    @SuppressWarnings("unchecked") // it gets only values that the accessor of the same key has returned
-    private static ThreadLocalAccessor<Object> find(String key, BeanFactory beanFactory) {
+    static AccessorPropagator ofKey(String key, BeanFactory beanFactory) {
+        return new AccessorPropagator(key, true, () -> find(key, beanFactory));
+    }
+
+    /** One for each accessor of the application that is a bean, and that can remove its value from a thread. */
+    static List<AccessorPropagator> ofBeans(ListableBeanFactory beanFactory) {
+        List<AccessorPropagator> found = new ArrayList<>();
+        for (String bean : beanFactory.getBeanNamesForType(ThreadLocalAccessor.class, true, false)) {
+            Supplier<ThreadLocalAccessor<?>> accessor = () -> beanFactory.getBean(bean, ThreadLocalAccessor.class);
+            try {
+                ThreadLocalAccessor<?> local = accessor.get();
+                if (!OF_LIBRARY.matcher(local.getClass().getName()).matches() && canClear(local)) {
+                    found.add(new AccessorPropagator(local.key().toString(), false, () -> local));
+                }
+            } catch (BeanCreationException e) {
+                if (!e.contains(BeanCurrentlyInCreationException.class)) {
+                    throw e;
+                }
+                // it needs the supervisor, which is being built, so the nodes know it by the name of its bean
+                found.add(new AccessorPropagator(bean, false, accessor));
+            }
+        }
+        return found;
+    }
+
+    private static boolean canClear(ThreadLocalAccessor<?> local) {
+        return Stream.of(local.getClass().getMethods())
+                .filter(method -> method.getParameterCount() == 0)
+                .filter(method -> List.of("setValue", "reset").contains(method.getName()))
+                .anyMatch(method -> method.getDeclaringClass() != ThreadLocalAccessor.class);
+    }
+
+    static boolean exists(String key, BeanFactory beanFactory) {
+        return all(beanFactory).stream().anyMatch(each -> each.key().toString().equals(key));
+    }
+
+    private static List<ThreadLocalAccessor<?>> all(BeanFactory beanFactory) {
         List<ThreadLocalAccessor<?>> all = new ArrayList<>();
         beanFactory.getBeanProvider(ThreadLocalAccessor.class).forEach(all::add);
         all.addAll(ContextRegistry.getInstance().getThreadLocalAccessors());
-        return (ThreadLocalAccessor<Object>) all.stream()
+        return all;
+    }
+
+    private static ThreadLocalAccessor<?> find(String key, BeanFactory beanFactory) {
+        List<ThreadLocalAccessor<?>> all = all(beanFactory);
+        return all.stream()
                 .filter(each -> each.key().toString().equals(key))
                 .findFirst()
                 .orElseThrow(() -> new InvalidSupervisorSetupException(
-                        "distributed-supervisor.propagate contains '" + key + "', which is not 'security', 'mdc' or"
+                        "distributed-supervisor.propagate or tenant-key contains '" + key + "', which is not"
                                 + " the key of a ThreadLocalAccessor. The keys are "
                                 + all.stream().map(ThreadLocalAccessor::key).toList() + ".",
                         "Correct the name, or define the accessor as a bean, or register it in Micrometer's"
@@ -51,18 +104,30 @@ final class AccessorPropagator implements ContextPropagator {
 
     @Override
     public @Nullable Object capture() {
-        return accessor.obtain().getValue();
+        Object value = valueOf(accessor.obtain());
+        if (value != null && !named && (Credentials.isNamedBy(key) || Credentials.mayBeIn(value))) {
+            throw new InvalidMessageException(
+                    "the context '" + key + "' is not sent, because its value may contain a credential. Let its"
+                            + " ThreadLocalAccessor hold only an id, or list it in distributed-supervisor.propagate"
+                            + " or propagate-except",
+                    null);
+        }
+        return value;
     }
 
-    @Override
-    public @Nullable Object identityOf(Object value) {
-        return identifies ? value : null;
+    /** Some holders throw an exception on a thread that has no value. */
+    private static @Nullable Object valueOf(ThreadLocalAccessor<Object> local) {
+        try {
+            return local.getValue();
+        } catch (RuntimeException e) {
+            return null;
+        }
     }
 
     @Override
     public Runnable restore(@Nullable Object value) {
         ThreadLocalAccessor<Object> local = accessor.obtain();
-        Object before = local.getValue();
+        Object before = valueOf(local);
         if (value == null) {
             local.setValue();
         } else {

@@ -1,28 +1,41 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
 import io.github.distributedsupervisor.DistributedSupervisorBuilder;
-import io.github.distributedsupervisor.boot.internal.MissingLocale;
-import io.github.distributedsupervisor.boot.internal.MissingUser;
 import io.github.distributedsupervisor.boot.internal.SecurityPropagator;
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
+import io.github.distributedsupervisor.internal.transactions.CarriedContext;
+import io.github.distributedsupervisor.internal.transactions.CarriedContext.Role;
+import io.github.distributedsupervisor.internal.transactions.CarriedContext.Travel;
 import io.github.distributedsupervisor.spi.ContextPropagator;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.Supplier;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
-import org.springframework.context.support.AbstractApplicationContext;
 import org.springframework.security.core.context.SecurityContextHolder;
 import org.springframework.security.core.context.SecurityContextHolderStrategy;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.StringUtils;
 import org.springframework.util.function.SingletonSupplier;
 
-/** Applies the properties {@code answers}, {@code propagate} and {@code receipts-ignore} to the builders of the supervisors. */
+/** Applies the properties {@code answers} and those of the caller's context to the builders of the supervisors. */
 final class CallSettings {
 
     private static final String AUTHENTICATION = "org.springframework.security.core.Authentication";
+    private static final String REGISTRY = "io.micrometer.context.ContextRegistry";
+    private static final String ALL = "all";
+
+    /** Matches keys such as tenant, tenantId, TENANT_ID and com.example.TenantContext. */
+    private static final Pattern TENANT = Pattern.compile(
+            "(.*[.$])?(current|x)?[-_]?tenant[-_.]?(id|identifier|key|code|context)?(holder)?((threadlocal)?accessor)?",
+            Pattern.CASE_INSENSITIVE);
 
     private final ConfigurableListableBeanFactory beanFactory;
     private final List<Runnable> checks = new ArrayList<>();
@@ -33,36 +46,65 @@ final class CallSettings {
 
     void apply(DistributedSupervisorBuilder builder, SupervisorProperties properties) {
         namesIn(properties.answers()).forEach(name -> builder.answers(exceptionOf(name)));
-        List<String> propagate = namesIn(properties.propagate());
-        List<String> ignored = namesIn(properties.receiptsIgnore());
-        for (String name : ignored) {
-            if (!propagate.contains(name) || name.equalsIgnoreCase(SecurityPropagator.NAME)) {
+        Set<String> listed = contextsIn(properties.propagate());
+        Set<String> excepted = contextsIn(properties.propagateExcept());
+        Map<String, ContextPropagator> found = findPropagators(listed, properties.tenantKey());
+        for (String name : excepted) {
+            if (listed.contains(name) || !(found.containsKey(name) || name.equals(ALL))) {
                 throw new InvalidSupervisorSetupException(
-                        "distributed-supervisor.receipts-ignore contains '" + name + "', but can list only the keys of"
-                                + " ThreadLocalAccessors in distributed-supervisor.propagate, which is " + propagate
-                                + ".",
-                        "Correct or remove the name. The user of Spring Security cannot be ignored.");
+                        "distributed-supervisor.propagate-except contains '" + name + "', which "
+                                + (listed.contains(name)
+                                        ? "distributed-supervisor.propagate contains too."
+                                        : "is not 'all' or one of " + found.keySet() + "."),
+                        "Correct or remove the name.");
             }
         }
-        propagate.forEach(name -> builder.propagate(propagatorOf(name, !ignored.contains(name))));
-        watchMissingContexts(builder, propagate);
+        String tenant = properties.tenantKey() != null ? properties.tenantKey() : tenantAmong(found.keySet());
+        found.forEach((name, propagator) -> {
+            Role role =
+                    name.equals(tenant) ? Role.TENANT : name.equals(SecurityPropagator.NAME) ? Role.CALLER : Role.NONE;
+            if (!listed.contains(name) && (excepted.contains(name) || excepted.contains(ALL))) {
+                builder.propagate(new CarriedContext(propagator, Travel.NEVER, Role.NONE));
+            } else {
+                boolean needed = listed.contains(name) || role != Role.NONE;
+                builder.propagate(new CarriedContext(propagator, needed ? Travel.ALWAYS : Travel.IF_POSSIBLE, role));
+            }
+        });
     }
 
-    private void watchMissingContexts(DistributedSupervisorBuilder builder, List<String> propagate) {
-        if (ClassUtils.isPresent(AUTHENTICATION, beanFactory.getBeanClassLoader())
-                && !mentions(propagate, SecurityPropagator.NAME)) {
-            builder.propagate(Security.missingUser(beanFactory));
+    /** Those that the application has, and those that it names. An accessor with the key 'locale' replaces the library's. */
+    private Map<String, ContextPropagator> findPropagators(Set<String> listed, @Nullable String tenantKey) {
+        Map<String, ContextPropagator> found = new LinkedHashMap<>();
+        List<String> named = new ArrayList<>(listed);
+        if (tenantKey != null) {
+            named.add(tenantKey);
         }
-        // Spring Boot defines this bean only for an application with message bundles
-        if (beanFactory.containsBeanDefinition(AbstractApplicationContext.MESSAGE_SOURCE_BEAN_NAME)
-                && !mentions(propagate, "locale")) {
-            builder.propagate(new MissingLocale());
+        named.forEach(name -> found.put(name, propagatorOf(name)));
+        if (isPresent(AUTHENTICATION)) {
+            found.putIfAbsent(SecurityPropagator.NAME, Security.of(beanFactory));
         }
+        found.putIfAbsent(MdcPropagator.NAME, new MdcPropagator(false));
+        if (isPresent(REGISTRY)) {
+            AccessorPropagator.ofBeans(beanFactory).forEach(each -> found.putIfAbsent(each.name(), each));
+        }
+        found.putIfAbsent(LocalePropagator.NAME, new LocalePropagator());
+        return found;
     }
 
-    /** Also finds the key of an accessor, such as that of Spring Security. */
-    private static boolean mentions(List<String> names, String word) {
-        return names.stream().anyMatch(name -> name.toLowerCase(Locale.ROOT).contains(word));
+    private static @Nullable String tenantAmong(Set<String> names) {
+        return names.stream()
+                .filter(TENANT.asMatchPredicate())
+                .min(Comparator.comparing(String::length).thenComparing(Comparator.naturalOrder()))
+                .orElse(null);
+    }
+
+    private static Set<String> contextsIn(List<String> property) {
+        Set<String> names = new LinkedHashSet<>();
+        for (String name : namesIn(property)) {
+            String lowerCase = name.toLowerCase(Locale.ROOT);
+            names.add(List.of(SecurityPropagator.NAME, MdcPropagator.NAME).contains(lowerCase) ? lowerCase : name);
+        }
+        return names;
     }
 
     private static List<String> namesIn(List<String> property) {
@@ -89,26 +131,34 @@ final class CallSettings {
         }
     }
 
-    private ContextPropagator propagatorOf(String name, boolean identifies) {
-        if (name.equalsIgnoreCase(MdcPropagator.NAME)) {
-            return new MdcPropagator();
+    private ContextPropagator propagatorOf(String name) {
+        if (name.equals(MdcPropagator.NAME)) {
+            return new MdcPropagator(true);
         }
-        if (name.equalsIgnoreCase(SecurityPropagator.NAME)) {
+        if (name.equals(SecurityPropagator.NAME)) {
             require(name, AUTHENTICATION, "Spring Security");
             return Security.of(beanFactory);
         }
-        require(name, "io.micrometer.context.ContextRegistry", "io.micrometer:context-propagation");
-        AccessorPropagator propagator = new AccessorPropagator(name, identifies, beanFactory);
+        if (name.equals(LocalePropagator.NAME)
+                && !(isPresent(REGISTRY) && AccessorPropagator.exists(name, beanFactory))) {
+            return new LocalePropagator();
+        }
+        require(name, REGISTRY, "io.micrometer:context-propagation");
+        AccessorPropagator propagator = AccessorPropagator.ofKey(name, beanFactory);
         checks.add(propagator::check);
         return propagator;
     }
 
+    private boolean isPresent(String className) {
+        return ClassUtils.isPresent(className, beanFactory.getBeanClassLoader());
+    }
+
     private void require(String name, String className, String library) {
-        if (!ClassUtils.isPresent(className, beanFactory.getBeanClassLoader())) {
+        if (!isPresent(className)) {
             throw new InvalidSupervisorSetupException(
-                    "distributed-supervisor.propagate contains '" + name + "', which needs " + library + ".",
-                    "Add that dependency, or correct the property: it takes 'security', 'mdc' and the keys of"
-                            + " Micrometer's ThreadLocalAccessors.");
+                    "distributed-supervisor.propagate or tenant-key contains '" + name + "', which needs " + library
+                            + ".",
+                    "Add that dependency, or correct the property: it takes the keys of Micrometer's ThreadLocalAccessors.");
         }
     }
 
@@ -116,17 +166,9 @@ final class CallSettings {
     private static final class Security {
 
         static ContextPropagator of(ConfigurableListableBeanFactory beanFactory) {
-            return new SecurityPropagator(holderIn(beanFactory));
-        }
-
-        static ContextPropagator missingUser(ConfigurableListableBeanFactory beanFactory) {
-            return new MissingUser(holderIn(beanFactory));
-        }
-
-        private static Supplier<SecurityContextHolderStrategy> holderIn(ConfigurableListableBeanFactory beanFactory) {
-            return SingletonSupplier.of(() -> beanFactory
+            return new SecurityPropagator(SingletonSupplier.of(() -> beanFactory
                     .getBeanProvider(SecurityContextHolderStrategy.class)
-                    .getIfUnique(SecurityContextHolder::getContextHolderStrategy));
+                    .getIfUnique(SecurityContextHolder::getContextHolderStrategy)));
         }
     }
 }

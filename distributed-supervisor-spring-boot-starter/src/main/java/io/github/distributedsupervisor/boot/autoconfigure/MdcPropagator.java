@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
+import io.github.distributedsupervisor.boot.internal.Credentials;
 import io.github.distributedsupervisor.spi.ContextPropagator;
 import java.util.HashMap;
 import java.util.Map;
@@ -14,6 +15,14 @@ final class MdcPropagator implements ContextPropagator {
     static final String NAME = "mdc";
 
     private static final Set<String> OF_CHILD = Set.of("supervisor", "child", "incarnation");
+    private static final int LONGEST_UNASKED = 1024;
+
+    private final boolean named;
+
+    /** @param named whether the application has asked for the MDC. If not, long entries and credentials stay behind */
+    MdcPropagator(boolean named) {
+        this.named = named;
+    }
 
     @Override
     public String name() {
@@ -22,10 +31,17 @@ final class MdcPropagator implements ContextPropagator {
 
     @Override
     public @Nullable Object capture() {
-        Map<String, String> entries = entries();
-        entries.keySet().removeAll(OF_CHILD);
-        entries.values().removeIf(Objects::isNull);
+        Map<String, String> entries = new HashMap<>();
+        entries().forEach((key, text) -> {
+            if (key != null && text != null && !OF_CHILD.contains(key) && (named || isHarmless(key, text))) {
+                entries.put(key, text);
+            }
+        });
         return entries.isEmpty() ? null : entries;
+    }
+
+    private static boolean isHarmless(String key, String text) {
+        return text.length() <= LONGEST_UNASKED && !Credentials.isNamedBy(key) && !Credentials.mayBeIn(text);
     }
 
     @Override
@@ -37,13 +53,7 @@ final class MdcPropagator implements ContextPropagator {
         return () -> MDC.setContextMap(before);
     }
 
-    @Override
-    public @Nullable Object identityOf(Object value) {
-        return null;
-    }
-
     private static Map<String, String> entries() {
-        Map<String, String> entries = MDC.getCopyOfContextMap();
-        return entries == null ? new HashMap<>() : new HashMap<>(entries);
+        return Objects.requireNonNullElse(MDC.getCopyOfContextMap(), Map.of());
     }
 }

@@ -2,7 +2,12 @@ package io.github.distributedsupervisor.boot.internal;
 
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.spi.ContextPropagator;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.security.Principal;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -14,6 +19,7 @@ import org.springframework.security.authentication.AuthenticationTrustResolver;
 import org.springframework.security.authentication.AuthenticationTrustResolverImpl;
 import org.springframework.security.authentication.RememberMeAuthenticationToken;
 import org.springframework.security.authentication.UsernamePasswordAuthenticationToken;
+import org.springframework.security.core.AuthenticatedPrincipal;
 import org.springframework.security.core.Authentication;
 import org.springframework.security.core.GrantedAuthority;
 import org.springframework.security.core.authority.AuthorityUtils;
@@ -21,6 +27,7 @@ import org.springframework.security.core.context.SecurityContext;
 import org.springframework.security.core.context.SecurityContextHolderStrategy;
 import org.springframework.security.core.userdetails.User;
 import org.springframework.security.core.userdetails.UserDetails;
+import org.springframework.util.StringUtils;
 
 /**
  * Carries the user of Spring Security: the name, the authorities, and how the user has logged in. The principal, the
@@ -73,12 +80,50 @@ public final class SecurityPropagator implements ContextPropagator {
         List<String> texts = new ArrayList<>();
         texts.add(loginOf(user).name());
         texts.add(String.valueOf(user.getPrincipal() instanceof UserDetails));
-        texts.add(Objects.toString(user.getName(), ""));
-        user.getAuthorities().stream()
+        texts.add(nameOf(user));
+        Objects.requireNonNullElse(user.getAuthorities(), List.<GrantedAuthority>of()).stream()
                 .map(GrantedAuthority::getAuthority)
-                .filter(Objects::nonNull)
+                .filter(StringUtils::hasText)
                 .forEach(texts::add);
         return texts;
+    }
+
+    /**
+     * Spring names a principal that has no name by its {@code toString()}. That text may show a password, or differ for
+     * each request, and the name of a token may be the token itself. Such a user gets a hash for a name.
+     */
+    private static String nameOf(Authentication user) {
+        String name = Objects.toString(user.getName(), "");
+        Object principal = user.getPrincipal();
+        if (name.equals(user.getCredentials()) && !(user instanceof UsernamePasswordAuthenticationToken)) {
+            return hashOf(name);
+        }
+        if (principal == null
+                || principal instanceof String
+                || principal instanceof UserDetails
+                || principal instanceof AuthenticatedPrincipal
+                || principal instanceof Principal
+                || !name.equals(principal.toString())) {
+            return name;
+        }
+        boolean isAddress =
+                name.equals(principal.getClass().getName() + "@" + Integer.toHexString(principal.hashCode()));
+        if (!isAddress && !Credentials.mayBeIn(principal)) {
+            return name;
+        }
+        List<String> fields = Credentials.plainFieldsOf(principal);
+        return fields.stream().anyMatch(field -> field.endsWith("=" + name))
+                ? name
+                : hashOf(fields.isEmpty() ? name : fields.toString());
+    }
+
+    private static String hashOf(String text) {
+        try {
+            byte[] hash = MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
+            return HexFormat.of().formatHex(hash, 0, 16);
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("each JVM has SHA-256", e);
+        }
     }
 
     private void warnIfLeftBehind(@Nullable Object principal) {
@@ -115,6 +160,9 @@ public final class SecurityPropagator implements ContextPropagator {
     @Override
     public Runnable restore(@Nullable Object value) {
         SecurityContextHolderStrategy strategy = holder.get();
+        if (strategy.getClass().getName().endsWith(".GlobalSecurityContextHolderStrategy")) {
+            return () -> {}; // all threads share one user, whom a child must not replace. The class is not public
+        }
         if (value == null) {
             strategy.clearContext(); // new threads may inherit an empty context, and would share it
         } else {
@@ -135,7 +183,7 @@ public final class SecurityPropagator implements ContextPropagator {
         String name = texts.get(2);
         List<GrantedAuthority> authorities = AuthorityUtils.createAuthorityList(texts.subList(3, texts.size()));
         Object principal = name;
-        if (Boolean.parseBoolean(texts.get(1))) {
+        if (Boolean.parseBoolean(texts.get(1)) && !name.isEmpty()) {
             User details = new User(name, "", authorities);
             details.eraseCredentials();
             principal = details;

@@ -213,7 +213,7 @@ class CallerContextTest {
     @BeforeAll
     static void start() {
         ContextRegistry.getInstance().registerThreadLocalAccessor("tenant", TENANT);
-        applications = new Applications(2, Office.class, ReentrantDeskChild.class, PROPAGATE + "security,mdc,tenant");
+        applications = new Applications(2, Office.class, ReentrantDeskChild.class, PROPAGATE + "tenant");
     }
 
     @AfterEach
@@ -324,8 +324,9 @@ class CallerContextTest {
     }
 
     @Test
-    void nothingArrivesUnlessItIsListed() {
-        try (Applications onlyMdc = new Applications(1, Office.class, ReentrantDeskChild.class, PROPAGATE + "mdc")) {
+    void neitherAnExceptedValueNorAnUnlistedOneOfTheRegistryArrives() {
+        try (Applications onlyMdc = new Applications(
+                1, Office.class, ReentrantDeskChild.class, "distributed-supervisor.propagate-except=security")) {
             Desk desk = onlyMdc.create(Where.LOCAL_CHILD, Desk.class);
             enter(user("ADMIN"));
 
@@ -343,7 +344,7 @@ class CallerContextTest {
 
     @Test
     void userOfAReactorContextArrives() {
-        try (Applications reactive = new Applications(2, Bank.class, SafeChild.class, PROPAGATE + "security")) {
+        try (Applications reactive = new Applications(2, Bank.class, SafeChild.class)) {
             for (Where where : Where.values()) {
                 Safe safe = reactive.create(where, Safe.class);
                 Mono<String> asAdmin =

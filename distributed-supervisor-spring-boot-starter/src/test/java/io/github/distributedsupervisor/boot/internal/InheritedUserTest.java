@@ -27,9 +27,7 @@ class InheritedUserTest {
     static Stream<Named<Supplier<Runnable>>> work() {
         return Stream.of(
                 Named.of("plain Spring", () -> STRATEGY::clearContext),
-                Named.of("a job", () -> new MissingUser(() -> STRATEGY).cleanUp()),
-                Named.of("a call", () -> new MissingUser(() -> STRATEGY).restore(null)),
-                Named.of("propagation without a user", () -> new SecurityPropagator(() -> STRATEGY).restore(null)));
+                Named.of("work without a user", () -> new SecurityPropagator(() -> STRATEGY).restore(null)));
     }
 
     @ParameterizedTest

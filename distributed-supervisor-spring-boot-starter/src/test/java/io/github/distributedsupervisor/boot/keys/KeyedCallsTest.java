@@ -47,7 +47,7 @@ class KeyedCallsTest {
 
     private static final ThreadLocal<String> TENANT = new ThreadLocal<>();
     private static final ThreadLocal<String> REQUEST = new ThreadLocal<>();
-    private static final String PROPAGATE = "distributed-supervisor.propagate=security,mdc,tenant,request";
+    private static final String PROPAGATE = "distributed-supervisor.propagate=tenant,request";
 
     @RegisterExtension
     final Applications applications = new Applications();
@@ -204,14 +204,14 @@ class KeyedCallsTest {
 
     @Test
     void receiptGoesOnlyToTheUserAndTenantThatMadeIt() {
-        ConfigurableApplicationContext earlier = start(); // it propagates no user
+        ConfigurableApplicationContext earlier = start("distributed-supervisor.propagate-except=all");
         enter("ann", "acme");
         account(earlier, "7").deposit("before", 1);
         enter("bob", "acme");
         assertThat(account(earlier, "7").deposit("before", 1)).isEqualTo(1);
         earlier.close();
 
-        ConfigurableApplicationContext node = start(PROPAGATE, "distributed-supervisor.receipts-ignore=request");
+        ConfigurableApplicationContext node = start(PROPAGATE);
         DistributedSupervisor supervisor = node.getBean(DistributedSupervisor.class);
         Account account = supervisor.existingEntity("account", "7", Account.class);
         enter("ann", "acme");
@@ -234,12 +234,6 @@ class KeyedCallsTest {
         assertThat(account.close("3")).as("from the tombstone").isEqualTo(6);
         enter("bob", "acme");
         assertThatThrownBy(() -> account.close("3")).isInstanceOf(RequestKeyException.class);
-    }
-
-    @Test
-    void misspeltContextIsRefused() {
-        assertThatThrownBy(() -> start(PROPAGATE, "distributed-supervisor.receipts-ignore=reqest"))
-                .hasStackTraceContaining("receipts-ignore contains 'reqest'");
     }
 
     @Test

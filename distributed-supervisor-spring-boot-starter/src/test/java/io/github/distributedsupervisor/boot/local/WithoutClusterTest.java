@@ -165,10 +165,10 @@ class WithoutClusterTest {
     }
 
     @Test
-    void aTurnHasNeitherTheThreadNorTheUserOfItsCaller() {
+    void aTurnHasTheUserOfItsCallerButNotItsThread() {
         SecurityContextHolder.getContext().setAuthentication(new TestingAuthenticationToken("user", ""));
         try {
-            assertThat(order.whoAsks()).isEqualTo("supervisor-test-child null");
+            assertThat(order.whoAsks()).startsWith("supervisor-test-child ").contains("Principal=user");
             assertThat(SecurityContextHolder.getContext().getAuthentication().getName())
                     .isEqualTo("user");
         } finally {

@@ -18,7 +18,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.SubmissionPublisher;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -39,7 +38,6 @@ import org.springframework.context.ApplicationListener;
 import org.springframework.context.PayloadApplicationEvent;
 import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.context.event.EventListener;
-import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jms.annotation.JmsListener;
 import org.springframework.scheduling.annotation.Scheduled;
@@ -148,15 +146,6 @@ final class Entities {
         @Override
         public int getAsInt() {
             return SecurityContextHolder.getContext().getAuthentication() == null ? 0 : 1;
-        }
-    }
-
-    @SupervisedEntity("translating")
-    static class AsksForLocale implements Child, IntSupplier {
-
-        @Override
-        public int getAsInt() {
-            return LocaleContextHolder.getLocale().equals(Locale.getDefault()) ? 0 : 1;
         }
     }
 

@@ -21,7 +21,6 @@ import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.support.GenericApplicationContext;
-import org.springframework.context.support.StaticMessageSource;
 import org.springframework.security.authentication.TestingAuthenticationToken;
 import org.springframework.security.core.context.SecurityContextHolder;
 
@@ -77,21 +76,6 @@ class EntityChecksTest {
     }
 
     @Test
-    void anEntityThatAsksForTheLocaleLearnsThatItIsNotItsCallers(CapturedOutput log) {
-        var application = with(Entities.AsksForLocale.class, Entities.Careful.class);
-        application.run(withoutTranslations -> call(withoutTranslations, "translating", "a"));
-
-        application.withBean("messageSource", StaticMessageSource.class).run(context -> {
-            call(context, "careful", "a");
-            assertThat(log).doesNotContain("current locale");
-
-            assertThat(List.of(call(context, "translating", "a"), call(context, "translating", "b")))
-                    .containsOnly(0);
-            assertThat(log).containsOnlyOnce("current locale").contains("AsksForLocale.getAsInt");
-        });
-    }
-
-    @Test
     void aRequestKeyInsideAnArgumentIsRefused() {
 
         with(Entities.Commanded.class)
@@ -109,35 +93,17 @@ class EntityChecksTest {
     }
 
     @Test
-    void anEntityThatAsksForTheUserLearnsWhyThereIsNone(CapturedOutput log) {
-        withUser(
-                "ann",
-                () -> with(Entities.AsksForUser.class, Entities.Careful.class).run(context -> {
-                    call(context, "careful", "a");
-                    assertThat(log).doesNotContain("propagate=security");
-
-                    assertThat(List.of(call(context, "asking", "a"), call(context, "asking", "b")))
-                            .containsOnly(0);
-                    assertThat(log).containsOnlyOnce("propagate=security").contains("AsksForUser.getAsInt");
-                }));
-    }
-
-    @Test
     void aPrincipalThatStaysBehindIsNamed(CapturedOutput log) {
-        with(Entities.AsksForUser.class)
-                .withPropertyValues("distributed-supervisor.propagate=security")
-                .run(context -> {
-                    withUser(
-                            "ann",
-                            () -> assertThat(call(context, "asking", "a")).isOne());
-                    assertThat(log).doesNotContain("propagate=security", "not the principal");
+        with(Entities.AsksForUser.class).run(context -> {
+            withUser("ann", () -> assertThat(call(context, "asking", "a")).isOne());
+            assertThat(log).doesNotContain("not the principal");
 
-                    withUser(
-                            List.of("ann"),
-                            () -> assertThat(call(context, "asking", "a") + call(context, "asking", "b"))
-                                    .isEqualTo(2));
-                    assertThat(log).containsOnlyOnce("not the principal");
-                });
+            withUser(
+                    List.of("ann"),
+                    () -> assertThat(call(context, "asking", "a") + call(context, "asking", "b"))
+                            .isEqualTo(2));
+            assertThat(log).containsOnlyOnce("not the principal");
+        });
     }
 
     private static void withUser(Object principal, Runnable work) {

@@ -53,9 +53,11 @@ class Loyalty {
     static final AtomicReference<Supplier<?>> WORK = new AtomicReference<>();
 
     static String threadLocals() {
-        return "tenant=" + TENANT.get() + " locale=" + LocaleContextHolder.getLocaleContext()
+        var locale = LocaleContextHolder.getLocaleContext();
+        var user = SecurityContextHolder.getContext().getAuthentication();
+        return "tenant=" + TENANT.get() + " locale=" + (locale == null ? null : locale.getLocale())
                 + " request=" + (RequestContextHolder.getRequestAttributes() != null)
-                + " user=" + SecurityContextHolder.getContext().getAuthentication() + " mdc=" + MDC.get("trace");
+                + " user=" + (user == null ? null : user.getName()) + " mdc=" + MDC.get("trace");
     }
 
     interface Reports {

@@ -51,7 +51,7 @@ abstract class ParityContract extends LoyaltyTests {
     }
 
     @Test
-    void noTurnSeesAThreadLocalThatIsNotPropagated(@Autowired Loyalty.Web web) throws Exception {
+    void aTurnSeesTheUserTheLocaleAndTheMdcButNoOtherThreadLocal(@Autowired Loyalty.Web web) throws Exception {
         Filter login = (request, response, chain) -> {
             logIn();
             chain.doFilter(request, response);
@@ -69,7 +69,7 @@ abstract class ParityContract extends LoyaltyTests {
         assertThat(ofController).contains("tenant=acme", "request=true", "ann");
         await().untilAsserted(() -> {
             List.of("call", "cast", "message", "listener")
-                    .forEach(turn -> verify(reports).saw(turn, NO_VALUES + "7"));
+                    .forEach(turn -> verify(reports).saw(turn, "tenant=null locale=en request=false user=ann mdc=7"));
             verify(reports).saw("reminder", NO_VALUES + "null");
         });
     }

@@ -11,6 +11,7 @@ public final class RemovedProperties {
             "cluster.records",
             "defaults",
             "expire-casts",
+            "receipts-ignore",
             "store.platform",
             "store.schema",
             "store.type",

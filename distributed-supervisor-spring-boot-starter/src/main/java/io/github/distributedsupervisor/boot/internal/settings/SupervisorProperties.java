@@ -69,10 +69,11 @@ import org.springframework.util.unit.DataSize;
  *     including subpackages. The packages of the application and of the child classes are always allowed.
  * @param answers Unchecked exceptions that are answers instead of crashes for all types of children, with their
  *     packages, such as java.lang.IllegalArgumentException. Subclasses are included.
- * @param propagate Context of a caller that travels with each message to the child: 'security' (the user, without
- *     credentials), 'mdc', and keys of Micrometer's ThreadLocalAccessors. Use the same value on all nodes.
- * @param receiptsIgnore Keys in 'propagate' whose values may differ when a call with a request key is repeated, such as
- *     the id of a request. The user and all other keys except 'mdc' must be the same.
+ * @param propagate Keys of further ThreadLocalAccessors in Micrometer's ContextRegistry whose values travel with each
+ *     message. A listed value travels even if it is large or looks like a credential, and a call fails if it cannot.
+ * @param propagateExcept Context that stays with the caller: 'security' (the user), 'mdc', 'locale', the key of a
+ *     ThreadLocalAccessor bean, or 'all' for everything that 'propagate' does not list.
+ * @param tenantKey Key of the ThreadLocalAccessor that holds the tenant. By default a key such as 'tenant' or 'tenantId'.
  * @param children Children that are started with the application, one instance of each in the cluster.
  * @param supervisors Further supervisors by name, each a bean with that name. Properties that they do not set, except
  *     for children, have the values of the first supervisor; cluster, store and enabled apply to all supervisors.
@@ -110,7 +111,8 @@ public record SupervisorProperties(
         @DefaultValue List<String> messagePackages,
         @DefaultValue List<String> answers,
         @DefaultValue List<String> propagate,
-        @DefaultValue List<String> receiptsIgnore,
+        @DefaultValue List<String> propagateExcept,
+        @Nullable String tenantKey,
         @DefaultValue List<DeclaredChild> children,
         @DefaultValue Map<String, SupervisorProperties> supervisors,
         @DefaultValue Store store,
@@ -124,7 +126,7 @@ public record SupervisorProperties(
         messagePackages = List.copyOf(messagePackages);
         answers = List.copyOf(answers);
         propagate = List.copyOf(propagate);
-        receiptsIgnore = List.copyOf(receiptsIgnore);
+        propagateExcept = List.copyOf(propagateExcept);
         children = List.copyOf(children);
         supervisors = Map.copyOf(supervisors);
     }

@@ -1,0 +1,137 @@
+package io.github.distributedsupervisor.boot.internal;
+
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.util.ReflectionUtils;
+
+/** Recognizes passwords and tokens by their names and forms, so that no default sends them to a node or the database. */
+public final class Credentials {
+
+    private static final List<String> WORDS = List.of(
+            "passw",
+            "pwd",
+            "secret",
+            "token",
+            "credential",
+            "authorization",
+            "jwt",
+            "bearer",
+            "apikey",
+            "api-key",
+            "api_key",
+            "privatekey",
+            "cookie",
+            "session");
+
+    /** The values of the header Authorization, and a JSON web token. */
+    private static final Pattern FORMS =
+            Pattern.compile("Bearer \\S{8,}|Basic [A-Za-z0-9+/=]{12,}|eyJ[\\w-]+\\.[\\w.-]+");
+
+    /** A value with more objects is not examined to its end, and counts as a credential. */
+    private static final int MOST_OBJECTS = 1_000;
+
+    private static final ClassValue<List<Field>> FIELDS = new ClassValue<>() {
+        @Override
+        protected List<Field> computeValue(Class<?> type) {
+            List<Field> fields = new ArrayList<>();
+            ReflectionUtils.doWithFields(
+                    type,
+                    fields::add,
+                    field -> !Modifier.isStatic(field.getModifiers())
+                            && !isOfJdk(field.getDeclaringClass())
+                            && field.trySetAccessible());
+            return List.copyOf(fields);
+        }
+    };
+
+    private Credentials() {}
+
+    public static boolean isNamedBy(String name) {
+        return WORDS.stream().anyMatch(name.toLowerCase(Locale.ROOT)::contains);
+    }
+
+    /** Whether the value, or any object in it, may be a credential. */
+    public static boolean mayBeIn(Object value) {
+        if (value instanceof String text) {
+            return FORMS.matcher(text).matches();
+        }
+        Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+        Deque<Object> open = new ArrayDeque<>(List.of(value));
+        while (!open.isEmpty()) {
+            Object next = open.pop();
+            if (seen.add(next)) {
+                if (seen.size() > MOST_OBJECTS || isOrNamesOne(next)) {
+                    return true;
+                }
+                partsOf(next).limit(MOST_OBJECTS + 1).forEach(part -> {
+                    if (part != null) {
+                        open.push(part);
+                    }
+                });
+            }
+        }
+        return false;
+    }
+
+    /** The texts, numbers and constants in the fields of an object, except its credentials. */
+    static List<String> plainFieldsOf(Object value) {
+        List<String> texts = new ArrayList<>();
+        for (Field field : FIELDS.get(value.getClass())) {
+            Object content = ReflectionUtils.getField(field, value);
+            if (content instanceof Comparable && !isNamedBy(field.getName()) && !mayBeIn(content)) {
+                texts.add(field.getName() + "=" + content);
+            }
+        }
+        Collections.sort(texts);
+        return texts;
+    }
+
+    private static boolean isOrNamesOne(Object value) {
+        if (value instanceof String) {
+            return mayBeIn(value);
+        }
+        if (value instanceof Map<?, ?> map && isOfJdk(map.getClass())) {
+            return map.keySet().stream().anyMatch(key -> isNamedBy(String.valueOf(key)));
+        }
+        return FIELDS.get(value.getClass()).stream()
+                .anyMatch(field -> isNamedBy(field.getName())
+                        && !field.getType().isPrimitive()
+                        && ReflectionUtils.getField(field, value) != null);
+    }
+
+    /** Reads other collections than those of the JDK by their fields, because they may load their elements. */
+    private static Stream<? extends @Nullable Object> partsOf(Object value) {
+        if (value instanceof Object[] elements) {
+            return Arrays.stream(elements);
+        }
+        if (!isOfJdk(value.getClass())) {
+            return FIELDS.get(value.getClass()).stream().map(field -> ReflectionUtils.getField(field, value));
+        }
+        if (value instanceof Map<?, ?> map) {
+            return map.values().stream();
+        }
+        if (value instanceof Optional<?> optional) {
+            return optional.stream();
+        }
+        return value instanceof Collection<?> elements ? elements.stream() : Stream.empty();
+    }
+
+    private static boolean isOfJdk(Class<?> type) {
+        return type.getName().startsWith("java.");
+    }
+}
