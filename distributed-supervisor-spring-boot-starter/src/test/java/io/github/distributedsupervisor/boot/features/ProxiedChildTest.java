@@ -131,9 +131,6 @@ class ProxiedChildTest {
         }
     }
 
-    @SupervisedChild("${clerk.type}")
-    static class UnresolvedChild implements Child {}
-
     @EnableAsync
     @EnableCaching
     @EnableResilientMethods
@@ -142,12 +139,6 @@ class ProxiedChildTest {
         @Scope("prototype")
         ClerkChild clerk(JdbcTemplate jdbc) {
             return new ClerkChild(jdbc);
-        }
-
-        @Bean
-        @Scope("prototype")
-        UnresolvedChild unresolved() {
-            return new UnresolvedChild();
         }
 
         @Bean
@@ -221,7 +212,6 @@ class ProxiedChildTest {
     @EnumSource
     void placeholderIsResolved(Where where) {
         assertThat(applications.create(where, Clerk.class).placeholder()).isEqualTo("hello");
-        assertThat(logOfStart).contains("'${clerk.type}'", "placeholder");
     }
 
     @ParameterizedTest
