@@ -72,8 +72,8 @@ public interface Child {
      *
      * @param due what is due
      * @throws InterruptedException when the child had to stop before the run was done; the run is repeated
-     * @throws Exception a checked exception or {@link ChildReplyException} is logged, and the run is done; anything
-     *     else is a crash
+     * @throws Exception a {@link ChildReplyException} or one that is listed in {@code answers} ends the run. After any
+     *     other, the run is retried. In a worker, an unchecked one is also a crash
      */
     default void onSchedule(Due due) throws Exception {
         throw new ChildReplyException(getClass().getName() + " does not handle the schedule or reminder '" + due.name()

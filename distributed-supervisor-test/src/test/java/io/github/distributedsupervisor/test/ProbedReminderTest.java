@@ -5,10 +5,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.ChildContext;
+import io.github.distributedsupervisor.Due;
 import io.github.distributedsupervisor.Durable;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.exception.ChildInvocationException;
+import io.github.distributedsupervisor.exception.ChildReplyException;
+import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Queue;
 import org.junit.jupiter.api.Test;
 
 class ProbedReminderTest {
@@ -50,6 +56,64 @@ class ProbedReminderTest {
         public void restoreState(Boolean state) {
             paid = state;
         }
+    }
+
+    @Durable
+    static class Dunning implements Child, Stateful<Integer> {
+        private final Queue<Exception> failures;
+        private int sent;
+
+        Dunning(Queue<Exception> failures) {
+            this.failures = failures;
+        }
+
+        @Override
+        public void onStart(ChildContext context) {
+            if (sent == 0) {
+                context.remind("dun", Duration.ofHours(1));
+            }
+        }
+
+        @Override
+        public void onSchedule(Due due) throws Exception {
+            sent++;
+            if (!failures.isEmpty()) {
+                throw failures.remove();
+            }
+        }
+
+        @Override
+        public Integer captureState() {
+            return sent;
+        }
+
+        @Override
+        public void restoreState(Integer state) {
+            sent = state;
+        }
+    }
+
+    @Test
+    void aWorkersReminderRollsBackAndIsRetriedAfterCheckedExceptions() {
+        Queue<Exception> failures = new ArrayDeque<>(
+                List.of(new IOException("down"), new InterruptedException(), new InterruptedException()));
+        ChildProbe<Dunning> probe =
+                ChildProbe.of(Dunning.class, any -> new Dunning(failures)).start();
+
+        probe.advance(Duration.ofMinutes(90));
+
+        assertThat(failures).isEmpty();
+        assertThat(probe.child().sent).isOne();
+        assertThat(probe.restarts()).isZero();
+    }
+
+    @Test
+    void aReplyExceptionEndsAWorkersReminder() {
+        Queue<Exception> failures = new ArrayDeque<>(List.of(new ChildReplyException("paid"), new IOException()));
+
+        ChildProbe.of(Dunning.class, any -> new Dunning(failures)).start().advance(Duration.ofMinutes(90));
+
+        assertThat(failures).hasSize(1);
     }
 
     @Test

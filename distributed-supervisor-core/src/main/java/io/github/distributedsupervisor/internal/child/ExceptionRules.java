@@ -109,12 +109,20 @@ public record ExceptionRules(Subject subject, ChildClass traits, Set<String> ofS
         return failure instanceof ChildReplyException || isInAnswers(failure);
     }
 
+    /** Whether it is a checked exception after which the run of a worker is retried, as after a {@link RetryLaterException}. */
+    boolean postponesRun(Throwable failure) {
+        return subject == Subject.CHILD && isChecked(failure) && !isListed(failure);
+    }
+
     private static boolean isChecked(Throwable failure) {
         return !(failure instanceof Error || failure instanceof RuntimeException);
     }
 
-    /** Without a stop, the child may have interrupted itself, so such a run is retried only once. */
+    /** Without a stop, a job may have interrupted itself, so such a run is retried only once. */
     private boolean asksForRetry(Throwable failure, Attempt attempt) {
+        if (attempt.work() == WorkKind.RUN && !attempt.accepted() && postponesRun(failure)) {
+            return true;
+        }
         if (failure instanceof InterruptedException && subject != Subject.LISTENER) {
             return failure instanceof WorkInterruptedException
                     || attempt.work() == WorkKind.MESSAGE

@@ -126,14 +126,14 @@ final class RunHandling {
 
         private void log(EndOfTurn turn, Throwable failure) {
             if (retry == Retry.NO) {
-                LOG.warn(
-                        "child '{}' threw an exception in its schedule or reminder '{}'. This run has ended; for a retry, throw a RetryLaterException",
-                        parts.name(),
-                        due.name(),
-                        failure);
+                LOG.warn("the run '{}' of child '{}' has ended with an exception", due.name(), parts.name(), failure);
             } else if (turn.end() == End.INTERRUPTION) {
                 LOG.warn(
                         "child '{}' was interrupted in its run '{}', which will be repeated", parts.name(), due.name());
+            } else if (turn.end() == End.RETRY_LATER && ends.rules().postponesRun(failure)) {
+                String text = "child '" + parts.name() + "' has failed in its run '" + due.name()
+                        + "', and is going to retry it";
+                parts.owner().owner().workFailed(parts.name(), text, failure);
             } else if (turn.end() == End.RETRY_LATER) {
                 LOG.info(
                         "child '{}' is going to retry its run '{}': {}",

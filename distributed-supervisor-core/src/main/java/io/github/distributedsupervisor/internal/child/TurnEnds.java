@@ -102,11 +102,14 @@ final class TurnEnds {
 
     /** See {@code CurrentRun.Retry}. Can be called on any thread. */
     boolean retriesRun(@Nullable Throwable failure) {
-        // the turn's own transaction asks mayCommit, and the SQL of a plain child must stay together with its state
-        if (rules().subject() != Subject.JOB && (child.isTransactional() || !child.isDurable())) {
-            return false;
+        ExceptionRules rules = rules();
+        if (rules.subject() != Subject.JOB && child.isTransactional()) {
+            return false; // the turn's own transaction asks mayCommit
         }
-        return ending.wasInterrupted() || (failure != null && rules().containsFailures() && !rules().endsRun(failure));
+        if (ending.wasInterrupted()) { // a plain child then saves its state, so its SQL must stay too
+            return rules.subject() == Subject.JOB || child.isDurable();
+        }
+        return failure != null && (rules.containsFailures() ? !rules.endsRun(failure) : rules.postponesRun(failure));
     }
 
     /** A state that cannot be captured ends the instance, whatever the application has listed. */

@@ -18,7 +18,7 @@ record Rules(Kind kind, Step step, Ending ending) {
         if (kind.isListener()) {
             return isBusinessException();
         }
-        if (kind.isEntity() && step.work() == Work.REMINDER) {
+        if (step.work() == Work.REMINDER) {
             return isBusinessException() && ending != Ending.LISTED_EXCEPTION;
         }
         return step.work().isMessage() && ending == Ending.IO_EXCEPTION;
@@ -94,7 +94,9 @@ record Rules(Kind kind, Step step, Ending ending) {
             case SWALLOWS_INTERRUPTION -> kind.isPlain();
             case RESULT, HANGS, KEEPS_FAILING, CRASH -> !crashes();
             case CHECKED_EXCEPTION, IO_EXCEPTION, LISTED_EXCEPTION, CLIENT_ERROR ->
-                kind.isEntity() ? commits() && step.hasTransactionIn(kind) : !crashes();
+                kind.isEntity()
+                        ? commits() && step.hasTransactionIn(kind)
+                        : !crashes() && (kind.isPlain() || !failsWithoutCaller());
             case CONFLICT -> !crashes() && !kind.isTransactional();
             case RETRY_LATER -> kind.isPlain() && !crashes();
             case FAILED_COMMIT -> false;
