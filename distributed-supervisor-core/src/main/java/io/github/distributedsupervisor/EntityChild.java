@@ -31,8 +31,8 @@ public abstract class EntityChild<S> implements Child, Stateful<S> {
      * The state. A method may change this object, or replace it with {@link #setState}.
      *
      * @return the state
-     * @throws IllegalStateException  while a supervisor creates this object, because the
-     *     saved state is not restored yet. Use it from {@link #onStart} on
+     * @throws IllegalStateException on another thread than that of the entity's method; and before {@link #onStart},
+     *     because the saved state is not restored yet
      */
     protected S state() {
         return state.get();
@@ -43,6 +43,7 @@ public abstract class EntityChild<S> implements Child, Stateful<S> {
      * of the state's class are copied, also inside a record. Any other object becomes the state itself.
      *
      * @param newState the new state
+     * @throws IllegalStateException in {@link #onStop} and on another thread, where the change would not be saved
      */
     protected void setState(S newState) {
         state.set(Objects.requireNonNull(newState, "the state must not be null"));

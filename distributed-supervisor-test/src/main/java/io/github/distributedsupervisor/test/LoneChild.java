@@ -36,6 +36,9 @@ final class LoneChild implements InstanceMaker {
     private final UnsavedFields fields = new UnsavedFields();
     private @Nullable Child child;
 
+    /** The thread that has last asked for the object. */
+    private volatile @Nullable Thread viewer;
+
     LoneChild(ChildSpec spec, ChildFactory factory, Class<? extends Child> type) {
         Set<String> packages = Set.of(type.getPackageName());
         HandTime time = new HandTime();
@@ -90,7 +93,13 @@ final class LoneChild implements InstanceMaker {
         if (child == null) {
             throw life.notRunning();
         }
+        viewer = Thread.currentThread();
         return child;
+    }
+
+    @Override
+    public boolean showsObjectToThisThread() {
+        return Thread.currentThread().equals(viewer);
     }
 
     @Override

@@ -33,6 +33,11 @@ public interface InstanceMaker {
     /** Called once for each created child, after its {@code onStop}. */
     void dispose(Child child);
 
+    /** Whether this thread is that of a test, which may read the object between its turns. */
+    default boolean showsObjectToThisThread() {
+        return false;
+    }
+
     /** Whether a test wants the answer to the call that begins now to be lost. */
     default boolean losesAnswer() {
         return false;

@@ -42,6 +42,9 @@ final class InstanceState {
     /** Null until the child has one. */
     private @Nullable Receipts receipts;
 
+    /** Whether {@code onStop} has begun, after which nothing is saved. */
+    private boolean stopping;
+
     InstanceState(InstanceParts parts) {
         this.child = parts.child();
         this.ending = parts.ending();
@@ -53,7 +56,7 @@ final class InstanceState {
 
     /** Creates the child's object, which must not use its state meanwhile. */
     void makeChild() throws Exception {
-        EntityState.Creation creation = EntityState.beginCreation(services.codec(), this::warnOfOtherThread);
+        EntityState.Creation creation = EntityState.beginCreation(services.codec(), this::checkAccess);
         try {
             child.make();
         } catch (Exception e) {
@@ -64,22 +67,25 @@ final class InstanceState {
     }
 
     /** Can be called on any thread. */
-    private void warnOfOtherThread() {
-        if (!thread.isCurrent()) {
-            owner.owner()
-                    .warnOnce(
-                            List.of(child.maker.type(), "other thread"),
-                            "entity '" + name + "' uses its state on the thread '"
-                                    + Thread.currentThread().getName()
-                                    + "'. That is safe only if the entity's method waits for that thread, and the thread publishes"
-                                    + " no events. Otherwise a change can be lost, so let the thread call the entity");
+    private void checkAccess(boolean replaces) {
+        if (!thread.isCurrent() && (replaces || !child.maker.showsObjectToThisThread())) {
+            throw new IllegalStateException("child '" + name + "' must not call "
+                    + (replaces ? "setState" : "state()") + " on the thread '"
+                    + Thread.currentThread().getName()
+                    + "', because only its own methods are saved. Put the state into a local variable before a parallel"
+                    + " stream or a future uses it. To change it later, call the child, or use context().consume");
+        }
+        if (replaces && stopping) {
+            throw new IllegalStateException("child '" + name + "' must not call setState in onStop, which runs after"
+                    + " the last save. Make that change in a method or a reminder");
         }
     }
 
-    /** Calls {@code onStop}, and warns if an entity that lives on changes its state there, after its last save. */
+    /** Calls {@code onStop}, and warns if an entity that lives on changes its state in place there, after its last save. */
     void callOnStop(StopReason reason) {
         boolean livesOn = reason != StopReason.TERMINATED && !ending.crashed();
         byte[] before = livesOn && child.traits().entity() ? capturedForOnStop() : null;
+        stopping = true;
         child.callOnStop(reason);
         if (before != null && !Arrays.equals(before, capturedForOnStop())) {
             owner.owner()

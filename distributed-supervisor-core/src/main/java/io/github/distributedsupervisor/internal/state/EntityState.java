@@ -23,16 +23,21 @@ public final class EntityState<S> {
 
     private boolean ownsInitial;
 
+    /** Throws an exception where a change of the state could be lost. Can be called on any thread. */
+    public interface Guard {
+        void check(boolean replaces);
+    }
+
     /** The time in which a supervisor runs the constructor of a child and initializes it, on this thread. */
     public static final class Creation {
 
         private final MessageCodec codec;
-        private final Runnable checkThread;
+        private final Guard guard;
         private boolean ended;
         private @Nullable IllegalStateException refusal;
 
-        private Creation(MessageCodec codec, Runnable checkThread) {
-            this.checkThread = checkThread;
+        private Creation(MessageCodec codec, Guard guard) {
+            this.guard = guard;
             this.codec = codec;
         }
 
@@ -52,8 +57,8 @@ public final class EntityState<S> {
         this.initial = initial;
     }
 
-    public static Creation beginCreation(MessageCodec codec, Runnable checkThread) {
-        Creation begun = new Creation(codec, checkThread);
+    public static Creation beginCreation(MessageCodec codec, Guard guard) {
+        Creation begun = new Creation(codec, guard);
         CREATION.set(begun);
         return begun;
     }
@@ -67,21 +72,25 @@ public final class EntityState<S> {
             creation.refusal = new IllegalStateException(problem);
             throw creation.refusal;
         }
-        checkThread();
+        check(/* replaces= */ false);
         return capture();
     }
 
     /** Replaces the state for the entity's own code, which may go on changing the object that it has passed. */
     public void set(S next) {
-        checkThread();
+        check(/* replaces= */ true);
+        keep(next);
+    }
+
+    private void keep(S next) {
         state = creation == null
                 ? next
                 : new StateCopies(entity, creation.codec).withoutConstants(next, ownsInitial ? null : initial);
     }
 
-    private void checkThread() {
+    private void check(boolean replaces) {
         if (creation != null) {
-            creation.checkThread.run();
+            creation.guard.check(replaces);
         }
     }
 
@@ -89,7 +98,7 @@ public final class EntityState<S> {
         if (state == null) {
             ownsInitial = creation == null || StateCopies.hasTransientValue(initial);
             if (creation == null || ownsInitial) { // a copy would lack the transient values
-                set(initial);
+                keep(initial);
             } else {
                 state = new StateCopies(entity, creation.codec).copy(initial);
             }

@@ -25,7 +25,6 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Test;
@@ -209,8 +208,6 @@ class HabitsTest {
 
         void count();
 
-        void countElsewhere();
-
         int total();
 
         boolean hasUser();
@@ -334,11 +331,6 @@ class HabitsTest {
         }
 
         @Override
-        public void countElsewhere() {
-            var unused = CompletableFuture.runAsync(this::count);
-        }
-
-        @Override
         public int total() {
             return state();
         }
@@ -441,13 +433,5 @@ class HabitsTest {
         assertThatThrownBy(() -> till.chargeAsAdvised("advised")).isInstanceOf(RetryLaterException.class);
         assertThat(till.chargeAsAdvised("advised")).isOne();
         assertThat(till.chargeAsAdvised("advised")).isOne();
-    }
-
-    @Test
-    void aStateOnAnotherThreadIsReported(CapturedOutput log) {
-        supervisor.entity(Till.class, "careful").count();
-        supervisor.entity(Till.class, "hasty").countElsewhere();
-
-        await().untilAsserted(() -> assertThat(log).contains("entity 'till:hasty' uses its state on the thread"));
     }
 }
