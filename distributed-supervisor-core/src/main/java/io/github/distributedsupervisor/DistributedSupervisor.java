@@ -9,6 +9,7 @@ import io.github.distributedsupervisor.exception.ChildInvocationException;
 import io.github.distributedsupervisor.exception.ChildNotFoundException;
 import io.github.distributedsupervisor.exception.ChildStartException;
 import io.github.distributedsupervisor.exception.ChildUnavailableException;
+import io.github.distributedsupervisor.exception.DifferentArgumentsException;
 import io.github.distributedsupervisor.exception.DifferentSettingsException;
 import io.github.distributedsupervisor.exception.InvalidMessageException;
 import io.github.distributedsupervisor.exception.MailboxFullException;
@@ -144,8 +145,9 @@ public interface DistributedSupervisor extends AutoCloseable {
      * returned too; it stays there.
      *
      * @param name the name; it replaces the name in the spec
-     * @param spec describes the child to start; ignored when the child exists
+     * @param spec describes the child to start. Of an existing child, only the arguments are compared, if the spec has any
      * @return its reference
+     * @throws DifferentArgumentsException when the child exists with other arguments; see {@link #update}
      * @throws ChildStartException when the child failed to start; its name is free again
      * @throws ChildDeclinedException when {@link Child#onStart} declined to start
      * @throws ChildUnavailableException when the start was not confirmed within the {@linkplain

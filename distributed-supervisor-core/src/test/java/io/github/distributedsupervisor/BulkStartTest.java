@@ -208,7 +208,7 @@ class BulkStartTest {
     void getOrStartIgnoresSpecWhenChildRuns() {
         ChildRef running =
                 cluster.first().startChild(ChildSpec.of(CounterChild.class).name("had"));
-        ChildSpec other = ChildSpec.of(FragileChild.class).args("no disk");
+        ChildSpec other = ChildSpec.of(FragileChild.class);
 
         assertThat(cluster.first().getOrStart("had", other)).isEqualTo(running);
         assertThatThrownBy(() -> cluster.first().startChild(other.name("had")))

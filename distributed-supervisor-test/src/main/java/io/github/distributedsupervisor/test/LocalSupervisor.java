@@ -12,6 +12,8 @@ import io.github.distributedsupervisor.StartResult;
 import io.github.distributedsupervisor.SupervisorNode;
 import io.github.distributedsupervisor.exception.ChildAlreadyStartedException;
 import io.github.distributedsupervisor.exception.ChildNotFoundException;
+import io.github.distributedsupervisor.exception.DifferentArgumentsException;
+import io.github.distributedsupervisor.internal.declarations.SameArguments;
 import io.github.distributedsupervisor.internal.host.ChildDescriptions;
 import io.github.distributedsupervisor.internal.node.NodePlan;
 import io.github.distributedsupervisor.internal.outbox.MessageSender;
@@ -103,6 +105,13 @@ final class LocalSupervisor implements DistributedSupervisor {
     public ChildRef getOrStart(String name, ChildSpec spec) {
         ChildRef ref = ref(name);
         startIfMissing(name, spec);
+        Optional<byte[]> present = node.threads.get(() ->
+                node.children().find(name).map(life -> life.record().spec().arguments()));
+        SameArguments arguments = new SameArguments(node.types().codec());
+        if (present.isPresent()
+                && arguments.contradict(node.types().stored(spec, name).arguments(), present.get())) {
+            throw new DifferentArgumentsException(name);
+        }
         return ref;
     }
 

@@ -9,7 +9,6 @@ import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
 import io.github.distributedsupervisor.internal.decisions.ClusterView;
 import io.github.distributedsupervisor.internal.decisions.RunPlanner;
-import io.github.distributedsupervisor.internal.decisions.SpecChanges;
 import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
 import io.github.distributedsupervisor.internal.protocol.NodeReply;
@@ -21,6 +20,7 @@ import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.support.FailureText;
 import io.github.distributedsupervisor.internal.support.Time;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -137,9 +137,9 @@ public final class Coordinator {
         } else if (record.phase() == Phase.STOPPING || !certainlyExists(record)) {
             replyTo.accept(NodeReply.RETRY);
         } else {
-            NodeReply taken = SpecChanges.surelyHaveOtherArguments(record.spec(), spec)
-                    ? NodeReply.takenWithOtherArguments(record.incarnation())
-                    : NodeReply.taken(record.incarnation());
+            NodeReply taken = Arrays.equals(record.spec().arguments(), spec.arguments())
+                    ? NodeReply.taken(record.incarnation())
+                    : NodeReply.takenWithOtherArguments(record.incarnation());
             answers.put(id, taken);
             replyTo.accept(taken);
         }

@@ -50,18 +50,6 @@ public final class SpecChanges {
         return found;
     }
 
-    /** Whether the arguments differ in more than an order, which for {@code Set.of} and {@code Map.of} changes with each JVM. */
-    public static boolean surelyHaveOtherArguments(StoredSpec one, StoredSpec other) {
-        int[] surplus = new int[256];
-        for (byte each : one.arguments()) {
-            surplus[each & 0xff]++;
-        }
-        for (byte each : other.arguments()) {
-            surplus[each & 0xff]--;
-        }
-        return Arrays.stream(surplus).anyMatch(count -> count != 0);
-    }
-
     private static void compare(List<String> found, String setting, @Nullable Object current, @Nullable Object wanted) {
         if (!Objects.equals(current, wanted)) {
             found.add("it has " + setting + " " + Objects.toString(current, "none") + " instead of "

@@ -7,21 +7,24 @@ import io.github.distributedsupervisor.StartResult;
 import io.github.distributedsupervisor.exception.ChildAlreadyStartedException;
 import io.github.distributedsupervisor.exception.ChildDeclinedException;
 import io.github.distributedsupervisor.exception.ChildStartException;
+import io.github.distributedsupervisor.exception.DifferentArgumentsException;
 import io.github.distributedsupervisor.exception.MailboxFullException;
 import io.github.distributedsupervisor.exception.UnknownChildTypeException;
+import io.github.distributedsupervisor.internal.declarations.SameArguments;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
 import io.github.distributedsupervisor.internal.protocol.NodeReply;
 import io.github.distributedsupervisor.internal.protocol.NodeRequest.ChildRequest;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.records.RecordLookup;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.support.SharedSpace;
 import io.github.distributedsupervisor.internal.support.Time;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
-import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +35,7 @@ final class ChildStarter {
     private final CoordinatorClient coordinators;
     private final ChildTypes types;
     private final Function<String, @Nullable StoredSpec> specIfHere;
-    private final IgnoredArguments ignored;
+    private final RecordLookup records;
     private final Function<String, ChildRef> refs;
     private final SharedSpace space;
     private final SharedSpace.Part starting;
@@ -45,6 +48,7 @@ final class ChildStarter {
     ChildStarter(
             CoordinatorClient coordinators,
             ChildTypes types,
+            RecordLookup records,
             Function<String, @Nullable StoredSpec> specIfHere,
             Function<String, ChildRef> refs,
             SharedSpace space,
@@ -52,7 +56,7 @@ final class ChildStarter {
         this.coordinators = coordinators;
         this.types = types;
         this.specIfHere = specIfHere;
-        this.ignored = new IgnoredArguments(types);
+        this.records = records;
         this.refs = refs;
         this.space = space;
         this.starting = space.part();
@@ -61,19 +65,53 @@ final class ChildStarter {
 
     /** @param completer completes the future */
     CompletableFuture<ChildRef> start(ChildSpec spec, Executor completer) {
-        return start(named(spec), false, coordinators::send, completer);
+        return start(named(spec), coordinators::send, completer);
     }
 
-    /** Returns a reference to the child with this name. Starts the child if there is none. */
-    CompletableFuture<ChildRef> getOrStart(ChildSpec spec, Executor completer) {
+    /** Starts a child unless it exists. Pass the result to {@link #accept}. */
+    CompletableFuture<Found> getOrStart(ChildSpec spec) {
         String name = spec.name().orElseThrow();
         // a child of this node needs no request; it may end at this moment, but it could also end after a reply
         StoredSpec present = specIfHere.apply(name);
-        if (present == null) {
-            return start(spec, true, coordinators::send, completer);
+        if (present != null) {
+            return CompletableFuture.completedFuture(new Found(spec, present));
         }
-        ignored.compare(spec, present);
-        return CompletableFuture.completedFuture(refs.apply(name));
+        return ask(spec, coordinators::send)
+                .thenComposeAsync(
+                        reply -> {
+                            if (reply.status() != NodeReply.Status.TAKEN) {
+                                requireStarted(spec, reply);
+                            }
+                            return reply.hasOtherArguments()
+                                            && !spec.arguments().isEmpty()
+                                    ? records.read(name).thenApplyAsync(record -> found(spec, record), Runnable::run)
+                                    : CompletableFuture.completedFuture(new Found(spec, null));
+                        },
+                        Runnable::run);
+    }
+
+    /**
+     * The child that {@link #getOrStart} has found.
+     *
+     * @param present null unless its arguments must be compared
+     */
+    record Found(ChildSpec wanted, @Nullable StoredSpec present) {}
+
+    private static Found found(ChildSpec wanted, @Nullable ChildRecord record) {
+        return new Found(wanted, record == null || !record.live() || record.unreadable() ? null : record.spec());
+    }
+
+    /** Returns the reference, unless the child has other arguments. Runs user code. */
+    ChildRef accept(Found found) {
+        String name = found.wanted().name().orElseThrow();
+        StoredSpec present = found.present();
+        if (present != null
+                && !found.wanted().arguments().isEmpty()
+                && new SameArguments(types.codec())
+                        .contradict(types.stored(found.wanted(), name).arguments(), present.arguments())) {
+            throw new DifferentArgumentsException(name);
+        }
+        return refs.apply(name);
     }
 
     CompletableFuture<List<StartResult>> startAll(Collection<ChildSpec> specs, Executor completer) {
@@ -83,7 +121,7 @@ final class ChildStarter {
         return new BulkStart(
                         named,
                         coordinators::partitionOf,
-                        spec -> start(spec, false, batches::add, Runnable::run),
+                        spec -> start(spec, batches::add, Runnable::run),
                         batches::flush,
                         completer,
                         Time.SYSTEM,
@@ -96,53 +134,58 @@ final class ChildStarter {
     }
 
     private CompletableFuture<ChildRef> start(
-            ChildSpec spec, boolean orGet, CoordinatorClient.Sender<ChildRequest.Start> remote, Executor completer) {
-        ChildRef ref = refs.apply(spec.name().orElseThrow());
-        StoredSpec stored = types.stored(spec, ref.name());
-        CompletableFuture<ChildRef> started = new CompletableFuture<>();
+            ChildSpec spec, CoordinatorClient.Sender<ChildRequest.Start> remote, Executor completer) {
+        return then(ask(spec, remote), completer, reply -> {
+            requireStarted(spec, reply);
+            return refs.apply(spec.name().orElseThrow());
+        });
+    }
+
+    /** Unlike {@code thenApplyAsync}, this also fails on the executor, and wraps no exception. */
+    static <T> CompletableFuture<ChildRef> then(
+            CompletableFuture<T> first, Executor completer, Function<T, ChildRef> next) {
+        CompletableFuture<ChildRef> result = new CompletableFuture<>();
+        var unused = first.whenCompleteAsync(
+                (value, failure) -> {
+                    if (failure != null) {
+                        boolean wrapped = failure instanceof CompletionException && failure.getCause() != null;
+                        result.completeExceptionally(wrapped ? failure.getCause() : failure);
+                        return;
+                    }
+                    try {
+                        result.complete(next.apply(value));
+                    } catch (Throwable e) { // a codec of the application can throw anything
+                        result.completeExceptionally(e);
+                    }
+                },
+                completer);
+        return result;
+    }
+
+    private CompletableFuture<NodeReply> ask(ChildSpec spec, CoordinatorClient.Sender<ChildRequest.Start> remote) {
+        String name = spec.name().orElseThrow();
+        StoredSpec stored = types.stored(spec, name);
         int size = stored.arguments().length;
         if (!starting.reserve(size)) {
             throw new MailboxFullException(
                     "the arguments of children that this node is starting, and its messages, take " + space.used()
                             + " of at most " + space.limit() + " bytes, which leaves no room for the " + size
-                            + " of child '" + ref.name()
+                            + " of child '" + name
                             + "'; slow down, or raise distributed-supervisor.mailbox.max-memory");
         }
-        coordinators
+        return coordinators
                 .ask(new ChildRequest.Start(stored, UUID.randomUUID()), timeout, remote)
-                .whenCompleteAsync(
-                        (reply, failure) -> {
-                            starting.release(size);
-                            if (orGet && reply != null && reply.hasOtherArguments()) {
-                                ignored.report(spec, ref.name());
-                            }
-                            answer(spec, ref, orGet, started, reply, failure);
-                        },
-                        completer);
-        return started;
+                .whenCompleteAsync((reply, failure) -> starting.release(size), Runnable::run);
     }
 
-    private static void answer(
-            ChildSpec spec,
-            ChildRef ref,
-            boolean orGet,
-            CompletableFuture<ChildRef> started,
-            @Nullable NodeReply reply,
-            @Nullable Throwable failure) {
-        if (reply == null) {
-            started.completeExceptionally(Objects.requireNonNull(failure));
-            return;
-        }
-        NodeReply.Status status = reply.status();
-        if (status == NodeReply.Status.OK || (orGet && status == NodeReply.Status.TAKEN)) {
-            started.complete(ref);
-        } else if (status == NodeReply.Status.TAKEN) {
-            started.completeExceptionally(new ChildAlreadyStartedException(ref));
-        } else if (status == NodeReply.Status.DECLINED) {
-            started.completeExceptionally(
-                    new ChildDeclinedException("child '" + ref.name() + "' declined to start: " + reply.text()));
-        } else {
-            started.completeExceptionally(failureOf(spec, ref.name(), reply));
+    private void requireStarted(ChildSpec spec, NodeReply reply) {
+        String name = spec.name().orElseThrow();
+        switch (reply.status()) {
+            case OK -> {}
+            case TAKEN -> throw new ChildAlreadyStartedException(refs.apply(name));
+            case DECLINED ->
+                throw new ChildDeclinedException("child '" + name + "' declined to start: " + reply.text());
+            default -> throw failureOf(spec, name, reply);
         }
     }
 

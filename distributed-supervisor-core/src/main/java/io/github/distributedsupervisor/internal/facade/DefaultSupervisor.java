@@ -115,6 +115,7 @@ public final class DefaultSupervisor implements DistributedSupervisor {
         this.starter = new ChildStarter(
                 coordinators,
                 parts.types(),
+                parts.records(),
                 this::specIfHere,
                 this::ref,
                 parts.channels().capacity().space(),
@@ -192,12 +193,13 @@ public final class DefaultSupervisor implements DistributedSupervisor {
     @Override
     public ChildRef getOrStart(String child, ChildSpec spec) {
         requireNodes();
-        return join(starter.getOrStart(spec.name(child), Runnable::run));
+        return starter.accept(join(starter.getOrStart(spec.name(child))));
     }
 
     @Override
     public CompletableFuture<ChildRef> getOrStartAsync(String child, ChildSpec spec) {
-        return starter.getOrStart(spec.name(child), parts.threads().callbacks());
+        return ChildStarter.then(
+                starter.getOrStart(spec.name(child)), parts.threads().callbacks(), starter::accept);
     }
 
     @Override

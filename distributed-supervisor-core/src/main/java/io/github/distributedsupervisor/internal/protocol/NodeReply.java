@@ -87,7 +87,7 @@ public record NodeReply(
         return new NodeReply(Status.TAKEN, incarnation, null, null, Map.of(), null);
     }
 
-    /** Like {@link #taken}, if the child has other arguments than the request. */
+    /** Like {@link #taken}, if the arguments of the child have other bytes than those of the request. */
     public static NodeReply takenWithOtherArguments(long incarnation) {
         return new NodeReply(Status.TAKEN, incarnation, OTHER_ARGUMENTS, null, Map.of(), null);
     }
