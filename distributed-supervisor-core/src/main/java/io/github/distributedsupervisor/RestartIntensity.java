@@ -17,8 +17,8 @@ public record RestartIntensity(int maxRestarts, Duration within) {
     public static final int MOST = 1_000;
 
     /**
-     * Ten restarts in ten minutes. If the application sets no limit, these values quarantine only a child whose state
-     * cannot be read. After other failures the restarts go on, and an entity sleeps and waits for its next message.
+     * Ten restarts in ten minutes. If the application sets no limit, these values quarantine no child. The
+     * restarts of a worker go on, and an entity sleeps and waits for its next message.
      *
      * <p>A limit that the application sets always quarantines, also if it has these values. With the default {@link
      * RestartBackOff}, a child that always fails at once then restarts for more than eight minutes. A child whose start takes

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>During a rolling update, nodes may have different versions of the class. A node that cannot read the state
  * {@linkplain SupervisorListener#childStateUnreadable notifies} the listeners, and the start fails with a {@link
- * ChildStateUnreadableException}. The state is kept. The child starts on a node that can read it, or is quarantined.
+ * ChildStateUnreadableException}. The state is kept. The child starts on a node that can read it. While there is none, its calls fail at once.
  * It never returns to an older state. To go back, raise the {@linkplain #stateVersion version} again and convert the state.
  *
  * <p>A state that a changed class cannot read exactly is refused.  See {@link FormerName}, {@link

@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.internal.calls;
 
 import io.github.distributedsupervisor.exception.AnswerNotKeptException;
+import io.github.distributedsupervisor.exception.ChildUnavailableException;
 import io.github.distributedsupervisor.exception.MailboxFullException;
 import io.github.distributedsupervisor.exception.OnceUnsupportedException;
 import io.github.distributedsupervisor.exception.OutcomeUnknownException;
@@ -9,14 +10,16 @@ import io.github.distributedsupervisor.exception.RetryLaterException;
 import io.github.distributedsupervisor.exception.SupervisorException;
 import org.jspecify.annotations.Nullable;
 
-/** Why a call that takes effect once gets no answer. Sent by name, in the place of the class of an exception. */
+/** Why a call gets no answer, usually one that takes effect once. Sent by name, in the place of the class of an exception. */
 public enum Rejection {
     UNSUPPORTED,
     FULL,
     KEY_MISSING,
     KEY_REUSED,
     INTERRUPTED,
-    NOT_KEPT;
+    NOT_KEPT,
+    /** No node can read the state of the child. This applies to all calls. */
+    UNREADABLE;
 
     /** No class has such a name. */
     public String type() {
@@ -25,7 +28,7 @@ public enum Rejection {
 
     /** Whether the child has refused a call without looking whether it was executed before. */
     public static boolean ignoresReceipts(ExceptionReader.Failure failed) {
-        return failed.type().equals(UNSUPPORTED.type());
+        return failed.type().equals(UNSUPPORTED.type()) || failed.type().equals(UNREADABLE.type());
     }
 
     /** Whether the child itself has asked for a later repetition. */
@@ -50,6 +53,7 @@ public enum Rejection {
             case KEY_MISSING, KEY_REUSED -> new RequestKeyException(message, this == KEY_REUSED);
             case INTERRUPTED -> new OutcomeUnknownException(message, null);
             case NOT_KEPT -> new AnswerNotKeptException(message);
+            case UNREADABLE -> new ChildUnavailableException(message);
         };
     }
 }

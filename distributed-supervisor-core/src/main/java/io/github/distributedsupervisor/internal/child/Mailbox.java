@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.child;
 
+import io.github.distributedsupervisor.internal.calls.Rejection;
 import io.github.distributedsupervisor.internal.protocol.Envelope;
 import io.github.distributedsupervisor.internal.protocol.Reply;
 import io.github.distributedsupervisor.internal.support.SharedSpace;
@@ -144,6 +145,13 @@ public final class Mailbox {
     /** Takes all calls that wait, except those that a receipt may answer. The result gives them the same reply. */
     public Consumer<Reply> takeCalls(boolean hasReceipts) {
         return take(each -> each.hasCaller() && !(hasReceipts && each.envelope().kind() == Envelope.Kind.INVOKE_ONCE));
+    }
+
+    /** Fails all calls that wait or arrive until the next process starts, because the state cannot be read. */
+    public void failCalls(String why) {
+        Reply reply = Reply.Failed.of(Rejection.UNREADABLE, why);
+        consumer = () -> takeCalls(false).accept(reply);
+        consumer.run();
     }
 
     /**

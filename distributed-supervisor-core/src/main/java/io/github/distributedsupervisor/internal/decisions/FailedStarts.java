@@ -68,6 +68,11 @@ public final class FailedStarts {
         return null;
     }
 
+    /** Whether {@link #nextNode} has led a child to each of the nodes. It may visit the first one twice. */
+    public static boolean endsRound(int failures, int nodes) {
+        return nodes <= 1 || failures % (nodes + 1) == 0;
+    }
+
     /**
      * Whether a child has failed to start since the nodes last changed, and has then found a node that works. A move for
      * balance would fail again.

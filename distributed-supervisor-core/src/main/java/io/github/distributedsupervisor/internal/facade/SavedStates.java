@@ -9,6 +9,7 @@ import io.github.distributedsupervisor.exception.ChildNotFoundException;
 import io.github.distributedsupervisor.exception.StateNotReplacedException;
 import io.github.distributedsupervisor.exception.StateNotReplacedException.Reason;
 import io.github.distributedsupervisor.internal.child.InstanceMaker;
+import io.github.distributedsupervisor.internal.decisions.FailedStarts;
 import io.github.distributedsupervisor.internal.history.FlightRecorder;
 import io.github.distributedsupervisor.internal.host.ChildDescriptions;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
@@ -79,7 +80,9 @@ record SavedStates(DefaultSupervisor.Parts parts, ChildDescriptions descriptions
         if (record == null || !record.live()) {
             throw new ChildNotFoundException("there is no child '" + name + "' whose state could be replaced");
         }
-        if (record.phase() != Phase.QUARANTINED) {
+        boolean restsUnread = record.phase() == Phase.PASSIVE
+                && FailedStarts.isUnreadable(record.history().lastFailure());
+        if (record.phase() != Phase.QUARANTINED && !restsUnread) {
             String why = "it is " + descriptions.describe(record).status() + ", and not in quarantine";
             throw refusal(name, Reason.NOT_QUARANTINED, why, null);
         }

@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.internal.host;
 
 import io.github.distributedsupervisor.ChildFailure;
+import io.github.distributedsupervisor.NodePin;
 import io.github.distributedsupervisor.RestartIntensity;
 import io.github.distributedsupervisor.StartReason;
 import io.github.distributedsupervisor.StopReason;
@@ -312,10 +313,16 @@ final class ChildLife {
                 new CrashRestarts.Life(child.is(Stage.STARTING), child.ends(now), now - child.firstStartMillis),
                 child.process().instanceEnd(),
                 failure,
-                child.rollbacks);
+                child.rollbacks,
+                FailedStarts.isUnreadable(failure) ? nodesFor(child.record()) : 1);
         child.rollbacks = decision.rollbacks();
         switch (decision.next()) {
             case RESTART, MOVE -> backOff(child, decision);
+            case FAIL_CALLS_THEN_MOVE, FAIL_CALLS_THEN_SLEEP -> {
+                String why = Objects.requireNonNull(failure).message();
+                child.mailbox.failCalls("can start on no node: " + why);
+                backOff(child, decision);
+            }
             case SLEEP ->
                 write(
                         child,
@@ -323,6 +330,13 @@ final class ChildLife {
                         () -> forget(child, null));
             case QUARANTINE -> quarantine(child, decision.history());
         }
+    }
+
+    private int nodesFor(ChildRecord record) {
+        NodePin pin = record.spec().pin();
+        return pin != null && pin.required()
+                ? 1
+                : parts.node().countNodesFor(record.spec().type());
     }
 
     private void backOff(HostedChild child, CrashRestarts.Decision decision) {
@@ -346,7 +360,11 @@ final class ChildLife {
         if (!child.is(Stage.BACKING_OFF)) {
             return;
         }
-        String other = next == CrashRestarts.Next.MOVE ? parts.node().nextNodeFor(child.record()) : null;
+        if (next == CrashRestarts.Next.FAIL_CALLS_THEN_SLEEP) {
+            leave(child, departures.rest(), NO_REPLY);
+            return;
+        }
+        String other = next == CrashRestarts.Next.RESTART ? null : parts.node().nextNodeFor(child.record());
         if (other == null) {
             child.startsAgain();
             startProcess(child);

@@ -18,8 +18,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides when a child restarts that has crashed or stopped by itself. The delay grows with each crash. A child that
- * exceeds a limit that the application has set goes into quarantine. Without such a limit, it does so only for a state that
- * cannot be read, because other causes, such as a provider that is down, end without an operator.
+ * exceeds a limit that the application has set goes into quarantine. Without such a limit it does not, because
+ * causes such as a provider that is down or a rolled-back deployment end without an operator.
+ *
+ * <p>A child whose state cannot be read tries all nodes without a delay, while its calls wait. If that round fails, a pause
+ * follows, in which its calls fail at once.
  *
  * @param chosenBackOff null if the application has set none
  */
@@ -34,12 +37,19 @@ record CrashRestarts(@Nullable RestartBackOff chosenBackOff, Time time) {
     /** Limits the default back-off. A call waits longer in the database set-up, so it succeeds once its entity can start. */
     private static final long LONGEST_ENTITY_DELAY_MILLIS = 10_000;
 
+    /** Limits the load of children that no node can read, and lets their waiting calls arrive. */
+    private static final long SHORTEST_UNREADABLE_MILLIS = 5_000;
+
     enum Next {
         RESTART,
         /** Restarts on another node if there is one, because the version or the settings of this node may be the cause. */
         MOVE,
         /** For an entity. Its next message or reminder tries again, so it takes no memory while nobody needs it. */
         SLEEP,
+        /** No node has read its state, so its calls fail during the delay. Then like {@link #MOVE}. */
+        FAIL_CALLS_THEN_MOVE,
+        /** The same, and then like {@link #SLEEP}. */
+        FAIL_CALLS_THEN_SLEEP,
         QUARANTINE
     }
 
@@ -82,18 +92,24 @@ record CrashRestarts(@Nullable RestartBackOff chosenBackOff, Time time) {
                         || !record.spec().runs().isEmpty());
     }
 
-    /** @param failure null after a normal stop */
+    /**
+     * Decides for an instance that has ended.
+     *
+     * @param failure null after a normal stop
+     * @param nodes on how many nodes it may start
+     */
     Decision decide(
             ChildRecord record,
             boolean isEntity,
             Life life,
             InstanceEnd end,
             @Nullable ChildFailure failure,
-            Rollbacks earlier) {
+            Rollbacks earlier,
+            int nodes) {
         long ranMillis = life.ranMillis();
         long allMillis = earlier.ranMillis() + ranMillis;
         if (failure == null || end.counts()) {
-            return counted(record, isEntity, life, failure, allMillis);
+            return counted(record, isEntity, life, failure, allMillis, nodes);
         }
         int setbacks = 0;
         long pause =
@@ -109,29 +125,44 @@ record CrashRestarts(@Nullable RestartBackOff chosenBackOff, Time time) {
     }
 
     private Decision counted(
-            ChildRecord record, boolean isEntity, Life life, @Nullable ChildFailure failure, long ranMillis) {
+            ChildRecord record,
+            boolean isEntity,
+            Life life,
+            @Nullable ChildFailure failure,
+            long ranMillis,
+            int nodes) {
         RestartIntensity intensity = record.spec().intensity();
         RestartBackOff backOff = chosenBackOff != null ? chosenBackOff : RestartBackOff.DEFAULT;
-        int failures = RestartDelay.failuresAfter(backOff, record.history().failures(), ranMillis);
+        boolean unreadable = FailedStarts.isUnreadable(failure);
+        int failures = unreadable && !FailedStarts.isUnreadable(record.history().lastFailure())
+                ? 1 // its first round begins
+                : RestartDelay.failuresAfter(backOff, record.history().failures(), ranMillis);
         ChildFailure ofStart = life.inStart() && failure != null ? FailedStarts.marked(failure) : null;
         RestartHistory history = record.history()
                 .restarted(failures, ofStart != null ? ofStart : failure, intensity, time.epochMillis());
         long delay = RestartDelay.millis(backOff, record.name(), failures);
-        boolean unreadable = FailedStarts.isUnreadable(failure);
-        boolean endless = !record.spec().hasOwnIntensity() && !unreadable;
+        boolean endless = !record.spec().hasOwnIntensity();
         if (endangersNodes(failure, history) || (history.exceeds(intensity) && !endless)) {
             return new Decision(history, Next.QUARANTINE, 0, Rollbacks.NONE);
         }
-        if (endless && isEntity) { // a worker may work by itself, and so must not wait for a message
-            if (history.exceeds(intensity) && record.spec().passivateMillis() > 0) {
-                return new Decision(history, Next.SLEEP, 0, Rollbacks.NONE);
-            }
-            delay = chosenBackOff == null ? Math.min(delay, LONGEST_ENTITY_DELAY_MILLIS) : delay;
+        // a worker may work by itself, and so must not wait for a message
+        boolean maySleep = endless && isEntity && record.spec().passivateMillis() > 0;
+        if (endless && isEntity && chosenBackOff == null) {
+            delay = Math.min(delay, LONGEST_ENTITY_DELAY_MILLIS);
+        }
+        if (unreadable) {
+            Next afterRound = maySleep ? Next.FAIL_CALLS_THEN_SLEEP : Next.FAIL_CALLS_THEN_MOVE;
+            return FailedStarts.endsRound(failures, nodes)
+                    ? new Decision(history, afterRound, Math.max(delay, SHORTEST_UNREADABLE_MILLIS), Rollbacks.NONE)
+                    : new Decision(history, Next.MOVE, 0, Rollbacks.NONE);
+        }
+        if (maySleep && history.exceeds(intensity)) {
+            return new Decision(history, Next.SLEEP, 0, Rollbacks.NONE);
         }
         return new Decision(
                 // a failed start says nothing about what the child does to a node where it starts
                 life.inStart() ? history : history.hostedFor(life.hostedMillis()),
-                unreadable || ofStart != null ? Next.MOVE : Next.RESTART,
+                ofStart != null ? Next.MOVE : Next.RESTART,
                 delay,
                 Rollbacks.NONE);
     }

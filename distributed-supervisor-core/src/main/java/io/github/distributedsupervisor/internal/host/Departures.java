@@ -54,6 +54,12 @@ final class Departures {
                 }));
     }
 
+    /** For an entity that cannot start, and is backing off. */
+    Departure rest() {
+        return new Departure(
+                Kind.SLEEP, null, null, state -> record -> record.resting(record.history(), time.epochMillis()));
+    }
+
     /** See {@link ChildStops#release}. */
     Departure handOff(HostedChild child, @Nullable String target, boolean insist) {
         Stop stop = new Stop(

@@ -45,6 +45,11 @@ public record HostParts(
         @Nullable
         String nextNodeFor(ChildRecord record);
 
+        /** How many nodes can run a type. */
+        default int countNodesFor(String type) {
+            return 1;
+        }
+
         /** An instance that was replaced has left. Its record may still name this node. */
         void replacedHasLeft(String name);
 

@@ -111,6 +111,11 @@ public class BackLinks implements RowNode, HostParts.Node, NodeDirectory.Load, M
     }
 
     @Override
+    public int countNodesFor(String type) {
+        return context().directory().view().nodesFor(type).size();
+    }
+
+    @Override
     public @Nullable String nextNodeFor(ChildRecord record) {
         return FailedStarts.nextNode(
                 record,

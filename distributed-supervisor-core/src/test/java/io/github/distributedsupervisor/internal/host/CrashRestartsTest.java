@@ -8,6 +8,7 @@ import io.github.distributedsupervisor.Restart;
 import io.github.distributedsupervisor.RestartBackOff;
 import io.github.distributedsupervisor.RestartIntensity;
 import io.github.distributedsupervisor.Shutdown;
+import io.github.distributedsupervisor.exception.ChildStateUnreadableException;
 import io.github.distributedsupervisor.internal.child.InstanceEnd;
 import io.github.distributedsupervisor.internal.host.CrashRestarts.Life;
 import io.github.distributedsupervisor.internal.host.CrashRestarts.Rollbacks;
@@ -57,6 +58,29 @@ class CrashRestartsTest {
         assertThat(delayOfEighthRestart(RestartBackOff.DEFAULT)).isEqualTo(64_000);
     }
 
+    @Test
+    void anUnreadableStateFailsCallsAfterEachRoundOfTheNodesAndIsNeverQuarantined() {
+        ChildFailure unreadable =
+                new ChildFailure(Instant.EPOCH, 1, ChildStateUnreadableException.class.getName(), "new field", "");
+        RestartHistory history = RestartHistory.NONE.restarted(3, FAILURE, RestartIntensity.DEFAULT, 1);
+        for (int attempt = 1; attempt <= 40; attempt++) {
+            CrashRestarts.Decision decision = new CrashRestarts(null, Time.SYSTEM)
+                    .decide(
+                            SUSPECT.restarting(history, 5),
+                            false,
+                            new Life(true, 0, 1),
+                            InstanceEnd.CRASH,
+                            unreadable,
+                            Rollbacks.NONE,
+                            3);
+            boolean allTried = attempt % 4 == 0;
+            assertThat(decision.next())
+                    .isEqualTo(allTried ? CrashRestarts.Next.FAIL_CALLS_THEN_MOVE : CrashRestarts.Next.MOVE);
+            assertThat(decision.delayMillis() > 0).isEqualTo(allTried);
+            history = decision.history();
+        }
+    }
+
     private static long delayOfEighthRestart(RestartBackOff chosen) {
         RestartHistory history = RestartHistory.NONE.restarted(7, FAILURE, RestartIntensity.DEFAULT, 1);
         return new CrashRestarts(chosen, Time.SYSTEM)
@@ -66,13 +90,14 @@ class CrashRestartsTest {
                         new Life(false, 1, 1),
                         InstanceEnd.CRASH,
                         FAILURE,
-                        Rollbacks.NONE)
+                        Rollbacks.NONE,
+                        1)
                 .delayMillis();
     }
 
     private static PoisonSuspicion after(Life life, InstanceEnd end) {
         return new CrashRestarts(RestartBackOff.DEFAULT, Time.SYSTEM)
-                .decide(SUSPECT, false, life, end, FAILURE, Rollbacks.NONE)
+                .decide(SUSPECT, false, life, end, FAILURE, Rollbacks.NONE, 1)
                 .history()
                 .suspicion();
     }
