@@ -196,13 +196,14 @@ public interface SupervisorOperations {
      * called; a run that has begun is finished. The pause is kept when the child restarts or moves and, with a
      * database, when all nodes stop.
      *
-     * <p>A new job plans its schedules in the background, so a call from an {@code ApplicationRunner} can come too early.
-     * This method then returns false, and logs a warning if this node declares the job. Repeat the call for a few seconds
-     * at most, because it stays false for a job that has ended. Any job can begin a run before a runner pauses it.
+     * <p>A job can be paused before it has planned its first run, for example from an {@code ApplicationRunner}. If this
+     * node declares the child, the method waits up to ten seconds for its start. A run that is due at once can begin
+     * before a runner pauses it.
      *
      * @param name the name of the child
      * @return false when there is no such child, or it has no schedules and reminders
-     * @throws ChildUnavailableException when this was not done in time; it may still happen
+     * @throws ChildUnavailableException when this was not done in time, in which case it may still happen; or when a
+     *     declared child has not started or has ended
      */
     boolean pauseSchedules(String name);
 

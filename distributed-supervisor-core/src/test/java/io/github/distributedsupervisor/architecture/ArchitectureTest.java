@@ -206,7 +206,7 @@ class ArchitectureTest {
 
         assertThat(List.of(waits.size(), queues.size()))
                 .as("waits and queues; state the bound of a new one in WaitsAndQueues, then count it here")
-                .containsExactly(25, 44);
+                .containsExactly(26, 44);
     }
 
     private static DescribedPredicate<JavaCall<?>> makesQueue() {

@@ -9,6 +9,7 @@ import io.github.distributedsupervisor.internal.decisions.ClusterView;
 import io.github.distributedsupervisor.internal.decisions.RunPlanner;
 import io.github.distributedsupervisor.internal.decisions.SpecChanges;
 import io.github.distributedsupervisor.internal.host.ChildHost;
+import io.github.distributedsupervisor.internal.host.ChildTypes;
 import io.github.distributedsupervisor.internal.host.HostedChild;
 import io.github.distributedsupervisor.internal.protocol.NodeReply;
 import io.github.distributedsupervisor.internal.protocol.NodeRequest.ChildRequest;
@@ -31,6 +32,7 @@ public record OperatorRequests(
         NodeContext context,
         NodeDirectory directory,
         ChildHost host,
+        ChildTypes types,
         CoordinatedRecords records,
         Coordinator coordinator) {
 
@@ -147,11 +149,13 @@ public record OperatorRequests(
     }
 
     /** The spec after RUN_NOW, PAUSE or RESUME; null when it has no such schedule or reminder. */
-    private static @Nullable StoredSpec planned(ChildRequest.Forwarded request, StoredSpec spec) {
+    private @Nullable StoredSpec planned(ChildRequest.Forwarded request, StoredSpec spec) {
         if (request instanceof ChildRequest.RunNow run) {
             return RunPlanner.runNow(spec, run.schedule(), run.epochMillis());
         }
-        return spec.runs().isEmpty() && !spec.paused() ? null : spec.paused(request instanceof ChildRequest.Pause);
+        // a new job plans its runs after its start, and an earlier pause must hold for them
+        boolean hasRuns = !spec.runs().isEmpty() || types.plansRuns(spec.type());
+        return hasRuns || spec.paused() ? spec.paused(request instanceof ChildRequest.Pause) : null;
     }
 
     private void restart(ChildRequest.Restart request, HostedChild child, Consumer<NodeReply> replyTo) {

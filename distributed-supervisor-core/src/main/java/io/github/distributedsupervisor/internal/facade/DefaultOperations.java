@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.facade;
 
+import io.github.distributedsupervisor.exception.ChildUnavailableException;
 import io.github.distributedsupervisor.ChildInfo;
 import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.RestartIntensity;
@@ -22,7 +23,6 @@ import io.github.distributedsupervisor.internal.protocol.NodeRequest.Query;
 import io.github.distributedsupervisor.internal.protocol.NodeRequest.Query.Listing;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
-import io.github.distributedsupervisor.internal.support.LimitedWarnings;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.support.Time;
@@ -75,6 +75,8 @@ final class DefaultOperations implements SupervisorOperations {
 
     private static final long ANSWER_MILLIS = 2_000;
     private static final long LATE_MILLIS = 500;
+    private static final long DECLARED_MILLIS = 10_000;
+    private static final long STEP_MILLIS = 50;
     /** Records contain states, which can be large. */
     private static final int READ_AT_ONCE = 20;
 
@@ -84,7 +86,6 @@ final class DefaultOperations implements SupervisorOperations {
     private final CoordinatorClient coordinators;
     private final Settings settings;
     private final Predicate<String> terminate;
-    private final LimitedWarnings warnings;
     final ChildUpdater updater;
 
     /** @param terminate ends the child with this name, and tells whether there was one */
@@ -96,7 +97,6 @@ final class DefaultOperations implements SupervisorOperations {
                 parts.directory(), new PartitionInternals(parts.context().hazelcast()));
         this.coordinators = parts.coordinators();
         this.settings = parts.context().settings();
-        this.warnings = new LimitedWarnings(LOG, parts.context().time(), 10, Duration.ofMinutes(1));
         this.updater = new ChildUpdater(parts, this, coordinators, settings);
     }
 
@@ -353,14 +353,38 @@ final class DefaultOperations implements SupervisorOperations {
 
     @Override
     public boolean pauseSchedules(String name) {
-        boolean done = done(new ChildRequest.Pause(ChildSpec.checkName(name)));
-        if (!done && parts.types().declares(name)) {
-            warnings.warn("node '" + parts.directory().localNode().name() + "' has not paused '" + name
-                    + "', because that child is not running or has no schedules. A new job plans its schedules in the"
-                    + " background, so repeat the call for a few seconds; the job may run meanwhile. To keep a"
-                    + " job off from the start, use @Scheduled(cron = \"-\")");
+        ChildRequest.Pause pause = new ChildRequest.Pause(ChildSpec.checkName(name));
+        long deadline = parts.context().time().millis() + DECLARED_MILLIS;
+        while (true) {
+            boolean mayCome = mayGetSchedules(name);
+            boolean done = done(pause);
+            if (done || !mayCome) {
+                return done;
+            }
+            if (parts.context().time().millis() > deadline || !sleep(STEP_MILLIS)) {
+                throw new ChildUnavailableException("child '" + name + "' is not paused, because it has not started"
+                        + " yet or has ended. Repeat the call when it runs. To keep a job off from the start, use"
+                        + " @Scheduled(cron = \"-\")");
+            }
         }
-        return done;
+    }
+
+    /** Declared children start in the background, and a node of 0.6.0 pauses only a job that has planned its runs. */
+    private boolean mayGetSchedules(String name) {
+        return parts.types().declares(name)
+                && record(name)
+                        .map(record -> parts.types().plansRuns(record.spec().type()))
+                        .orElse(true);
+    }
+
+    private static boolean sleep(long millis) {
+        try {
+            Thread.sleep(millis);
+            return true;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
     }
 
     @Override

@@ -143,6 +143,11 @@ public final class ChildTypes {
         return kinds.getOrDefault(type, TypeKind.ORDINARY);
     }
 
+    /** See {@link TypeKind.Factory#plansRuns}. */
+    public boolean plansRuns(String type) {
+        return factories.get(type) instanceof TypeKind.Factory factory && factory.plansRuns();
+    }
+
     /** See {@link ChildFactory#isUrgent}. */
     public boolean isUrgent(String type) {
         return urgent.contains(type);

@@ -14,6 +14,11 @@ public enum TypeKind {
     /** A factory of the library that says what it creates. */
     public interface Factory extends ChildFactory {
         TypeKind kind();
+
+        /** Whether each child plans its runs after it has started, as that of a scheduled method does. */
+        default boolean plansRuns() {
+            return false;
+        }
     }
 
     /** Returns the kind of a type. The urgent factory of an application has the rules of a job. */

@@ -323,7 +323,7 @@ final class OncePerClusterBeans implements OncePerClusterChildren {
     @Override
     public void registerWith(DistributedSupervisorBuilder builder) {
         byName.forEach((name, found) ->
-                builder.childType(TYPE + name, new UrgentChildren(found.factory(), fastFailover.contains(name))));
+                builder.childType(TYPE + name, new UrgentChildren(found.factory(), fastFailover.contains(name), found.scheduled())));
     }
 
     @Override

@@ -226,13 +226,18 @@ class JobFeaturesTest {
     }
 
     @Test
-    void aPauseBeforeANewJobHasItsSchedulesIsReported(CapturedOutput log) {
-        DistributedSupervisor supervisor =
-                applications.start(PausedTooEarly.class).getBean(DistributedSupervisor.class);
+    void aPauseBeforeANewJobHasItsSchedulesHoldsForThem() {
+        SupervisorOperations operations = applications
+                .start(PausedTooEarly.class)
+                .getBean(DistributedSupervisor.class)
+                .operations();
 
-        awaitFirst("misspelt: false", "paused: false");
-        assertThat(log).containsOnlyOnce("has not paused 'failing'").doesNotContain("has not paused 'misspelt'");
-        await().until(() -> supervisor.operations().pauseSchedules("failing"));
+        await().until(() -> operations.child("failing").orElseThrow().schedules(), planned -> !planned.isEmpty());
+        assertThat(operations.child("failing").orElseThrow().paused()).isTrue();
+        assertThat(SEEN).containsExactly("misspelt: false", "paused: true");
+
+        operations.resumeSchedules("failing");
+        await().until(() -> SEEN.size() > 2);
     }
 
     static class Switched {
