@@ -50,8 +50,6 @@ spec:
               value: -XX:MaxRAMPercentage=60 -XX:+ExitOnOutOfMemoryError
             - name: SPRING_PROFILES_ACTIVE # lets the sample use PostgreSQL
               value: database
-            - name: MANAGEMENT_ENDPOINT_HEALTH_GROUP_READINESS_INCLUDE
-              value: readinessState,supervisorReadiness
             - name: DISTRIBUTEDSUPERVISOR_CLUSTER_INTERFACE # the address of the pod, which need not be a private one
               valueFrom:
                 fieldRef:

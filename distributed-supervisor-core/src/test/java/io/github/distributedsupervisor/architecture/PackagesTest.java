@@ -55,6 +55,7 @@ class PackagesTest {
         OUTBOX(SUPPORT, TRANSACTIONS, RECORDS, DECISIONS, CALLS, PROTOCOL, CHILD, CLUSTER, HOST, MESSAGING),
         FACADE(
                 SUPPORT,
+                GROUP,
                 TRANSACTIONS,
                 RECORDS,
                 DECISIONS,

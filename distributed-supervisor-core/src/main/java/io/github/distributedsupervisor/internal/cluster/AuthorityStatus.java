@@ -15,6 +15,16 @@ public interface AuthorityStatus {
     /** Throws an exception when this node knows nothing about the children, because it is a standby. */
     default void requireAccess() {}
 
+    /** Whether this node needs other nodes to confirm it, and too few do. */
+    default boolean lacksMajority() {
+        return false;
+    }
+
+    /** Whether the database lists other nodes that run, and none of them is in the cluster of this one. */
+    default boolean missesActiveNodes() {
+        return false;
+    }
+
     /** Declares that the missing nodes will not come back. Returns how many they were. */
     int acceptLosses();
 

@@ -405,6 +405,12 @@ public class GroupGuard extends Authority {
         }
     }
 
+    @Override
+    public boolean missesActiveNodes() {
+        Group known = row;
+        return !known.lists(setup.id()) && roles.seesBeats(2 * known.leaseMillis()) && !isWithActiveNode();
+    }
+
     /** A listed node drops the missing ones by itself, and needs this only while it waits for the outage tolerance. */
     @Override
     public int acceptLosses() {

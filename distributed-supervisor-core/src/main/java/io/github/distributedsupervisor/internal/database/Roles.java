@@ -69,6 +69,12 @@ final class Roles {
         }
     }
 
+    /** Whether this node reads the list as a standby, and has not seen it stand still for this time. */
+    boolean seesBeats(long withinMillis) {
+        Watched watch = watched;
+        return watch != null && time.millis() - watch.stillSinceMillis() < withinMillis;
+    }
+
     /** @param failure null when the last statement has succeeded */
     void databaseAnswered(@Nullable Throwable failure) {
         String problem = failure == null ? null : LogText.explain(FailureText.unwrapped(failure));

@@ -1,10 +1,10 @@
 package io.github.distributedsupervisor.internal.facade;
 
-import io.github.distributedsupervisor.exception.ChildUnavailableException;
 import io.github.distributedsupervisor.ChildInfo;
 import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.RestartIntensity;
 import io.github.distributedsupervisor.SupervisorNode;
+import io.github.distributedsupervisor.exception.ChildUnavailableException;
 import io.github.distributedsupervisor.exception.NodeUnavailableException;
 import io.github.distributedsupervisor.exception.SupervisorException;
 import io.github.distributedsupervisor.internal.cluster.NodeNames;
@@ -12,6 +12,7 @@ import io.github.distributedsupervisor.internal.coordinator.ChildQueries;
 import io.github.distributedsupervisor.internal.coordinator.ProcessLoad;
 import io.github.distributedsupervisor.internal.declarations.DeclarationReplies;
 import io.github.distributedsupervisor.internal.declarations.DeclarationWatch;
+import io.github.distributedsupervisor.internal.group.NodeCondition;
 import io.github.distributedsupervisor.internal.history.FlightRecorder;
 import io.github.distributedsupervisor.internal.host.ChildDescriptions;
 import io.github.distributedsupervisor.internal.outbox.DefaultMessages;
@@ -69,7 +70,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /** Answers operators: sends requests to the nodes and combines their replies. Runs on the thread of the caller. */
-final class DefaultOperations implements SupervisorOperations {
+final class DefaultOperations implements SupervisorOperations, NodeCondition.Source {
 
     private static final Logger LOG = LogText.logger(DefaultOperations.class);
 
@@ -104,6 +105,11 @@ final class DefaultOperations implements SupervisorOperations {
     public NodeReport local() {
         return parts.queries()
                 .report(parts.node().isDrained(), parts.context().upkeep().storeReport());
+    }
+
+    @Override
+    public NodeCondition condition() {
+        return NodeConditions.of(parts);
     }
 
     @Override

@@ -15,4 +15,7 @@ public interface ClientMember {
 
     /** Always the same member, once its cluster has a node. Blocks while it joins, and fails with the cause if it cannot. */
     HazelcastInstance joined();
+
+    /** Whether the member has started and has ended for good. Does not block. */
+    boolean hasEnded();
 }

@@ -260,6 +260,11 @@ public class QuorumGuard extends Authority {
     }
 
     @Override
+    public boolean lacksMajority() {
+        return !holds();
+    }
+
+    @Override
     public NodeReport.Lease report() {
         return new NodeReport.Lease(
                 holds(), needed(), Math.max(census.listed(), electorate().size()));

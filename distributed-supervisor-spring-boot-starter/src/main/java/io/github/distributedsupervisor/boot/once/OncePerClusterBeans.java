@@ -322,8 +322,8 @@ final class OncePerClusterBeans implements OncePerClusterChildren {
 
     @Override
     public void registerWith(DistributedSupervisorBuilder builder) {
-        byName.forEach((name, found) ->
-                builder.childType(TYPE + name, new UrgentChildren(found.factory(), fastFailover.contains(name), found.scheduled())));
+        byName.forEach((name, found) -> builder.childType(
+                TYPE + name, new UrgentChildren(found.factory(), fastFailover.contains(name), found.scheduled())));
     }
 
     @Override

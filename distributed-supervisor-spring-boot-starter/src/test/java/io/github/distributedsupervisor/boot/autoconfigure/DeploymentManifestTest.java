@@ -19,7 +19,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.boot.context.properties.bind.BindHandler;
-import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
 import org.yaml.snakeyaml.Yaml;
 
@@ -63,16 +62,5 @@ class DeploymentManifestTest {
         assertThat(cluster.lockDirectory()).isEqualTo(at(container, "volumeMounts", 0, "mountPath"));
         assertThat(at(container, "volumeMounts", 0, "name")).isEqualTo(at(pod, "volumes", 0, "name"));
         assertThat(at(pod, "volumes", 0, "emptyDir")).isNotNull();
-    }
-
-    @Test
-    void readinessProbeAsksTheSupervisor() {
-        Environment environment = KubernetesManifestTest.environmentOf(
-                at(objects.get("Deployment"), "spec", "template", "spec", "containers", 0));
-
-        assertThat(Binder.get(environment)
-                        .bind("management.endpoint.health.group.readiness.include", String[].class)
-                        .get())
-                .containsExactly("readinessState", "supervisorReadiness");
     }
 }

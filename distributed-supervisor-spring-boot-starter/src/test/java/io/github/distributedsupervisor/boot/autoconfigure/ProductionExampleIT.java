@@ -121,8 +121,7 @@ class ProductionExampleIT {
                         "--server.address=127.0.0.1",
                         "--server.port=" + port,
                         "--distributed-supervisor.cluster.interface=127.0.0.1",
-                        "--distributed-supervisor.cluster.port=" + Shell.freePort(),
-                        "--management.endpoint.health.group.readiness.include=readinessState,supervisorReadiness")
+                        "--distributed-supervisor.cluster.port=" + Shell.freePort())
                 .directory(folder.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(Path.of("target", "production-example-" + processes.size() + ".log")

@@ -5,6 +5,6 @@ import java.util.List;
 /** Knows the other processes that this one could join: they have its database, Hazelcast version and use of TLS. */
 public interface CompatibleMembers {
 
-    /** The host and port of those that have shown in the last seconds that they run. Empty when that is not known. */
+    /** The ids of those that have shown in the last seconds that they run. Empty when that is not known. */
     List<String> running();
 }

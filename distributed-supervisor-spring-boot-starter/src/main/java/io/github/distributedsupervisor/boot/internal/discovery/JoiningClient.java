@@ -102,6 +102,12 @@ public final class JoiningClient implements ClientMember {
         }
     }
 
+    @Override
+    public boolean hasEnded() {
+        HazelcastInstance current = member;
+        return current != null && !current.getLifecycleService().isRunning();
+    }
+
     private HazelcastInstance join() {
         if (member == null) {
             requireNodes();

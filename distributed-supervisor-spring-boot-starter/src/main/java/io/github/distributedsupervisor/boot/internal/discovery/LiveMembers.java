@@ -84,6 +84,14 @@ final class LiveMembers {
         return live(RENEWED_WITHIN);
     }
 
+    /** The ids of the processes that are on time. Several can have the same address, each on its own machine. */
+    List<String> runningIds() {
+        return seen.values().stream()
+                .filter(each -> each.status() == Status.LIVE && isYounger(each.row(), RENEWED_WITHIN))
+                .map(each -> each.row().process())
+                .toList();
+    }
+
     private List<String> live(Duration age) {
         return seen.values().stream()
                 .filter(each -> each.status() == Status.LIVE && isYounger(each.row(), age))

@@ -179,7 +179,7 @@ final class Presence implements DiscoveryService {
                             .map(each -> each.replaceAll("\\p{Cntrl}", "?"))
                             .toList());
         }
-        running = members.running();
+        running = members.runningIds();
         others = nodesAt(members.joinable());
         withClients = searched(members.mergeable(), clients.mergeable());
         if (compared.containsAll(running) || missing.check()) {

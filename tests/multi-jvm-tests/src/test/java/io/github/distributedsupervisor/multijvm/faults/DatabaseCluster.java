@@ -136,7 +136,6 @@ final class DatabaseCluster implements AutoCloseable {
         List<String> all = new ArrayList<>(List.of(
                 "-Dspring.application.name=shop",
                 "-Dspring.main.web-application-type=none",
-                "-Dmanagement.health.supervisor-readiness.enabled=true",
                 "-Dspring.datasource.url=" + database.url(),
                 "-Ddistributed-supervisor.node-name=node-" + index));
         settings.forEach(setting -> all.add("-Ddistributed-supervisor." + setting));
@@ -179,7 +178,7 @@ final class DatabaseCluster implements AutoCloseable {
     }
 
     boolean isReady(int index) throws InterruptedException {
-        return node(index).ask("readiness").containsKey("UP");
+        return node(index).ask("readiness").containsKey("ACCEPTING_TRAFFIC");
     }
 
     boolean is(int index, Kind kind) throws InterruptedException {

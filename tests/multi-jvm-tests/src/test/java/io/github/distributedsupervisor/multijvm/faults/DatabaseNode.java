@@ -9,8 +9,8 @@ import java.io.IOException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.availability.ApplicationAvailability;
 import org.springframework.boot.builder.SpringApplicationBuilder;
-import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
@@ -75,9 +75,8 @@ class DatabaseNode {
     }
 
     private static String readiness(ConfigurableApplicationContext context) {
-        return context.getBean("supervisorReadinessHealthIndicator", HealthIndicator.class)
-                        .health()
-                        .getStatus() + "=1";
+        ApplicationAvailability availability = context.getBean(ApplicationAvailability.class);
+        return availability.getReadinessState() + "=1 " + availability.getLivenessState() + "=1";
     }
 
     private record Leaving(DatabaseCommands commands) implements ApplicationListener<ContextClosedEvent> {

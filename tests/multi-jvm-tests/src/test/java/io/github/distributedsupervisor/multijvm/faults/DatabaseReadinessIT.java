@@ -15,11 +15,11 @@ class DatabaseReadinessIT {
             cluster.start(0);
             cluster.start(1);
             assertThat(cluster.isReady(0)).isTrue();
-            assertThat(cluster.node(1).ask("readiness")).containsKey("OUT_OF_SERVICE");
+            assertThat(cluster.node(1).ask("readiness")).containsOnlyKeys("REFUSING_TRAFFIC", "CORRECT");
 
             cluster.network.split(2);
             cluster.awaitActive(0, 1);
-            assertThat(cluster.isReady(1)).isTrue();
+            assertThat(cluster.node(1).ask("readiness")).containsOnlyKeys("ACCEPTING_TRAFFIC", "CORRECT");
 
             cluster.start(2);
             assertThat(cluster.isReady(2)).isFalse();

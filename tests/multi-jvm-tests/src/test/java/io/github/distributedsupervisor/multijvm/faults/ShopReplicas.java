@@ -22,8 +22,6 @@ final class ShopReplicas implements AutoCloseable {
     private static final List<String> SETTINGS = List.of(
             "--spring.application.name=shop",
             "--distributed-supervisor.cluster.interface=auto",
-            "--management.endpoint.health.probes.enabled=true",
-            "--management.endpoint.health.group.readiness.include=readinessState,supervisorReadiness",
             "--server.tomcat.threads.max=20");
 
     final NodeProcess clients;

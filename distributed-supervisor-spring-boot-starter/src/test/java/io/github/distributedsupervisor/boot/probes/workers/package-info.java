@@ -1,0 +1,4 @@
+@NullMarked
+package io.github.distributedsupervisor.boot.probes.workers;
+
+import org.jspecify.annotations.NullMarked;
