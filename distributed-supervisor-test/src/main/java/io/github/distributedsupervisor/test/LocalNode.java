@@ -18,6 +18,7 @@ import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.transactions.MessagePolicies;
 import io.github.distributedsupervisor.internal.transactions.MessageTable;
+import io.github.distributedsupervisor.internal.transactions.ThreadTransaction;
 import io.github.distributedsupervisor.internal.transactions.Transactions;
 import io.github.distributedsupervisor.test.internal.caller.CallerState;
 import io.github.distributedsupervisor.test.internal.probe.CallingThreads;
@@ -84,7 +85,7 @@ final class LocalNode implements SendingNode {
         Supplier<MessageRows> rows = () -> delivery().rows();
         // each batch has one message, because an entity is restored only between batches
         this.table = new MemoryMessages(rows, application.ofSenders(), application.policies(), null, 1);
-        this.callers = new CallerTransactions(application.caller()::writingTransaction, types::isTransactionalEntity);
+        this.callers = new CallerTransactions(ThreadTransaction.load(), types, type -> false);
     }
 
     synchronized LocalDelivery delivery() {

@@ -34,6 +34,11 @@ record LocalTarget(LocalNode node, String name, Duration timeout, boolean create
                         + node.types().known()));
     }
 
+    private void requireNoTransaction(Envelope.Kind kind, Object message) {
+        CurrentChild.requireNoTransaction(name, false);
+        node.callers.check(name, kind, null, () -> String.valueOf(((Object[]) message)[0]));
+    }
+
     private Optional<ProbedLife> receiver() {
         return node.children().receiver(name, creates);
     }
@@ -41,10 +46,9 @@ record LocalTarget(LocalNode node, String name, Duration timeout, boolean create
     @Override
     public CompletableFuture<@Nullable Object> ask(
             Envelope.Kind kind, Object message, List<Class<?>> declared, Map<String, String> headers) {
-        CurrentChild.requireNoTransaction(name, false);
+        requireNoTransaction(kind, message);
         Map<String, String> all = new HashMap<>(headers);
         all.putAll(node.contexts().capture(name));
-        node.callers.called(name);
         try {
             return node.threads.get(() -> {
                 ProbedLife life = life();
@@ -98,7 +102,7 @@ record LocalTarget(LocalNode node, String name, Duration timeout, boolean create
 
     @Override
     public boolean tell(Envelope.Kind kind, Object message) {
-        CurrentChild.requireNoTransaction(name, false);
+        requireNoTransaction(kind, message);
         Map<String, String> context = node.contexts().capture(name);
         return node.threads.get(() -> {
             Optional<ProbedLife> found = receiver().filter(ProbedLife::takesMessages);

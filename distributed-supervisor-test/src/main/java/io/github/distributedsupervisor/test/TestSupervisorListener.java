@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.test;
 
+import io.github.distributedsupervisor.test.internal.caller.CallerState;
 import java.util.function.Consumer;
 import org.springframework.test.context.TestContext;
 import org.springframework.test.context.support.AbstractTestExecutionListener;
@@ -16,6 +17,7 @@ final class TestSupervisorListener extends AbstractTestExecutionListener {
 
     @Override
     public void beforeTestMethod(TestContext test) {
+        atEnd(test, Scope.EXEMPTION, CallerState.create().exemptTest()); // also with a real node
         ifUsed(test, supervisors -> {
             Runnable back = supervisors.mark();
             supervisors.caller.testBegins();
@@ -61,6 +63,7 @@ final class TestSupervisorListener extends AbstractTestExecutionListener {
 
         @Override
         public void afterTestMethod(TestContext test) {
+            end(test, Scope.EXEMPTION);
             try {
                 end(test, Scope.METHOD);
             } finally {
@@ -79,7 +82,8 @@ final class TestSupervisorListener extends AbstractTestExecutionListener {
         CLASS,
         RUN,
         METHOD,
-        TRANSACTION;
+        TRANSACTION,
+        EXEMPTION;
 
         String attribute() {
             return Scope.class.getName() + "." + name();

@@ -9,6 +9,8 @@ import io.github.distributedsupervisor.internal.child.TurnRules.WorkKind;
 import io.github.distributedsupervisor.internal.state.ChildChange;
 import io.github.distributedsupervisor.internal.support.CurrentChild;
 import io.github.distributedsupervisor.internal.transactions.SeparateSqlException;
+import io.github.distributedsupervisor.internal.transactions.TransactionAnnotation;
+import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -52,6 +54,9 @@ final class Turns {
 
     /** The open turn that has asked for the end of the instance, if one has. */
     private @Nullable Work asker;
+
+    /** The turn whose code is running; null between turns. */
+    private @Nullable Work running;
 
     private boolean openTurnsAreLimited;
     private Waiting waiting = Waiting.NOTHING;
@@ -135,6 +140,7 @@ final class Turns {
     }
 
     private void leave() {
+        running = null;
         transactions.end();
         if (!anyOpen) {
             changes.end();
@@ -142,6 +148,7 @@ final class Turns {
     }
 
     private void run(Work work) {
+        running = work;
         changes.begin(work);
         TransactionOfTurn transaction = transactions.ofMethod(work);
         if (transaction != null) {
@@ -182,11 +189,23 @@ final class Turns {
     private @Nullable Throwable changeWhileReadOnly(Work work) {
         String mistake = "has changed the entity although it is @Transactional(readOnly = true)";
         String remedy = "Give that method a @Transactional without readOnly, or its changes of JPA entities are lost";
-        if (child.traits().entity() && transactions.isReadOnly(work) && (ending.terminates() || changes.ofState())) {
+        if (changesWhileReadOnly(work)) {
             return new SeparateSqlException("the entity '" + child.name + "' has saved nothing, because its method "
                     + Objects.requireNonNull(work.method()).getName() + " " + mistake + ". " + remedy);
         }
         return null;
+    }
+
+    private boolean changesWhileReadOnly(Work work) {
+        return child.traits().entity() && isReadOnly(work) && (ending.terminates() || changes.ofState());
+    }
+
+    private boolean isReadOnly(Work work) {
+        if (child.isTransactional()) {
+            return transactions.isReadOnly(work);
+        }
+        Method method = work.method();
+        return method != null && TransactionAnnotation.isReadOnly(child.classOf(child.get()), method);
     }
 
     private void carryOut(Work work, EndOfTurn turn) {
@@ -385,6 +404,10 @@ final class Turns {
             throw new IllegalStateException(
                     "child '" + child.name + "' must not call checkpoint() from a method that has"
                             + " @Transactional or a durable message. Its turn commits as a whole when the method ends");
+        }
+        if (running != null && changesWhileReadOnly(running)) {
+            throw new IllegalStateException("the entity '" + child.name + "' must not save a change with checkpoint()"
+                    + " in a method that is @Transactional(readOnly = true)");
         }
         return commit(changes.collect(true), true);
     }

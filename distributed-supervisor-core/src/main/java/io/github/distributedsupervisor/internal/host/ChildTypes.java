@@ -180,11 +180,6 @@ public final class ChildTypes {
         return classOf(name.substring(0, Math.max(0, name.indexOf(':')))).orElse(null);
     }
 
-    public boolean isTransactionalEntity(String name) {
-        Class<?> type = classOfEntity(name);
-        return type != null && ChildClass.of(type).transactional();
-    }
-
     public boolean knows(String type) {
         return factories.containsKey(type);
     }

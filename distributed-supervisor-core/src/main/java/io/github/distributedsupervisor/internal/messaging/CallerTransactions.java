@@ -1,58 +1,76 @@
 package io.github.distributedsupervisor.internal.messaging;
 
-import io.github.distributedsupervisor.internal.support.LogText;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import io.github.distributedsupervisor.internal.calls.ChildMethods;
+import io.github.distributedsupervisor.internal.host.ChildTypes;
+import io.github.distributedsupervisor.internal.protocol.Envelope;
+import io.github.distributedsupervisor.internal.transactions.ChildClass;
+import io.github.distributedsupervisor.internal.transactions.ThreadTransaction;
+import io.github.distributedsupervisor.internal.transactions.TransactionAnnotation;
+import io.github.distributedsupervisor.internal.transactions.TransactionOfTest;
+import java.lang.reflect.Method;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
 
-/** Notices a call to a transactional child from a transaction, whose locks that child may need. Used on the caller's thread. */
-public final class CallerTransactions {
+/**
+ * Refuses to send anything to an entity from a transaction that may write. The entity would keep its change after a
+ * rollback, and may need the locks of that transaction. Used on the caller's thread.
+ *
+ * @param runsElsewhere whether another node has a type. If this node lacks it, only the caller's interface is known
+ */
+public record CallerTransactions(ThreadTransaction thread, ChildTypes types, Predicate<String> runsElsewhere) {
 
-    private static final Logger LOG = LogText.logger(CallerTransactions.class);
-    private static final int MOST_WARNINGS = 100;
-
-    private final Supplier<@Nullable String> writing;
-    private final Predicate<String> isTransactional;
-    private final Set<String> warned = ConcurrentHashMap.newKeySet();
-
-    /** @param writing gives the name of this thread's transaction; null if it has none, or only reads */
-    public CallerTransactions(Supplier<@Nullable String> writing, Predicate<String> isTransactional) {
-        this.writing = writing;
-        this.isTransactional = isTransactional;
-    }
-
-    /** The name of this thread's transaction; null if it has none, or only reads. */
-    @Nullable
-    String current() {
-        return writing.get();
-    }
-
-    /** A sentence to be appended to a timeout; empty outside a transaction. */
-    static String ofTimeout(@Nullable String transaction) {
-        return transaction == null ? "" : ". It was called in " + advice(transaction);
-    }
-
-    /** Warns of a call from this thread, if it has such a transaction. */
-    public void called(String child) {
-        called(child, current());
-    }
-
-    /** Warns once for each name of a transaction. */
-    void called(String child, @Nullable String transaction) {
-        if (transaction != null
-                && warned.size() < MOST_WARNINGS
-                && isTransactional.test(child)
-                && warned.add(transaction)) {
-            LOG.warn("child '{}' is called in {}", child, advice(transaction));
+    /**
+     * Throws an exception unless the message may be sent.
+     *
+     * @param api the interface of the caller; null for a plain message
+     * @param signature names the method of the interface
+     */
+    public void check(String child, Envelope.Kind kind, @Nullable Class<?> api, Supplier<String> signature) {
+        String transaction = TransactionOfTest.ofApplication(thread.writingTransaction());
+        if (transaction == null) {
+            return;
         }
+        Class<?> type = types.classOfEntity(child);
+        if (type == null ? !isOfUnknownType(child) : !isEntity(ChildClass.of(type))) {
+            return;
+        }
+        Class<?> annotated = type != null ? type : api;
+        if (annotated != null
+                && methodOf(annotated, kind, signature)
+                        .filter(method -> TransactionAnnotation.isReadOnly(annotated, method))
+                        .isPresent()) {
+            return;
+        }
+        boolean takesMessages = type == null || ChildClass.of(type).transactional();
+        throw new IllegalStateException("nothing was sent to the entity '" + child + "', because a rollback of "
+                + (transaction.isEmpty() ? "the current transaction" : "the transaction " + transaction)
+                + " could not take its change back. "
+                + (takesMessages ? "Send it a durable message with supervisor.messages(), or call" : "Call")
+                + " it before or after the transaction. If its method only reads, put @Transactional(readOnly = true) on that"
+                + (type == null ? " method of the interface, because this process lacks the class" : " method"));
     }
 
-    private static String advice(String transaction) {
-        return (transaction.isEmpty() ? "a transaction" : "the transaction " + transaction)
-                + ". A child commits by itself, even if its caller rolls back, and waits for each row that the caller has"
-                + " changed. Send it a durable message with supervisor.messages(), or call it outside the transaction";
+    private static boolean isEntity(ChildClass type) {
+        return type.entity() || type.transactional();
+    }
+
+    private boolean isOfUnknownType(String child) {
+        String type = child.substring(0, Math.max(0, child.indexOf(':')));
+        return !type.isEmpty() && !types.knows(type) && runsElsewhere.test(type);
+    }
+
+    private static Optional<Method> methodOf(Class<?> type, Envelope.Kind kind, Supplier<String> signature) {
+        String wanted = switch (kind) {
+            case CALL -> "onCall(java.lang.Object)";
+            case CAST -> "onCast(java.lang.Object)";
+            case SEND -> "onMessage(java.lang.Object)";
+            case INVOKE, INVOKE_ONCE, INVOKE_CAST, SUBSCRIBE, STREAM_SIGNAL -> signature.get();
+        };
+        return Stream.of(type.getMethods())
+                .filter(method -> ChildMethods.signatureOf(method).equals(wanted))
+                .findFirst();
     }
 }

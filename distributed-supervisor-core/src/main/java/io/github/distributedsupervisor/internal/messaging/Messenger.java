@@ -46,11 +46,15 @@ public final class Messenger {
     private final @Nullable Observing observing;
     public final CallRules calls;
     private final TimeoutCauses causes;
+    private final CallerTransactions transactions;
     public final DroppedCasts droppedCasts;
     private final ExpiringKeys expiringKeys;
     private final UUID sender;
     private final boolean creates;
     private final Map<String, OnceMethod> onceMethods;
+
+    /** The interface whose calls this view sends; null for plain messages. */
+    private final @Nullable Class<?> api;
 
     /** The bytes of the answers that wait for a thread to complete their futures. */
     private final AtomicLong answerBytes;
@@ -68,8 +72,10 @@ public final class Messenger {
             Executor callbacks,
             @Nullable Observing observing,
             CallRules calls,
-            TimeoutCauses causes) {
+            TimeoutCauses causes,
+            CallerTransactions transactions) {
         this.causes = causes;
+        this.transactions = transactions;
         this.droppedCasts = new DroppedCasts(time);
         this.calls = calls;
         this.observing = observing;
@@ -84,10 +90,12 @@ public final class Messenger {
         this.sender = UUID.randomUUID();
         this.creates = true;
         this.onceMethods = Map.of();
+        this.api = null;
     }
 
-    private Messenger(Messenger base, boolean creates, Map<String, OnceMethod> onceMethods) {
+    private Messenger(Messenger base, boolean creates, @Nullable Class<?> api) {
         this.causes = base.causes;
+        this.transactions = base.transactions;
         this.streams = base.streams;
         this.droppedCasts = base.droppedCasts;
         this.calls = base.calls;
@@ -101,22 +109,22 @@ public final class Messenger {
         this.expiringKeys = base.expiringKeys;
         this.sender = base.sender;
         this.creates = creates;
-        this.onceMethods = onceMethods;
+        this.onceMethods = api == null ? Map.of() : OnceMethod.allOf(api);
+        this.api = api;
     }
 
     /** A view of this messenger whose messages start no child of an on-demand type. */
     public Messenger toExisting() {
-        return new Messenger(this, false, onceMethods);
+        return new Messenger(this, false, api);
     }
 
     public boolean creates() {
         return creates;
     }
 
-    /** A view of this messenger that knows which methods of an interface take effect once. */
+    /** A view of this messenger for the methods of an interface. */
     public Messenger forInterface(Class<?> type) {
-        Map<String, OnceMethod> methods = OnceMethod.allOf(type);
-        return methods.isEmpty() ? this : new Messenger(this, creates, methods);
+        return new Messenger(this, creates, type);
     }
 
     /** Encodes a message, unless it is immutable. */
@@ -261,8 +269,7 @@ public final class Messenger {
             observed.whenCompleteAsync(
                     (value, failure) -> sending.ended(asText.get() != null ? asText.get() : failure), Runnable::run);
         }
-        TimeoutCauses.Caller caller = new TimeoutCauses.Caller(
-                callers.isEmpty() ? CurrentChild.waiting() : callers, causes.transactions.current());
+        List<String> waiting = callers.isEmpty() ? CurrentChild.waiting() : callers;
         Pending pending = new Pending(
                 repeatable == null ? call.kind() : Envelope.Kind.INVOKE_ONCE,
                 sent,
@@ -273,12 +280,11 @@ public final class Messenger {
                     if (sending != null && reply instanceof Reply.Failed) {
                         asText.set(failureOf(name, reply));
                     }
-                    complete(call, repeatable, answer, reply, failure, caller);
+                    complete(call, repeatable, answer, reply, failure, waiting);
                 }));
         pending.repeatable = repeatable;
         pending.blocks = blocks;
         send(name, pending, sending);
-        causes.transactions.called(name, caller.transaction());
     }
 
     private @Nullable RepeatableCall repeatableOf(Call call, Map<String, String> context) {
@@ -322,6 +328,7 @@ public final class Messenger {
     private void send(String name, Pending pending, MessageObserver.@Nullable Sending sending) {
         try {
             CurrentChild.requireNoTransaction(name, !pending.callers.isEmpty());
+            transactions.check(name, pending.kind, api, pending.payload::signature);
             channels.whereabouts.requireAccess();
             pending.creates = creates;
             channels.send(name, pending);
@@ -339,7 +346,7 @@ public final class Messenger {
             CompletableFuture<@Nullable Object> answer,
             @Nullable Reply given,
             @Nullable RuntimeException failure,
-            TimeoutCauses.Caller caller) {
+            List<String> waiting) {
         try {
             Reply kept =
                     repeatable == null ? null : repeatable.lastReply(call.message(), calls, codec, time.epochMillis());
@@ -351,7 +358,7 @@ public final class Messenger {
             RuntimeException unanswered =
                     reply instanceof Reply.Lost ? failureOf(call.name(), reply) : reply == null ? failure : null;
             Exception thrown = unanswered != null
-                    ? causes.explain(unanswered, call.name(), caller)
+                    ? causes.explain(unanswered, call.name(), waiting)
                     : failureOf(call.name(), reply, call.declared());
             answer.completeExceptionally(repeatable == null ? thrown : repeatable.explain(thrown, reply, call.name()));
         } catch (Throwable e) {

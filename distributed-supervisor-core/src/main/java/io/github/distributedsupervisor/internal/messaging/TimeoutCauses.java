@@ -22,7 +22,6 @@ public final class TimeoutCauses {
     private static final Logger LOG = LogText.logger(TimeoutCauses.class);
     private static final long WARN_MILLIS = 60_000;
 
-    final CallerTransactions transactions;
     private final ChildHost host;
     private final BooleanSupplier childrenWait;
     private final Supplier<@Nullable String> whyNoHost;
@@ -44,10 +43,8 @@ public final class TimeoutCauses {
             BooleanSupplier childrenWait,
             Supplier<@Nullable String> whyNoHost,
             Bottlenecks bottlenecks,
-            CallerTransactions transactions,
             Time time) {
         this.host = host;
-        this.transactions = transactions;
         this.childrenWait = childrenWait;
         this.whyNoHost = whyNoHost;
         this.bottlenecks = bottlenecks;
@@ -91,16 +88,16 @@ public final class TimeoutCauses {
         return ". Note that " + threadsTaken;
     }
 
-    /** @param children those that wait for the answer, the sender last */
-    record Caller(List<String> children, @Nullable String transaction) {}
-
-    /** Adds the likely cause to the failure of a message. */
-    RuntimeException explain(RuntimeException failure, String child, Caller caller) {
+    /**
+     * Adds the likely cause to the failure of a message.
+     *
+     * @param callers the children that wait for the answer, the sender last
+     */
+    RuntimeException explain(RuntimeException failure, String child, List<String> callers) {
         if (failure instanceof ChildCallTimeoutException) {
             return new ChildCallTimeoutException(failure.getMessage()
                     + ofBottlenecks(child)
-                    + CallerTransactions.ofTimeout(caller.transaction())
-                    + ofCallers(child, caller.children())
+                    + ofCallers(child, callers)
                     + ofRestarts(child)
                     + ofThreads(child));
         }

@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.internal.node;
 
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
+import io.github.distributedsupervisor.internal.decisions.ClusterView;
 import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.messaging.Bottlenecks;
 import io.github.distributedsupervisor.internal.messaging.CallerTransactions;
@@ -16,6 +17,7 @@ import io.github.distributedsupervisor.internal.store.ClusterDatabase;
 import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.support.ThreadPools;
 import io.github.distributedsupervisor.internal.transactions.RequestThreads;
+import io.github.distributedsupervisor.internal.transactions.ThreadTransaction;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -59,15 +61,16 @@ record SenderAssembly(
                                 base.types()::isSequential)));
         HostList hostList = new HostList(settings.nodes(), directory);
         Bottlenecks bottlenecks = new Bottlenecks(directory, base.time());
-        CallerTransactions callers = new CallerTransactions(
-                database != null ? database::writingTransaction : () -> null, base.types()::isTransactionalEntity);
+        CallerTransactions callers = new CallerTransactions(ThreadTransaction.load(), base.types(), type -> {
+            ClusterView view = directory.view();
+            return view.members().stream().anyMatch(node -> view.hasType(node, type));
+        });
         TimeoutCauses causes = new TimeoutCauses(
                 host,
                 settings.childThreads(),
                 threads::childrenWait,
                 () -> hostList.whyNoHost(base.runtime().get().hasJoined()),
                 bottlenecks,
-                callers,
                 base.time());
         Messenger messenger = new Messenger(
                 channels,
@@ -78,7 +81,8 @@ record SenderAssembly(
                 threads.callbacks(),
                 children.observing(),
                 children.calls(),
-                causes);
+                causes,
+                callers);
         MessageSender.Parts messages = plan.messages()
                 .map(table -> new MessageSender.Parts(
                         context,

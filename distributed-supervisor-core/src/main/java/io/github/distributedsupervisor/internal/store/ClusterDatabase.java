@@ -46,11 +46,6 @@ public interface ClusterDatabase {
     @Nullable
     Path lockDirectory();
 
-    /** The name of the application's transaction on this thread, which can be empty. Null if there is none, or it only reads. */
-    default @Nullable String writingTransaction() {
-        return null;
-    }
-
     /** The threads of the application's web server. */
     default RequestThreads requestThreads() {
         return RequestThreads.NONE;

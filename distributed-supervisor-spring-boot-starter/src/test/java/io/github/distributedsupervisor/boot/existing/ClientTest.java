@@ -94,6 +94,8 @@ class ClientTest {
         IntStream.range(0, 20)
                 .parallel()
                 .forEach(i -> of(client).entity(Shop.Order.class, "" + i).mail());
+        assertThatThrownBy(() -> client.getBean(TransactionTemplate.class).executeWithoutResult(status -> order.mail()))
+                .hasMessageContaining("nothing was sent to the entity");
         assertThat(mailsOf(node)).hasSize(22);
         assertThat(mailsOf(client)).isEmpty();
         assertThat(membersOf(node)).isEqualTo(2);

@@ -14,7 +14,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.mockito.Mockito;
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.transaction.annotation.Transactional;
 
@@ -55,19 +54,18 @@ class KitDifferencesTest extends LoyaltyTests {
 
     @Test
     @Transactional
-    void aTurnSeesAndChangesTheRowOfAServiceInsideTheTestWithAWarning(CapturedOutput log) {
+    void theTestMayCallAnEntityButAServiceThatJoinsItsTransactionMayNot() {
         buyers.register("bob", () -> {});
-        card("reader").count();
+        card("bob").reward();
         buyers.read(() -> buyers.write(card("reader")::count));
-        assertThat(log).doesNotContain("is called in");
+        assertThat(buyers.points("bob")).containsExactly(10);
 
-        buyers.write(() -> buyers.register("eve", () -> buyers.read(card("eve")::reward)));
-        template.executeWithoutResult(status -> card("bob").reward());
-
-        assertThat(buyers.points("eve")).containsExactly(10);
-        assertThat(log)
-                .contains("'card:eve' is called in the transaction " + Loyalty.Buyers.class.getName() + ".write")
-                .contains("'card:bob' is called in a transaction");
+        assertThatThrownBy(() -> buyers.write(() -> buyers.read(card("bob")::reward)))
+                .hasMessageContaining("the transaction " + Loyalty.Buyers.class.getName() + ".write");
+        assertThatThrownBy(() ->
+                        template.executeWithoutResult(status -> card("bob").reward()))
+                .hasMessageContaining("nothing was sent to the entity 'card:bob'");
+        assertThat(buyers.points("bob")).containsExactly(10);
     }
 
     @Test

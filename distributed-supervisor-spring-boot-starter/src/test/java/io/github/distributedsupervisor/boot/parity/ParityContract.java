@@ -88,21 +88,24 @@ abstract class ParityContract extends LoyaltyTests {
     }
 
     @Test
-    void anEntityMissesTheRowOfAServiceAndTheLogSaysWhy(CapturedOutput log) {
-        buyers.register("ann", card("ann")::reward);
+    void aWritingServiceCannotCallAnEntity() {
+        Loyalty.Card card = card("ann");
 
-        assertThat(buyers.points("ann")).containsExactly(0);
-        assertThat(log)
-                .contains("'card:ann' is called in the transaction " + Loyalty.Buyers.class.getName() + ".register");
+        for (Runnable way : List.<Runnable>of(
+                card::reward, card::glance, () -> card.counts().blockFirst())) {
+            assertThatThrownBy(() -> buyers.register("ann", way))
+                    .hasStackTraceContaining("the transaction " + Loyalty.Buyers.class.getName() + ".register");
+        }
+        assertThat(buyers.points("ann")).isEmpty();
     }
 
     @Test
-    void aReadingServiceAndAMessageGetNoWarning(CapturedOutput log) {
+    void aReadingServiceCanCallAnEntityAndAWritingOneCanSendItAMessage() {
         buyers.read(card("quiet")::count);
         buyers.apart(() -> supervisor.messages().to(Loyalty.Card.class, "quiet").look("sent"));
         test.deliver();
 
-        assertThat(log).doesNotContain("'card:quiet' is called in");
+        verify(reports).saw("sent", NO_VALUES + "null");
     }
 
     @Test

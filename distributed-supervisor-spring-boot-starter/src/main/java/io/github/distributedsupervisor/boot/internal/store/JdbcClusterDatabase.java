@@ -9,13 +9,11 @@ import io.github.distributedsupervisor.internal.transactions.Transactions;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
  * The database of one supervisor.
@@ -88,13 +86,5 @@ public record JdbcClusterDatabase(
     public boolean hasRow(String child) {
         String sql = "SELECT 1 FROM " + tables.child() + Owner.WHERE + " AND child_name = ?";
         return statements.of(Purpose.READ).exists(sql, owner.key(), child);
-    }
-
-    @Override
-    public @Nullable String writingTransaction() {
-        return TransactionSynchronizationManager.isActualTransactionActive()
-                        && !TransactionSynchronizationManager.isCurrentTransactionReadOnly()
-                ? Objects.requireNonNullElse(TransactionSynchronizationManager.getCurrentTransactionName(), "")
-                : null;
     }
 }

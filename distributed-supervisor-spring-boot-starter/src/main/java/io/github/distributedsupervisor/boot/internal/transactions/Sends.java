@@ -102,6 +102,11 @@ final class Sends implements TransactionSynchronization, PriorityOrdered {
                 .clear();
     }
 
+    /** Whether it has been there since the transaction began. */
+    boolean isWatched() {
+        return manager != null;
+    }
+
     boolean hasEnded() {
         return committed || (session != null && !session.isInTransaction());
     }

@@ -2,7 +2,6 @@ package io.github.distributedsupervisor.test.internal.caller;
 
 import java.util.function.BooleanSupplier;
 import javax.sql.DataSource;
-import org.jspecify.annotations.Nullable;
 import org.springframework.util.ClassUtils;
 
 /** The transaction that a caller has bound to its thread. The default methods are for an application without JDBC. */
@@ -35,9 +34,9 @@ public interface CallerState {
         return false;
     }
 
-    /** Names the transaction that the application has on this thread; null if it has none, or only reads. */
-    default @Nullable String writingTransaction() {
-        return null;
+    /** Lets the current transaction, if any, call entities until the result is run. */
+    default Runnable exemptTest() {
+        return () -> {};
     }
 
     /** Fails if such a message may have been rolled back. */

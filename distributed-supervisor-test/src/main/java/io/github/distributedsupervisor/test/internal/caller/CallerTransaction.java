@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.test.internal.caller;
 
 import io.github.distributedsupervisor.internal.support.CurrentChild;
 import io.github.distributedsupervisor.internal.support.LogText;
+import io.github.distributedsupervisor.internal.transactions.TransactionOfTest;
 import java.lang.reflect.Modifier;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +35,6 @@ final class CallerTransaction implements CallerState {
     private static final Logger LOG = LogText.logger(CallerTransaction.class);
 
     private final List<Object> sources = new CopyOnWriteArrayList<>();
-    private final JoinedService joined = new JoinedService();
     private final AtomicBoolean written = new AtomicBoolean();
     private final AtomicBoolean testTransactionOpen = new AtomicBoolean();
     private volatile @Nullable String nameOfTest;
@@ -69,14 +69,9 @@ final class CallerTransaction implements CallerState {
     }
 
     @Override
-    public @Nullable String writingTransaction() {
-        if (isOfTest()) {
-            return joined.writingTransaction();
-        }
-        return TransactionSynchronizationManager.isActualTransactionActive()
-                        && !TransactionSynchronizationManager.isCurrentTransactionReadOnly()
-                ? Objects.requireNonNullElse(TransactionSynchronizationManager.getCurrentTransactionName(), "")
-                : null;
+    public Runnable exemptTest() {
+        String name = TransactionSynchronizationManager.getCurrentTransactionName();
+        return name == null ? () -> {} : new TransactionOfTest(name, new JoinedService()::writingTransaction).begin();
     }
 
     @Override

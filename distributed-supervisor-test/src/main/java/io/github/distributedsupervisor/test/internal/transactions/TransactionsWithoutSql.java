@@ -5,17 +5,16 @@ import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.internal.transactions.Permits;
 import io.github.distributedsupervisor.internal.transactions.StoredChild;
 import io.github.distributedsupervisor.internal.transactions.Transaction;
+import io.github.distributedsupervisor.internal.transactions.TransactionAnnotation;
 import io.github.distributedsupervisor.internal.transactions.Transactions;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.sql.SQLException;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Flow;
 import java.util.concurrent.Future;
 import java.util.stream.Collectors;
@@ -44,9 +43,6 @@ public final class TransactionsWithoutSql implements Transactions {
             "jakarta.persistence.OptimisticLockException");
 
     private final Permits permits = new Permits(Integer.MAX_VALUE);
-    private final Map<Key, Optional<TransactionAnnotation>> found = new ConcurrentHashMap<>();
-
-    private record Key(Class<?> type, Method method) {}
 
     @Override
     public void check(Child child, Class<?> type) {
@@ -67,13 +63,8 @@ public final class TransactionsWithoutSql implements Transactions {
         }
     }
 
-    private Optional<TransactionAnnotation> annotationOf(Class<?> type, Method method) {
-        return anyAnnotationOf(type, method).filter(TransactionAnnotation::mayWrite);
-    }
-
-    private Optional<TransactionAnnotation> anyAnnotationOf(Class<?> type, Method method) {
-        return found.computeIfAbsent(
-                new Key(type, method), key -> Optional.ofNullable(TransactionAnnotation.of(type, method)));
+    private static Optional<TransactionAnnotation> annotationOf(Class<?> type, Method method) {
+        return TransactionAnnotation.of(type, method).filter(TransactionAnnotation::mayWrite);
     }
 
     @Override
@@ -86,9 +77,7 @@ public final class TransactionsWithoutSql implements Transactions {
 
     @Override
     public boolean isReadOnly(Class<?> type, Method method) {
-        return anyAnnotationOf(type, method)
-                .filter(annotation -> !annotation.mayWrite())
-                .isPresent();
+        return TransactionAnnotation.isReadOnly(type, method);
     }
 
     @Override

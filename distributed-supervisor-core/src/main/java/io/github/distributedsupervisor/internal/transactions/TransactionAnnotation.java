@@ -1,4 +1,4 @@
-package io.github.distributedsupervisor.test.internal.transactions;
+package io.github.distributedsupervisor.internal.transactions;
 
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
@@ -7,20 +7,38 @@ import java.lang.reflect.TypeVariable;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The {@code @Transactional} of Spring or Jakarta that applies to a method. It is read by name, because neither need be there. */
-record TransactionAnnotation(Annotation found) {
+public record TransactionAnnotation(Annotation found) {
 
     private static final String SPRING = "org.springframework.transaction.annotation.Transactional";
     private static final String JAKARTA = "jakarta.transaction.Transactional";
 
+    private static final ClassValue<Map<Method, Optional<TransactionAnnotation>>> CACHE = new ClassValue<>() {
+        @Override
+        protected Map<Method, Optional<TransactionAnnotation>> computeValue(Class<?> type) {
+            return new ConcurrentHashMap<>();
+        }
+    };
+
     /** As Spring looks for it: on the method and those that it overrides, and then on the class that declares it. */
-    static @Nullable TransactionAnnotation of(Class<?> type, Method called) {
+    public static Optional<TransactionAnnotation> of(Class<?> type, Method called) {
+        return CACHE.get(type).computeIfAbsent(called, method -> find(type, method));
+    }
+
+    public static boolean isReadOnly(Class<?> type, Method called) {
+        return of(type, called).filter(found -> !found.mayWrite()).isPresent();
+    }
+
+    private static Optional<TransactionAnnotation> find(Class<?> type, Method called) {
         Method method = implementationOf(type, called);
         Stream<Method> sameMethods = hierarchyOf(method.getDeclaringClass())
                 .flatMap(each -> Stream.of(each.getDeclaredMethods()))
@@ -32,8 +50,7 @@ record TransactionAnnotation(Annotation found) {
                 .filter(each ->
                         Set.of(SPRING, JAKARTA).contains(each.annotationType().getName()))
                 .map(TransactionAnnotation::new)
-                .findFirst()
-                .orElse(null);
+                .findFirst();
     }
 
     private static Method implementationOf(Class<?> type, Method called) {
@@ -52,7 +69,8 @@ record TransactionAnnotation(Annotation found) {
                                 || other.getGenericParameterTypes()[i] instanceof TypeVariable);
     }
 
-    private static Stream<Class<?>> hierarchyOf(@Nullable Class<?> type) {
+    /** The class itself comes first, then its interfaces, and then its superclass. */
+    static Stream<Class<?>> hierarchyOf(@Nullable Class<?> type) {
         return type == null
                 ? Stream.empty()
                 : Stream.concat(
@@ -71,15 +89,15 @@ record TransactionAnnotation(Annotation found) {
         return found.annotationType().getName().equals(SPRING);
     }
 
-    boolean mayWrite() {
+    public boolean mayWrite() {
         return !isOfSpring() || attribute("readOnly").equals(false);
     }
 
-    boolean isRequired() {
+    public boolean isRequired() {
         return propagation().equals("REQUIRED");
     }
 
-    boolean beginsTransaction() {
+    public boolean beginsTransaction() {
         return Set.of("REQUIRED", "REQUIRES_NEW", "NESTED").contains(propagation());
     }
 
@@ -88,7 +106,7 @@ record TransactionAnnotation(Annotation found) {
     }
 
     /** The rule for the nearest superclass decides. Without one, only unchecked exceptions roll back. */
-    boolean rollsBackOn(Throwable failure) {
+    public boolean rollsBackOn(Throwable failure) {
         for (Class<?> type = failure.getClass(); type != Object.class; type = type.getSuperclass()) {
             if (isOfSpring() ? lists("rollbackFor", type) : has("rollbackOn", type)) {
                 return true;

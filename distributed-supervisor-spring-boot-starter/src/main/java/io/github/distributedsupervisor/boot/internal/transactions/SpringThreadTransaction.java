@@ -1,0 +1,48 @@
+package io.github.distributedsupervisor.boot.internal.transactions;
+
+import io.github.distributedsupervisor.internal.transactions.ThreadTransaction;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.springframework.transaction.support.AbstractPlatformTransactionManager;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.util.ClassUtils;
+
+/** Finds Spring's transaction on the current thread. Can be loaded without Spring's transactions. */
+public final class SpringThreadTransaction implements ThreadTransaction {
+
+    private static final boolean PRESENT = ClassUtils.isPresent(
+            "org.springframework.transaction.support.TransactionSynchronizationManager",
+            SpringThreadTransaction.class.getClassLoader());
+
+    /** Called by {@link java.util.ServiceLoader}. */
+    public SpringThreadTransaction() {}
+
+    @Override
+    public @Nullable String writingTransaction() {
+        return PRESENT && mayWrite() && !hasEnded()
+                ? Objects.requireNonNullElse(TransactionSynchronizationManager.getCurrentTransactionName(), "")
+                : null;
+    }
+
+    private static boolean mayWrite() {
+        return TransactionSynchronizationManager.isActualTransactionActive()
+                && !TransactionSynchronizationManager.isCurrentTransactionReadOnly();
+    }
+
+    /**
+     * Spring calls a transaction active while the callbacks after its end run. If its manager has no {@link
+     * ManagerListener}, only the stack shows an {@code afterCommit}.
+     */
+    private static boolean hasEnded() {
+        if (!TransactionSynchronizationManager.isSynchronizationActive()) {
+            return true;
+        }
+        if (TransactionSynchronizationManager.getResource(Sends.class) instanceof Sends sends && sends.isWatched()) {
+            return sends.hasEnded();
+        }
+        String manager = AbstractPlatformTransactionManager.class.getName();
+        return StackWalker.getInstance()
+                .walk(frames -> frames.anyMatch(frame -> frame.getClassName().equals(manager)
+                        && frame.getMethodName().equals("triggerAfterCommit")));
+    }
+}

@@ -1,0 +1,105 @@
+package io.github.distributedsupervisor.boot.callers;
+
+import io.github.distributedsupervisor.Cast;
+import io.github.distributedsupervisor.Child;
+import io.github.distributedsupervisor.EntityChild;
+import io.github.distributedsupervisor.RequestKey;
+import io.github.distributedsupervisor.SupervisedChild;
+import io.github.distributedsupervisor.SupervisedEntity;
+import java.util.concurrent.CompletableFuture;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.transaction.annotation.Transactional;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/** An application with a transactional entity, one that is not transactional, and a worker. */
+@EnableAutoConfiguration
+@Configuration(proxyBeanMethods = false)
+class Points {
+
+    interface Card {
+        int add();
+
+        int addOnce(@RequestKey String key);
+
+        @Cast
+        void addSoon();
+
+        CompletableFuture<Integer> addLater();
+
+        Mono<Integer> addAsMono();
+
+        Flux<Integer> addAndWatch();
+
+        int total();
+
+        void cheat(boolean withCheckpoint);
+    }
+
+    abstract static class Counter extends EntityChild<Integer> implements Card {
+        Counter() {
+            super(0);
+        }
+
+        @Override
+        public int add() {
+            setState(state() + 1);
+            return state();
+        }
+
+        @Override
+        public int addOnce(String key) {
+            return add();
+        }
+
+        @Override
+        public void addSoon() {
+            add();
+        }
+
+        @Override
+        public CompletableFuture<Integer> addLater() {
+            return CompletableFuture.completedFuture(add());
+        }
+
+        @Override
+        public Mono<Integer> addAsMono() {
+            return Mono.just(add());
+        }
+
+        @Override
+        public Flux<Integer> addAndWatch() {
+            return Flux.just(add());
+        }
+
+        @Override
+        @Transactional(readOnly = true)
+        public int total() {
+            return state();
+        }
+
+        @Override
+        @Transactional(readOnly = true)
+        public void cheat(boolean withCheckpoint) {
+            add();
+            if (withCheckpoint) {
+                context().checkpoint();
+            }
+        }
+    }
+
+    @SupervisedEntity("card")
+    static class CardChild extends Counter {}
+
+    @SupervisedEntity(value = "coupon", transactional = false)
+    static class CouponChild extends Counter {}
+
+    @SupervisedChild("rates")
+    static class Rates implements Child {
+        @Override
+        public Object onCall(Object message) {
+            return 1;
+        }
+    }
+}
