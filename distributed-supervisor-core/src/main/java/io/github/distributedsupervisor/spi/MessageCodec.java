@@ -51,7 +51,7 @@ import org.jspecify.annotations.Nullable;
  * the class of its elements. The removal fails only if the container's own code needs the missing objects while it
  * reads, as a comparator of yours does.
  *
- * <p>Avoid anonymous classes, because the compiler numbers them. If the class of a collection's element loses its
+ * <p>An anonymous class is refused, because the compiler numbers them, unless saved data already contains it. If the class of a collection's element loses its
  * supertype, the child gets a {@code ClassCastException}.
  *
  * <h2>The value of a new field</h2>
@@ -90,7 +90,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The node follows the lines to the first class that exists. If they lead to none, a class keeps its name, so you
  * can move a part of a package. Do not give an old name to a new class. The previous version reads the new name only if
- * it has the reverse line. A malformed line is logged and ignored.
+ * it has the reverse line. The file is in UTF-8, and a malformed line fails the start.
  *
  * <h2>Untrusted bytes</h2>
  *

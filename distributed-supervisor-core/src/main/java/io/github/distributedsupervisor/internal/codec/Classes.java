@@ -31,6 +31,8 @@ final class Classes {
     private final Map<String, Class<?>> loaded = new ConcurrentHashMap<>();
     private final Set<Class<?>> warned = ConcurrentHashMap.newKeySet();
 
+    private final Set<Class<?>> read = ConcurrentHashMap.newKeySet();
+
     Classes(Renames renames, AllowedTypes allowed, Copies copies) {
         this.renames = renames;
         this.allowed = allowed;
@@ -42,11 +44,21 @@ final class Classes {
         Class<?> known = loaded.get(savedName);
         if (known == null) {
             known = find(savedName, resolver);
+            noteRead(known);
             if (loaded.size() < MANY) {
                 loaded.put(savedName, known);
             }
         }
         return known;
+    }
+
+    void noteRead(Class<?> type) {
+        read.add(type);
+    }
+
+    /** Whether some bytes have named this class. What was saved with it must be writable again. */
+    boolean wasRead(Class<?> type) {
+        return read.contains(type);
     }
 
     /** What {@link #load} has returned for a name; null when it has failed or was not asked. */

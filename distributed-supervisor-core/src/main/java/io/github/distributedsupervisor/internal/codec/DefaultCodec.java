@@ -160,6 +160,7 @@ public final class DefaultCodec implements StateCodec, SavedClasses, DurableCode
 
     /** Fory gives a renamed field no value, and does not say so. */
     private void checkEarlier(Class<?> type, List<Descriptor> fields, List<String> problems, Changes changes) {
+        graphs.classes().noteRead(type);
         if (Layout.isOfJdk(type) || type.isArray() || type.isEnum() || Layout.writesItself(type)) {
             return;
         }

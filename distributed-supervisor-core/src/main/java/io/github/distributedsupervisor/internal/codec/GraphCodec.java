@@ -35,10 +35,9 @@ final class GraphCodec implements Copies {
     GraphCodec(ClassLoader loader, AllowedTypes allowed) {
         this.loader = loader;
         this.allowed = allowed.withWebValues();
-        Renames renames = new Renames(loader);
-        this.ways = new Ways(allowed, renames);
-        this.durableWays = new Ways(this.allowed, renames);
-        this.classes = new Classes(renames, this.allowed, this);
+        this.classes = new Classes(new Renames(loader), this.allowed, this);
+        this.ways = new Ways(allowed, classes);
+        this.durableWays = new Ways(this.allowed, classes);
     }
 
     Classes classes() {

@@ -1,13 +1,11 @@
 package io.github.distributedsupervisor.internal.codec;
 
-import io.github.distributedsupervisor.internal.support.LogText;
+import io.github.distributedsupervisor.exception.SupervisorException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
 import java.net.URL;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -18,7 +16,6 @@ import java.util.Properties;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
 
 /**
  * The renames of all files {@link #FILE} on the class path. A line is {@code old.Name=new.Name} for a class or a package.
@@ -28,12 +25,15 @@ final class Renames {
 
     static final String FILE = "META-INF/distributed-supervisor/renamed-classes.properties";
 
-    private static final Logger LOG = LogText.logger(Renames.class);
-    private static final String WORD = "\\p{javaJavaIdentifierStart}\\p{javaJavaIdentifierPart}*";
+    private static final String WORD =
+            "\\p{javaJavaIdentifierStart}[\\p{javaJavaIdentifierPart}&&\\P{javaIdentifierIgnorable}]*";
     private static final String NAME = WORD + "(\\." + WORD + ")*";
     private static final Pattern LINE = Pattern.compile(NAME + "(=" + NAME + "|#" + WORD + "=(" + WORD + ")?)");
     private static final Pattern ANY_NAME = Pattern.compile(NAME);
     private static final Pattern OUTER_CLASS = Pattern.compile("(^|\\.)\\p{Lu}");
+
+    /** What is left of other encodings: bytes that could not be decoded, and the zeros of UTF-16. */
+    private static final Pattern NOT_UTF_8 = Pattern.compile("[\\x{FFFD}\\x00]");
 
     /** Ends the search for a package that was moved into itself. */
     private static final int MOST_NAMES = 64;
@@ -54,48 +54,44 @@ final class Renames {
         }
     }
 
+    /** Throws an exception that names each malformed line. */
     private void read(URL file) throws IOException {
+        List<String> malformed = new ArrayList<>();
         Properties parser = new Properties() {
             @Override
             public synchronized @Nullable Object put(Object key, Object value) {
-                add(file, key.toString(), value.toString());
+                if (!add(key.toString(), value.toString())) {
+                    malformed.add(key + "=" + value);
+                }
                 return null;
             }
         };
         try (InputStream in = file.openStream()) {
+            String text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
             // files that were joined have byte order marks in the middle too
-            parser.load(new StringReader(textOf(in.readAllBytes()).replace('\uFEFF', '\n')));
+            parser.load(new StringReader(text.replace('\uFEFF', '\n')));
         } catch (IllegalArgumentException e) {
-            throw new IOException(file + " is malformed", e);
+            throw new SupervisorException(file + " has a malformed Unicode escape; write it with four hex digits", e);
+        }
+        if (malformed.stream().anyMatch(NOT_UTF_8.asPredicate())) {
+            throw new SupervisorException(file + " is not in UTF-8; save it in that encoding");
+        }
+        if (!malformed.isEmpty()) {
+            throw new SupervisorException("the lines " + malformed + " of " + file
+                    + " are malformed; write each rename on a line of its own, as com.shop.Old=com.shop.New");
         }
     }
 
-    private static String textOf(byte[] bytes) {
-        if (bytes.length > 0 && (bytes[0] & 0xFE) == 0xFE) {
-            return new String(bytes, StandardCharsets.UTF_16);
-        }
-        try {
-            return StandardCharsets.UTF_8
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(bytes))
-                    .toString();
-        } catch (CharacterCodingException e) {
-            return new String(bytes, StandardCharsets.ISO_8859_1);
-        }
-    }
-
-    private void add(URL file, String key, String value) {
+    /** Returns false for a malformed line. */
+    private boolean add(String key, String value) {
         String old = key.replaceFirst("\\.\\*$", "");
         String today = value.replaceFirst("(^|\\s)(#|//).*", "").strip().replaceFirst("\\.\\*$", "");
-        if (LINE.matcher(old + "=" + today).matches()) {
+        boolean wellFormed = LINE.matcher(old + "=" + today).matches();
+        if (wellFormed) {
             lines.computeIfAbsent(old.replace('$', '.'), name -> new ArrayList<>())
                     .add(0, today);
-        } else {
-            LOG.warn(
-                    "the line '{}' of {} is ignored; write each rename on a line of its own, as com.shop.Old=com.shop.New",
-                    key + "=" + value,
-                    file);
         }
+        return wellFormed;
     }
 
     boolean isEmpty() {

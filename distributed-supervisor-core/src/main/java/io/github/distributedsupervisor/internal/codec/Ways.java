@@ -1,7 +1,6 @@
 package io.github.distributedsupervisor.internal.codec;
 
 import io.github.distributedsupervisor.SavedObject;
-import io.github.distributedsupervisor.internal.support.LogText;
 import java.io.Serializable;
 import java.lang.reflect.Proxy;
 import java.util.Comparator;
@@ -9,7 +8,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
 
 /** Decides how the objects of each class are written, or that they are refused. Any thread. */
 final class Ways {
@@ -25,14 +23,12 @@ final class Ways {
 
     static final byte BY_FORY = 0;
 
-    private static final Logger LOG = LogText.logger(Ways.class);
-
     private final AllowedTypes allowed;
-    private final Renames renames;
+    private final Classes classes;
     private final Map<Class<?>, Way> known = new ConcurrentHashMap<>();
 
-    Ways(AllowedTypes allowed, Renames renames) {
-        this.renames = renames;
+    Ways(AllowedTypes allowed, Classes classes) {
+        this.classes = classes;
         this.allowed = allowed;
     }
 
@@ -91,11 +87,9 @@ final class Ways {
         if (Layout.isOfJdk(type) || type.isHidden()) {
             return new Way(BY_FORY, null, null, false, false);
         }
-        if (type.isAnonymousClass() && !WebValues.includes(type.getName())) {
-            LOG.warn(
-                    "{} is an anonymous class in a message or state. The compiler numbers these, so a later version can"
-                            + " take another class for it; give it a name",
-                    type.getName());
+        if (type.isAnonymousClass() && !WebValues.includes(type.getName()) && !classes.wasRead(type)) {
+            throw new Unfit(type.getName() + " is an anonymous class. The compiler numbers these, so a later version"
+                    + " could take another class for it; give it a name");
         }
         Layout layout = Layout.of(type);
         boolean mayLoseOrder = layout.hooks.hasTransientFields
@@ -109,6 +103,6 @@ final class Ways {
     }
 
     private boolean isRenamed(Class<?> type) {
-        return !renames.nameOfToday(type.getName()).equals(type.getName());
+        return !classes.renames.nameOfToday(type.getName()).equals(type.getName());
     }
 }

@@ -3,16 +3,15 @@ package io.github.distributedsupervisor.internal.codec;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
+import io.github.distributedsupervisor.exception.SupervisorException;
 import java.nio.charset.Charset;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.slf4j.LoggerFactory;
 
 /** The file of renames works as editors save it, and as it grows over the years. */
 class RenamesTest {
@@ -48,16 +47,25 @@ class RenamesTest {
         assertThat(next.codec().decode(next.write())).hasToString("New[n=2]");
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"UTF-8", "ISO-8859-1", "UTF-16", "x-UTF-16LE-BOM"})
-    void encodingIsRecognized(String charset) {
-        byte[] file = "shop.App$Old=shop.App$Größe\nshop.App$Gr\\u00f6\\u00dfe=shop.App$New"
-                .getBytes(Charset.forName(charset));
+    private Versions withFile(String text, String charset) {
+        return Versions.compile(
+                directory, "record New(int n) {}", List.of("-proc:none"), text.getBytes(Charset.forName(charset)));
+    }
 
-        assertThat(Versions.compile(directory, "record New(int n) {}", List.of("-proc:none"), file)
-                        .codec()
-                        .decode(old()))
-                .hasToString("New[n=1]");
+    @ParameterizedTest
+    @CsvSource({"UTF-8, Größe", "ISO-8859-1, Gr\\u00f6\\u00dfe"})
+    void namesAreInUtf8OrEscapedAndCommentsInAnyEncoding(String charset, String name) {
+        String file =
+                "# Größe\r\nshop.App$Old=shop.App$" + name + "\r\nshop.App$Gr\\u00f6\\u00dfe=\\\r\n  shop.App$New";
+
+        assertThat(withFile(file, charset).codec().decode(old())).hasToString("New[n=1]");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ISO-8859-1", "UTF-16", "UTF-16LE", "x-UTF-16LE-BOM"})
+    void anotherEncodingIsNamed(String charset) {
+        assertThatThrownBy(() -> withFile("shop.App$Old=shop.App$Größe", charset))
+                .hasMessageContainingAll(Renames.FILE, "is not in UTF-8");
     }
 
     @Test
@@ -69,18 +77,11 @@ class RenamesTest {
     }
 
     @Test
-    void linesThatRanTogetherAreNamed() {
-        ch.qos.logback.classic.Logger logger = (ch.qos.logback.classic.Logger) LoggerFactory.getLogger(Renames.class);
-        ListAppender<ILoggingEvent> log = new ListAppender<>();
-        log.start();
-        logger.addAppender(log);
-        try {
-            version("", "null", "a.B=a.Ca.D=a.E");
-        } finally {
-            logger.detachAppender(log);
-        }
-
-        assertThat(log.list).singleElement().asString().contains("a.B=a.Ca.D=a.E", Renames.FILE);
+    void allMalformedLinesAreNamed() {
+        assertThatThrownBy(() -> version("", "null", "a.B=a.Ca.D=a.E", "a.F=a.G", "a.H -> a.I", "a.J"))
+                .isInstanceOf(SupervisorException.class)
+                .hasMessageContainingAll("[a.B=a.Ca.D=a.E, a.H=-> a.I, a.J=]", Renames.FILE);
+        assertThatThrownBy(() -> version("", "null", "a.B=a.\\u12")).hasMessageContainingAll("escape", Renames.FILE);
     }
 
     @Test

@@ -37,15 +37,12 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.AutoConfigurationPackage;
 import org.springframework.boot.builder.SpringApplicationBuilder;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.PayloadApplicationEvent;
 import org.springframework.http.HttpMethod;
@@ -56,7 +53,6 @@ import org.springframework.util.unit.DataSize;
 import tools.jackson.databind.json.JsonMapper;
 
 /** An event or durable message arrives whole, or is refused. */
-@ExtendWith(OutputCaptureExtension.class)
 class PayloadsIT {
 
     private static ConfigurableApplicationContext context;
@@ -208,7 +204,7 @@ class PayloadsIT {
     }
 
     @Test
-    void valuesOfTheWebArriveWithoutASetting(CapturedOutput log) {
+    void valuesOfTheWebArriveWithoutASetting() {
         Hook hook = new Hook(
                 HttpStatus.CREATED,
                 HttpStatusCode.valueOf(599),
@@ -220,7 +216,6 @@ class PayloadsIT {
 
         assertThat(copy).isEqualTo(hook);
         assertThat(copy.method()).isSameAs(HttpMethod.POST);
-        assertThat(log).doesNotContain("anonymous class");
     }
 
     @Test
