@@ -12,6 +12,7 @@ import io.github.distributedsupervisor.internal.store.ClusterDatabase;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.h2.jdbcx.JdbcDataSource;
@@ -109,6 +110,10 @@ class ModeSettingsTest {
     void tablesLieInTheSchemaOfTheChildren() {
         stores.run(context -> assertThat(context).hasNotFailed());
         database.sql().execute("CREATE SCHEMA jobs; CREATE TABLE jobs.child AS SELECT * FROM supervised_child");
+        List.of("cluster_name", "supervisor_name", "child_name")
+                .forEach(column ->
+                        database.sql().execute("ALTER TABLE jobs.child ALTER COLUMN " + column + " SET NOT NULL"));
+        database.sql().execute("ALTER TABLE jobs.child ADD PRIMARY KEY (cluster_name, supervisor_name, child_name)");
 
         stores.withPropertyValues(properties("store.table=jobs.child"))
                 .run(context -> assertThat(context).hasNotFailed());

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.util.Credentials;
+import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.core.NestedExceptionUtils;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 
@@ -281,10 +283,16 @@ abstract class SetUpContract {
         ApplicationContextRunner application =
                 mode(admin).withPropertyValues("distributed-supervisor.store.table=" + schema + ".kids");
 
-        String log = logOfStart(application);
+        sql.execute("CREATE UNIQUE INDEX kids_other ON " + schema + ".kids (child_name, revision)");
 
-        assertThat(log).contains("Creating the missing index kids_due", ".kids' has no primary key");
-        followAdvice(log);
+        application.run(context -> {
+            assertThat(context).getFailure().rootCause().hasMessageContaining(".kids] lack their primary keys");
+            followAdvice(((InvalidSupervisorSetupException)
+                            NestedExceptionUtils.getMostSpecificCause(context.getStartupFailure()))
+                    .action());
+        });
+
+        assertThat(logOfStart(application)).contains("Creating the missing index kids_due");
         assertThat(logOfStart(application)).doesNotContain("index", "primary key");
     }
 }

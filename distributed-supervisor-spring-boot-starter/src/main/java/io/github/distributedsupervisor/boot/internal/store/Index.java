@@ -117,6 +117,16 @@ record Index(String name, List<String> columns, String condition, boolean unique
         return condition.isEmpty() || plain(condition).equals(plain(needed.condition));
     }
 
+    /** Whether no two rows can have the same values in these columns, which are in lower case. */
+    boolean makesUnique(List<String> key) {
+        return unique
+                && usable
+                && condition.isEmpty()
+                && columns.stream()
+                        .allMatch(column ->
+                                key.contains(column.replace(BYTEWISE, "").toLowerCase(Locale.ROOT)));
+    }
+
     /** PostgreSQL adds casts and parentheses. */
     private static String plain(String condition) {
         return condition.replaceAll("::\\w+|[()\\s]", "").toLowerCase(Locale.ROOT);

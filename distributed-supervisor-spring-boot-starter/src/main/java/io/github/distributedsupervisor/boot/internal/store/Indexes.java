@@ -1,11 +1,15 @@
 package io.github.distributedsupervisor.boot.internal.store;
 
+import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
 import io.github.distributedsupervisor.internal.support.LogText;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 import javax.sql.DataSource;
 import org.slf4j.Logger;
 import org.springframework.core.NestedExceptionUtils;
@@ -14,7 +18,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
  * Checks the indexes at each start, because a script or a restore can fail after it has made the columns. Creates the
- * missing ones if that is allowed, and warns of the rest. The start never fails here.
+ * missing ones if that is allowed, and warns of the rest. Only a missing primary key fails the start.
  */
 final class Indexes {
 
@@ -41,9 +45,7 @@ final class Indexes {
     /** The tables must exist, except that of the messages. */
     void check() {
         try {
-            checkKey(tables.child(), "cluster_name, supervisor_name, child_name");
-            checkKey(tables.group(), "cluster_name, supervisor_name");
-            checkKey(tables.member(), "cluster_name, process_id");
+            requireKeys();
             needed().forEach(this::checkIndex);
         } catch (DataAccessException e) {
             LOGGER.warn(
@@ -131,15 +133,23 @@ final class Indexes {
         return Index.allOf(new JdbcTemplate(dataSource), dialect, table);
     }
 
-    /** Never adds it, because a dump that is being loaded does that last, and would fail. */
-    private void checkKey(String table, String key) {
-        if (indexesOf(table).stream().noneMatch(index -> index.unique() && index.usable())) {
-            LOGGER.warn(
-                    "The table '{}' has no primary key, so two nodes can insert the same row. Unless a backup is being"
-                            + " restored, run: ALTER TABLE {} ADD PRIMARY KEY ({})",
-                    table,
-                    table,
-                    key);
+    /** Never adds one, because a dump that is being loaded does that last, and would fail. */
+    private void requireKeys() {
+        Map<String, List<String>> lacking = new TreeMap<>(Map.of(
+                tables.child(), List.of("cluster_name", "supervisor_name", "child_name"),
+                tables.group(), List.of("cluster_name", "supervisor_name"),
+                tables.member(), List.of("cluster_name", "process_id")));
+        lacking.entrySet()
+                .removeIf(key -> indexesOf(key.getKey()).stream().anyMatch(index -> index.makesUnique(key.getValue())));
+        if (!lacking.isEmpty()) {
+            throw new InvalidSupervisorSetupException(
+                    "The tables " + lacking.keySet()
+                            + " lack their primary keys, so two nodes could insert the same row.",
+                    "If a backup is being restored, wait for its end. Otherwise run: "
+                            + lacking.entrySet().stream()
+                                    .map(key -> "ALTER TABLE " + key.getKey() + " ADD PRIMARY KEY ("
+                                            + String.join(", ", key.getValue()) + ")")
+                                    .collect(Collectors.joining("; ")));
         }
     }
 
