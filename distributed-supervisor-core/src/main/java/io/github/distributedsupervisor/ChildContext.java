@@ -82,6 +82,7 @@ public interface ChildContext {
      * @param delay the time from now
      * @param action what to run
      * @return the timer
+     * @throws IllegalArgumentException if an entity asks for ten seconds or more. A timer is not saved, so use a reminder
      */
     Timer schedule(Duration delay, Runnable action);
 
@@ -93,6 +94,8 @@ public interface ChildContext {
      * @param period the time between two runs, positive
      * @param action what to run
      * @return the timer
+     * @throws IllegalArgumentException if an entity asks for a delay or period of ten seconds or more after
+     *     {@code onStart}
      */
     Timer scheduleAtFixedRate(Duration initialDelay, Duration period, Runnable action);
 

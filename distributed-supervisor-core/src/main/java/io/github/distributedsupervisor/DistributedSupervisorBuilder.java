@@ -16,6 +16,7 @@ import io.github.distributedsupervisor.internal.store.DatabaseOfBuilder;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.transactions.ChildClass;
+import io.github.distributedsupervisor.internal.transactions.ChildRules;
 import io.github.distributedsupervisor.spi.ChildFactory;
 import io.github.distributedsupervisor.spi.ContextPropagator;
 import io.github.distributedsupervisor.spi.ExceptionForm;
@@ -121,13 +122,16 @@ public final class DistributedSupervisorBuilder extends SupervisorTuning<Distrib
      *
      * @param type the class
      * @return this
+     * @throws IllegalArgumentException if the class would lose data, such as in a field beside the state of an entity
      */
     public DistributedSupervisorBuilder childType(Class<? extends Child> type) {
+        ChildFactory factory = new ReflectiveChildFactory(type);
+        ChildRules.require(type, factory.passivateAfter().isPresent());
         messagePackages.add(type.getPackageName());
         if (ChildClass.of(type).declared().onDemand()) {
             onDemand(ChildSpec.of(type));
         }
-        return childType(ChildSpec.typeOf(type), new ReflectiveChildFactory(type));
+        return childType(ChildSpec.typeOf(type), factory);
     }
 
     /**

@@ -44,7 +44,7 @@ import java.lang.annotation.Target;
  *
  * <p>While the child starts, its read-only transactions use the primary database instead of a read replica, and bypass
  * Hibernate's second-level cache. If your own code chooses the replica by another sign than Spring's read-only flag,
- * put {@code @Transactional} on {@code onStart}. Do not load the rows through a cache of one node, such as
+ * these reads fail until you put {@code @Transactional} on {@code onStart}. Do not load the rows through a cache of one node, such as
  * {@code @Cacheable} with Caffeine or that of MyBatis, because the previous instance may have run on another node.
  *
  * <p>An exception of {@code onStart} that is listed in {@code answers} reaches the caller, and the unknown id leaves no
@@ -73,8 +73,6 @@ import java.lang.annotation.Target;
  *       that is not durable;
  *   <li>the changes of a method that throws a business exception itself, calls {@code setRollbackOnly()}, or catches
  *       the exception of a bean's commit. Change the state last;
- *   <li>the changes of a first attempt, if {@code @Retryable} retries the method with success. The log warns of that.
- *       Put both annotations on a bean instead;
  *   <li>anything after the commit of a reactive transaction, or of a bean that a {@code @Scheduled} method without a
  *       transaction calls.
  * </ul>

@@ -20,25 +20,20 @@ import java.lang.annotation.Target;
  *
  * <h2>Scheduled methods and listeners</h2>
  *
- * <p>{@code @Scheduled} methods and event listeners, also {@code @TransactionalEventListener} and
- * {@code ApplicationListener}, wait in the mailbox like messages. They neither wake a child nor keep it awake. On an
- * entity, they therefore stop when it is passivated, by default after two idle minutes, and the start logs a warning.
- * Use a reminder instead of a schedule, and let a listener on a bean send the entity a durable message.
+ * <p>The {@code @Scheduled} methods and event listeners of a worker wait in its mailbox like messages. They neither wake
+ * it nor keep it awake. It can listen only to the events that each node publishes about itself or the cluster's nodes,
+ * such as {@code ContextClosedEvent}, {@code AvailabilityChangeEvent} and {@code NodeUpEvent}.
  *
  * <ul>
  *   <li>A schedule begins anew with each instance, except after a rollback. {@code /actuator/scheduledtasks} does not
  *       list it.
- *   <li>Only the children on the publishing node get an event, outside the publisher's transaction. They share the
- *       event object.
- *   <li>The publisher does not wait.
- *   <li>Events wait while a child restarts. It misses them while it moves or its mailbox is full.
+ *   <li>The workers of a node share the event object, and the publisher does not wait for them.
+ *   <li>Events wait while a worker restarts. It misses them while it moves or its mailbox is full.
  * </ul>
  *
- * <p>A {@code @JmsListener}, {@code @KafkaListener} or {@code @RabbitListener} of a child starts after {@code onStart},
- * and stops before the state is captured. But it bypasses the mailbox, so it runs at the same time as the child's other
- * methods, and the start warns of that. Put it on a bean that calls the child instead. The supervisor cannot stop the
- * listeners of other libraries, nor those in an endpoint registry of your own. When a container stops after an error,
- * the child crashes, and continues with its last saved state.
+ * <p>The application does not start if a child has any other listener, also one of a message broker, or if an entity
+ * has a listener at all. Put the listener on a bean that calls the child. An entity that sleeps needs a reminder
+ * instead of {@code @Scheduled}.
  *
  * <h2>Moves</h2>
  *

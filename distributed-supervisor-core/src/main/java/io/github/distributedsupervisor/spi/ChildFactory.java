@@ -50,22 +50,6 @@ public interface ChildFactory {
     }
 
     /**
-     * Called on the thread of a child right after {@link Child#onStart}. An exception counts as a failed start.
-     *
-     * @param child a child that this factory created
-     */
-    default void started(Child child) {}
-
-    /**
-     * Called once when a {@linkplain #started started} child begins to stop, before its state is captured. Ends
-     * whatever calls the child from other threads. Runs on the thread of the child, or on another one if the child has
-     * ignored its interruption. An exception is logged.
-     *
-     * @param child a child that this factory created
-     */
-    default void stopping(Child child) {}
-
-    /**
      * Whether these children must not wait for others. Each gets a thread even when all {@code child-threads} are
      * taken, and they are the first to leave a node. Meant for types with few children, such as jobs. Called once.
      *

@@ -10,8 +10,8 @@ import io.github.distributedsupervisor.internal.host.ChildTypes;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.support.EventDispatcher;
 import io.github.distributedsupervisor.internal.transactions.ChildClass;
+import io.github.distributedsupervisor.internal.transactions.ChildRules;
 import io.github.distributedsupervisor.internal.transactions.Transaction;
-import io.github.distributedsupervisor.internal.transactions.UnsavedFields;
 import io.github.distributedsupervisor.spi.ChildFactory;
 import io.github.distributedsupervisor.test.internal.probe.HandTime;
 import io.github.distributedsupervisor.test.internal.probe.TestThread;
@@ -33,7 +33,6 @@ final class LoneChild implements InstanceMaker {
     private final ChildFactory factory;
     private final DefaultCodec codec;
     private final CommitFaults faults = new CommitFaults();
-    private final UnsavedFields fields = new UnsavedFields();
     private @Nullable Child child;
 
     /** The thread that has last asked for the object. */
@@ -42,7 +41,6 @@ final class LoneChild implements InstanceMaker {
     LoneChild(ChildSpec spec, ChildFactory factory, Class<? extends Child> type) {
         Set<String> packages = Set.of(type.getPackageName());
         HandTime time = new HandTime();
-        fields.checkClass(type);
         this.spec = spec;
         this.factory = factory;
         this.codec = new DefaultCodec(type.getClassLoader(), packages);
@@ -64,6 +62,7 @@ final class LoneChild implements InstanceMaker {
                 !ChildClass.of(type).declared().annotation().isEmpty() && !Modifier.isAbstract(type.getModifiers())
                         ? new ReflectiveChildFactory(type)
                         : factory;
+        ChildRules.require(type, times.passivateAfter().isPresent());
         StoredSpec stored = StoredSpec.of(
                 ChildTypes.completed(spec, times::passivateAfter, times::expireAfter),
                 spec.name().orElse("probe"),
@@ -106,8 +105,7 @@ final class LoneChild implements InstanceMaker {
     public Child make() throws Exception {
         Object arguments = codec.decode(codec.encode(spec.arguments().toArray()));
         child = factory.create(Arrays.asList((Object[]) Objects.requireNonNull(arguments)));
-        fields.checkInstance(Objects.requireNonNull(child, "the factory returned null"));
-        return child;
+        return Objects.requireNonNull(child, "the factory returned null");
     }
 
     @Override

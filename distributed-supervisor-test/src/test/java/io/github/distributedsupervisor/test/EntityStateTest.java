@@ -96,7 +96,7 @@ class EntityStateTest {
 
     @SupervisedEntity("early")
     static class Early extends EntityChild<Bag> {
-        final List<String> items = state().items;
+        final transient List<String> items = state().items;
 
         Early() {
             super(new Bag());

@@ -28,7 +28,7 @@ class StateAccessTest {
 
     @SupervisedEntity("till")
     static class TillChild extends EntityChild<Integer> implements Till {
-        final List<String> seenInStop = new ArrayList<>();
+        final transient List<String> seenInStop = new ArrayList<>();
 
         TillChild() {
             super(0);

@@ -146,7 +146,6 @@ final class ChildInstance {
             throw new ChildDeclinedException("it has terminated itself in onStart");
         }
         state.inspect();
-        activate();
         needsCapture = !child.isDurable() && child.get() instanceof Stateful;
         commitReminders();
     }
@@ -186,15 +185,6 @@ final class ChildInstance {
         if (child.maker.factory() instanceof HookedFactory factory) {
             factory.reportTransactions(child.get(), commits::begin);
             factory.attach(child.get(), new TaskMailbox(child.name, parts.mailbox(), parts.services()));
-        }
-    }
-
-    private void activate() {
-        try {
-            child.activate();
-        } catch (RuntimeException e) {
-            stop(StopReason.CRASHED, true); // to release what onStart has acquired
-            throw e;
         }
     }
 
@@ -319,7 +309,6 @@ final class ChildInstance {
     byte @Nullable [] captureAndStop(StopReason reason, boolean capture, boolean callOnStop) {
         ending.hear(Ending.Heard.NOBODY);
         background.stop(reason); // before the capture, because a cancellation may change the state
-        child.quiesce();
         if (maySave(reason)) {
             commitReminders();
         }
@@ -339,7 +328,6 @@ final class ChildInstance {
     void stop(StopReason reason, boolean callOnStop) {
         ending.hear(Ending.Heard.NOBODY);
         background.stop(reason);
-        child.quiesce();
         reminders.take(); // they belong to a state that is not saved
         context.afterLastTurn();
         MessageInbox inbox = turns.transactions().inbox();

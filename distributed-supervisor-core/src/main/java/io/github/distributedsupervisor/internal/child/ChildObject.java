@@ -26,9 +26,6 @@ final class ChildObject {
     /** Null until the start. */
     private @Nullable CallerContexts contexts;
 
-    /** The child, from its start until its factory is told that it stops. Guarded by this object. */
-    private @Nullable Child active;
-
     private volatile ChildClass traits = ChildClass.PLAIN;
 
     ChildObject(String name, InstanceMaker maker, Ending ending) {
@@ -69,34 +66,6 @@ final class ChildObject {
             throw new IllegalStateException("child '" + name + "' is @Durable, but has no state; implement Stateful");
         }
         traits = found;
-    }
-
-    /** Lets the factory begin what calls the child from other threads. */
-    void activate() {
-        ChildFactory factory = maker.factory();
-        if (factory != null) {
-            factory.started(get());
-            synchronized (this) {
-                active = child;
-            }
-        }
-    }
-
-    /** Lets the factory end that again. Can be called on any thread, and repeatedly. */
-    void quiesce() {
-        Child stopping;
-        synchronized (this) {
-            stopping = active;
-            active = null;
-        }
-        if (stopping != null) {
-            try {
-                Objects.requireNonNull(maker.factory()).stopping(stopping);
-            } catch (Throwable e) {
-                ending.reportIfFatal(e);
-                LOG.warn("the factory of child '{}' failed to prepare its stop", name, e);
-            }
-        }
     }
 
     void callOnStop(StopReason reason) {

@@ -505,7 +505,6 @@ public final class ChildProcess implements RunningChild, ChildThread.Steps {
         Stopped.End end = isOver() ? Stopped.End.DONE : Stopped.End.ABANDONED;
         mailbox.stopBegins();
         finish();
-        thread.beside(child::quiesce);
         stop.end(end, null);
     }
 

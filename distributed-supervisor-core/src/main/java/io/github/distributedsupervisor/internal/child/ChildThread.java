@@ -74,11 +74,6 @@ final class ChildThread {
         execute(threads.reserve(), this::run);
     }
 
-    /** Runs an action beside the child, whose own thread does not return. */
-    void beside(Runnable action) {
-        execute(threads.usual(), action);
-    }
-
     private static void execute(Executor executor, Runnable task) {
         try {
             executor.execute(task);

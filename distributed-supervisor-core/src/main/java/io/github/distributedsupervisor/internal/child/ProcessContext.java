@@ -18,7 +18,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -33,7 +32,7 @@ final class ProcessContext implements ChildContext, JobContext {
     /** Limits the size of a record, which contains all reminders of its child. */
     private static final int MOST_REMINDERS = 10_000;
 
-    /** From this delay on, the timer of an entity is probably meant to be a reminder. */
+    /** From this delay on, an entity must use a reminder instead of a timer. */
     private static final Duration LONG_TIMER = Duration.ofSeconds(10);
 
     private final InstanceParts parts;
@@ -133,21 +132,25 @@ final class ProcessContext implements ChildContext, JobContext {
 
     @Override
     public Timer schedule(Duration delay, Runnable action) {
-        if (delay.compareTo(LONG_TIMER) >= 0 && parts.child().traits().entity()) {
-            parts.owner()
-                    .owner()
-                    .warnOnce(
-                            List.of(parts.child().maker.type(), "timer"),
-                            "entity '" + name()
-                                    + "' has set a timer, which is not saved. A deployment, a move or a rollback"
-                                    + " ends it. For work that must happen, call remind instead of schedule");
-        }
+        requireShort(delay);
         return timers.once(notNegative(delay), action);
     }
 
     @Override
     public Timer scheduleAtFixedRate(Duration initialDelay, Duration period, Runnable action) {
+        if (!parts.thread().isCurrent() || setInStart == null) { // each instance sets the timers of onStart again
+            requireShort(initialDelay);
+            requireShort(period);
+        }
         return timers.repeatedly(notNegative(initialDelay), Settings.positive("period", period), action);
+    }
+
+    private void requireShort(Duration time) {
+        if (time.compareTo(LONG_TIMER) >= 0 && parts.child().traits().entity()) {
+            throw new IllegalArgumentException("entity '" + name() + "' cannot set a timer of " + time
+                    + ", because a timer is not saved: a deployment, a move or a rollback ends it. For "
+                    + LONG_TIMER.toSeconds() + " seconds or more, call remind instead of schedule");
+        }
     }
 
     @Override

@@ -260,6 +260,7 @@ public final class Messenger {
             BiConsumer<@Nullable Reply, Runnable> completer) {
         String name = call.name();
         Payload sent = prepared(name, call.message());
+        channels.requests.beforeCall();
         Map<String, String> context = merged(call.context(), contextFor(name));
         RepeatableCall repeatable = repeatableOf(call, context);
         MessageObserver.Sending sending = observe(name, call.kind(), sent);

@@ -37,6 +37,11 @@ public final class RequestLimit {
         return new RequestLimit(RequestThreads.NONE, name -> false);
     }
 
+    /** Called on the thread of each caller. */
+    void beforeCall() {
+        threads.beforeCall().run();
+    }
+
     boolean isRequestThread() {
         return threads.includeCurrent().getAsBoolean();
     }

@@ -1,89 +1,119 @@
 package io.github.distributedsupervisor.internal.transactions;
 
 import io.github.distributedsupervisor.RequestKey;
+import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.internal.support.LogText;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
-import java.lang.reflect.Type;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 
-/** Warns of the declared types in an entity's state and parameters whose copies do not work like the originals. */
-public final class CopiedTypes {
+/** Refuses the declared types in a child's state and parameters whose copies do not work like the originals. */
+final class CopiedTypes implements ChildRule {
 
     private static final Logger LOG = LogText.logger(CopiedTypes.class);
     private static final Set<String> RESTORING = Set.of("readObject", "readResolve", "writeReplace");
 
-    private CopiedTypes() {}
-
-    public static void checkState(Class<?> entity, Type... state) {
-        Set<Class<?>> parts = DataTypes.partsOf(state);
-        List<String> rows = rowsAmong(parts);
-        if (!rows.isEmpty()) {
-            LOG.warn(
-                    "The state of the entity {} contains the JPA entities {}. They are saved as detached copies, so their"
-                            + " changes do not reach their rows, nor do changes of the rows reach them. Keep the id, or copy"
-                            + " the data into a record.",
-                    entity.getName(),
-                    rows);
+    @Override
+    public List<Slip> slipsOf(Class<?> type, boolean sleeps) {
+        List<Slip> slips = new ArrayList<>();
+        try {
+            if (Stateful.class.isAssignableFrom(type)) {
+                checkState(type, TypeParts.of(type, Stateful.class.getTypeParameters()), slips);
+            }
+            calledMethodsOf(type).forEach(method -> checkParameters(type, method, slips));
+        } catch (TypeNotPresentException | LinkageError e) {
+            LOG.debug("Cannot inspect the types of {}", type.getName(), e); // a library may lack an optional class
         }
-        parts.stream()
+        return slips;
+    }
+
+    /** Spring calls the methods of its own interfaces with the originals. */
+    private static Stream<Method> calledMethodsOf(Class<?> type) {
+        return DataTypes.withSuperclasses(type)
+                .flatMap(each -> Stream.of(each.getInterfaces()))
+                .flatMap(each -> Stream.of(each.getMethods()))
+                .distinct()
+                .filter(method -> !Modifier.isStatic(method.getModifiers())
+                        && method.getDeclaringClass() != Stateful.class
+                        && !method.getDeclaringClass().getName().startsWith("org.springframework."))
+                .sorted(Comparator.comparing(Method::getName));
+    }
+
+    private static void checkState(Class<?> child, List<Class<?>> parts, List<Slip> slips) {
+        List<String> rows = namesOf(parts, DataTypes::isJpaEntity);
+        if (!rows.isEmpty()) {
+            slips.add(new Slip(
+                    "The state of " + child.getName() + " contains the JPA entities " + rows
+                            + ". They would be saved as"
+                            + " detached copies, so their changes would not reach their rows, nor changes of the rows them.",
+                    "Keep the id of a JPA entity in the state, or copy its data into a record."));
+        }
+        List<String> lost = parts.stream()
                 .filter(part -> !initializesCopies(part))
-                .flatMap(part -> Stream.<Class<?>>iterate(
-                        part, each -> each != null && !DataTypes.isOfJdk(each), Class::getSuperclass))
+                .flatMap(DataTypes::withSuperclasses)
                 .distinct()
                 .flatMap(part -> Stream.of(part.getDeclaredFields()))
                 .filter(CopiedTypes::needsInitializer)
-                .forEach(field -> LOG.warn(
-                        "The final transient field '{}' of {} is null after the entity {} has slept or moved. If its value"
-                                + " depends on other fields, compute it in a method. Otherwise give the saved class a"
-                                + " constructor without parameters, which may be private.",
-                        field.getName(),
-                        field.getDeclaringClass().getName(),
-                        entity.getName()));
-    }
-
-    public static void checkParameters(Class<?> entity, Method method, Type[] parameters) {
-        List<String> rows = rowsAmong(DataTypes.partsOf(parameters));
-        if (!rows.isEmpty()) {
-            LOG.warn(
-                    "The method {} of the entity {} takes the JPA entities {}. It gets detached copies, so its caller sees"
-                            + " neither its changes nor a generated id. Pass the id, or copy the data into a record.",
-                    method.getName(),
-                    entity.getName(),
-                    rows);
+                .map(field -> field.getDeclaringClass().getName() + "." + field.getName())
+                .toList();
+        if (!lost.isEmpty()) {
+            slips.add(new Slip(
+                    "The final transient fields " + lost + " in the state of " + child.getName()
+                            + " would lose their values when the child sleeps or moves.",
+                    "If the value of a final transient field depends on other fields, compute it in a method. Otherwise"
+                            + " give the saved class a constructor without parameters, which may be private."));
         }
     }
 
-    /** Returns the classes in these parameters that have a {@link RequestKey} inside, such as on a record component. */
-    public static List<String> withInnerKey(Type[] parameters) {
-        return DataTypes.partsOf(parameters).stream()
-                .filter(part -> Stream.of(part.getDeclaredConstructors())
-                        .flatMap(constructor -> Stream.of(constructor.getParameterAnnotations()))
-                        .flatMap(Stream::of)
-                        .anyMatch(RequestKey.class::isInstance))
-                .map(Class::getName)
-                .toList();
+    private static void checkParameters(Class<?> child, Method method, List<Slip> slips) {
+        List<Class<?>> parts = TypeParts.of(child, method.getGenericParameterTypes());
+        String subject = "The method " + method.getName() + " of " + child.getName() + " takes ";
+        List<String> rows = namesOf(parts, DataTypes::isJpaEntity);
+        if (!rows.isEmpty()) {
+            slips.add(new Slip(
+                    subject + "the JPA entities " + rows + ". It would get detached copies, so its caller would see"
+                            + " neither its changes nor a generated id.",
+                    "Pass the id of a JPA entity, or copy its data into a record."));
+        }
+        List<String> keyed = namesOf(parts, CopiedTypes::hasInnerKey);
+        if (!keyed.isEmpty()) {
+            slips.add(new Slip(
+                    subject + keyed + ", in which @RequestKey has no effect. A retry would take effect twice.",
+                    "Move @RequestKey to a parameter of the interface's method."));
+        }
     }
 
-    private static List<String> rowsAmong(Set<Class<?>> types) {
-        return types.stream().filter(DataTypes::isJpaEntity).map(Class::getName).toList();
+    private static List<String> namesOf(List<Class<?>> parts, Predicate<Class<?>> filter) {
+        return parts.stream().filter(filter).map(Class::getName).toList();
     }
 
+    /** Whether a class has a {@link RequestKey} inside, such as on a record component. */
+    private static boolean hasInnerKey(Class<?> type) {
+        return Stream.of(type.getDeclaredConstructors())
+                .flatMap(constructor -> Stream.of(constructor.getParameterAnnotations()))
+                .flatMap(Stream::of)
+                .anyMatch(RequestKey.class::isInstance);
+    }
+
+    /** For an abstract class, that depends on its subclasses. */
     private static boolean initializesCopies(Class<?> type) {
         return type.isEnum()
+                || Modifier.isAbstract(type.getModifiers())
                 || Stream.of(type.getDeclaredConstructors()).anyMatch(each -> each.getParameterCount() == 0)
-                || Stream.of(type.getDeclaredMethods()).anyMatch(each -> RESTORING.contains(each.getName()));
+                || DataTypes.withSuperclasses(type)
+                        .flatMap(each -> Stream.of(each.getDeclaredMethods()))
+                        .anyMatch(each -> RESTORING.contains(each.getName()));
     }
 
     private static boolean needsInitializer(Field field) {
         int modifiers = field.getModifiers();
-        return Modifier.isTransient(modifiers)
-                && Modifier.isFinal(modifiers)
-                && !Modifier.isStatic(modifiers)
-                && !field.getType().isPrimitive();
+        return Modifier.isTransient(modifiers) && Modifier.isFinal(modifiers) && !Modifier.isStatic(modifiers);
     }
 }

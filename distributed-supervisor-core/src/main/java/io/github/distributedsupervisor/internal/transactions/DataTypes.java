@@ -1,29 +1,33 @@
 package io.github.distributedsupervisor.internal.transactions;
 
 import io.github.distributedsupervisor.EntityChild;
+import java.io.ByteArrayOutputStream;
+import java.io.StringWriter;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.lang.reflect.WildcardType;
 import java.net.URI;
+import java.nio.Buffer;
 import java.time.ZoneId;
 import java.time.temporal.TemporalAccessor;
 import java.time.temporal.TemporalAmount;
 import java.util.BitSet;
+import java.util.Calendar;
 import java.util.Collection;
 import java.util.Currency;
 import java.util.Date;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.StringJoiner;
 import java.util.UUID;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Tells data from collaborators, such as clients, loggers, meters and sinks, by the declared type of a field. */
 final class DataTypes {
@@ -36,14 +40,27 @@ final class DataTypes {
             TemporalAccessor.class,
             TemporalAmount.class,
             ZoneId.class,
-            Date.class,
             UUID.class,
             URI.class,
             Locale.class,
             Currency.class,
             Optional.class);
-    private static final List<Class<?>> CONTAINERS =
-            List.of(Collection.class, Map.class, StringBuilder.class, StringBuffer.class, BitSet.class);
+    private static final List<Class<?>> CONTAINERS = List.of(
+            Collection.class,
+            Map.class,
+            StringBuilder.class,
+            StringBuffer.class,
+            StringJoiner.class,
+            BitSet.class,
+            Buffer.class,
+            Date.class,
+            Calendar.class,
+            ByteArrayOutputStream.class,
+            StringWriter.class);
+
+    private static final Pattern NAMED_CONTAINERS = Pattern.compile(
+            "java\\.util\\.(concurrent\\.atomic\\..*|.*Statistics)"
+                    + "|com\\.(google\\.common|github\\.benmanes)\\..*(Cache|Multimap|Table)|kotlin\\.properties\\.ReadWriteProperty");
 
     private DataTypes() {}
 
@@ -75,62 +92,36 @@ final class DataTypes {
                 : fields.stream().allMatch(field -> isData(field.getGenericType(), seen));
     }
 
-    /** Returns the classes outside the JDK that these types declare, at any depth, but not inside a JPA entity. */
-    static Set<Class<?>> partsOf(Type... types) {
-        Set<Class<?>> found = new LinkedHashSet<>();
-        Stream.of(types).forEach(type -> addParts(type, found));
-        return found;
-    }
-
-    private static void addParts(Type type, Set<Class<?>> found) {
-        if (type instanceof ParameterizedType generic && generic.getRawType() != Class.class) {
-            addParts(generic.getRawType(), found);
-            Stream.of(generic.getActualTypeArguments()).forEach(each -> addParts(each, found));
-        } else if (type instanceof WildcardType wildcard) {
-            addParts(wildcard.getUpperBounds()[0], found);
-        } else if (type instanceof Class<?> raw && raw.isArray()) {
-            addParts(raw.getComponentType(), found);
-        } else if (type instanceof Class<?> raw
-                && !isOfJdk(raw)
-                && found.add(raw)
-                && !isJpaEntity(raw)
-                && !raw.isEnum()) {
-            fieldsOf(raw).forEach(field -> addParts(field.getGenericType(), found));
-        }
-    }
-
     static boolean isJpaEntity(Class<?> type) {
-        return Stream.of(type.getDeclaredAnnotations())
+        return withSuperclasses(type)
+                .flatMap(each -> Stream.of(each.getDeclaredAnnotations()))
                 .anyMatch(each -> each.annotationType().getName().equals("jakarta.persistence.Entity"));
     }
 
-    /** Whether an object of a class of data can change. */
-    static boolean isMutable(Class<?> type) {
-        return isContainer(type)
-                || (!type.isEnum()
-                        && fieldsOf(type)
-                                .anyMatch(
-                                        each -> !Modifier.isFinal(each.getModifiers()) || isContainer(each.getType())));
+    /** Returns the declared and inherited fields of objects, without transient ones and those of the JDK. */
+    static Stream<Field> fieldsOf(Class<?> type) {
+        return withSuperclasses(type)
+                .filter(each -> each != EntityChild.class)
+                .flatMap(each -> Stream.of(each.getDeclaredFields()))
+                .filter(field -> (field.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0)
+                .filter(field -> !field.isSynthetic());
     }
 
-    /** Returns the declared and inherited fields of objects, without transient ones and those of the JDK. */
-    static Stream<Field> fieldsOf(@Nullable Class<?> type) {
-        if (type == null || type == EntityChild.class || isOfJdk(type)) {
-            return Stream.empty();
-        }
-        return Stream.concat(
-                Stream.of(type.getDeclaredFields())
-                        .filter(field -> (field.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0)
-                        .filter(field -> !field.isSynthetic()),
-                fieldsOf(type.getSuperclass()));
+    /** Leaves out the classes of the JDK. */
+    static Stream<Class<?>> withSuperclasses(Class<?> type) {
+        return Stream.<Class<?>>iterate(type, each -> each != null && !isOfJdk(each), Class::getSuperclass);
     }
 
     static boolean isOfJdk(Class<?> type) {
         return type.getPackageName().startsWith("java.");
     }
 
-    private static boolean isContainer(Class<?> type) {
-        return type.isArray() || type.getPackageName().equals("java.util.concurrent.atomic") || isAny(CONTAINERS, type);
+    /** Whether the content of an object of this type can be changed, as far as the type tells. */
+    static boolean isContainer(Class<?> type) {
+        return type.isArray()
+                || isAny(CONTAINERS, type)
+                || (Iterable.class.isAssignableFrom(type) && !isOfJdk(type) && !type.isRecord())
+                || NAMED_CONTAINERS.matcher(type.getName()).matches();
     }
 
     private static boolean isAny(List<Class<?>> kinds, Class<?> type) {

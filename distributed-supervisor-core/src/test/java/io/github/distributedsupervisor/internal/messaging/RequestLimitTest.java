@@ -30,7 +30,9 @@ class RequestLimitTest {
 
     private Channels channels() {
         return network.channels(
-                100, 100, new RequestLimit(new RequestThreads(8, () -> true), name -> !name.equals("reentrant")));
+                100,
+                100,
+                new RequestLimit(new RequestThreads(8, () -> true, () -> {}), name -> !name.equals("reentrant")));
     }
 
     private Pending next(Blocks blocks, Duration timeout) {

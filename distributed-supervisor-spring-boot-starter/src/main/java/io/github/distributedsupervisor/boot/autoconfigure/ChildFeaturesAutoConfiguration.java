@@ -1,11 +1,10 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
-import io.github.distributedsupervisor.boot.internal.children.ChildBrokerListeners;
+import io.github.distributedsupervisor.boot.internal.children.ChildChecks;
 import io.github.distributedsupervisor.boot.internal.children.ChildListeners;
 import io.github.distributedsupervisor.boot.internal.children.ChildMethodWarnings;
 import io.github.distributedsupervisor.boot.internal.children.ChildSchedules;
 import io.github.distributedsupervisor.boot.internal.children.ChildSchedulingBypass;
-import io.github.distributedsupervisor.boot.internal.children.EntityChecks;
 import io.github.distributedsupervisor.boot.internal.listeners.Broker;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -46,18 +45,13 @@ class ChildFeaturesAutoConfiguration {
     }
 
     @Bean
-    EntityChecks supervisedEntityChecks(ConfigurableListableBeanFactory beanFactory) {
-        return new EntityChecks(beanFactory);
+    ChildChecks supervisedChildChecks(ConfigurableListableBeanFactory beanFactory) {
+        return new ChildChecks(beanFactory);
     }
 
     @Bean
     static Broker.Registrar supervisedListenerRegistries() {
         return new Broker.Registrar();
-    }
-
-    @Bean
-    ChildBrokerListeners supervisedChildBrokerListeners(ConfigurableListableBeanFactory beanFactory) {
-        return new ChildBrokerListeners(beanFactory);
     }
 
     @Configuration(proxyBeanMethods = false)

@@ -35,8 +35,8 @@ final class ExhaustedPools implements DistributedSupervisorCustomizer, SmartInit
         String describe() {
             return "the connection pool " + nameOfPool() + "of the bean '" + bean + "' is exhausted: all "
                     + metadata.getMax() + " connections are in use. A child that needs one waits for callers that hold"
-                    + " theirs while they wait for it. Call children outside transactions, and set"
-                    + " spring.jpa.open-in-view=false. A larger pool helps only if it has more connections than there are callers";
+                    + " theirs while they wait for it. Call children outside transactions."
+                    + " A larger pool helps only if it has more connections than there are callers";
         }
 
         /** HikariCP has it only after its start. */

@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
+import io.github.distributedsupervisor.boot.internal.transactions.ViewConnections;
 import io.github.distributedsupervisor.internal.transactions.RequestThreads;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.thread.Threading;
@@ -16,16 +17,20 @@ final class ServerThreads {
     private ServerThreads() {}
 
     static RequestThreads of(Environment environment) {
-        if (!isPresent("org.springframework.web.context.request.RequestContextHolder")
-                || Threading.VIRTUAL.isActive(environment)) {
+        if (!isPresent("org.springframework.web.context.request.RequestContextHolder")) {
             return RequestThreads.NONE;
+        }
+        if (Threading.VIRTUAL.isActive(environment)) {
+            return new RequestThreads(Integer.MAX_VALUE, () -> false, ViewConnections::release);
         }
         String server = isPresent("org.apache.catalina.startup.Tomcat") ? "tomcat" : "jetty";
         int max = Binder.get(environment)
                 .bind("server." + server + ".threads.max", Integer.class)
                 .orElseGet(() -> DEFAULT_MAX);
         return new RequestThreads(
-                max > 0 ? max : DEFAULT_MAX, () -> RequestContextHolder.getRequestAttributes() != null);
+                max > 0 ? max : DEFAULT_MAX,
+                () -> RequestContextHolder.getRequestAttributes() != null,
+                ViewConnections::release);
     }
 
     private static boolean isPresent(String className) {

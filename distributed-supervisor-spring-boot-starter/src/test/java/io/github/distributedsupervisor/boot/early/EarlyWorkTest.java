@@ -178,11 +178,10 @@ class EarlyWorkTest {
     }
 
     @Test
-    void aLongTimerIsReported(CapturedOutput log) {
-        supervisor.entity(Trial.class, "short").endIn(Duration.ofSeconds(1));
-        supervisor.entity(Trial.class, "long").endIn(Duration.ofDays(14));
+    void aLongTimerIsRefused() {
+        supervisor.entity(Trial.class, "short").endIn(Duration.ofSeconds(9));
 
-        await().untilAsserted(() -> assertThat(log).contains("entity 'trial:long' has set a timer"));
-        assertThat(log).doesNotContain("'trial:short' has set");
+        assertThatThrownBy(() -> supervisor.entity(Trial.class, "long").endIn(Duration.ofDays(14)))
+                .hasMessageContainingAll("entity 'trial:long' cannot set a timer", "call remind");
     }
 }

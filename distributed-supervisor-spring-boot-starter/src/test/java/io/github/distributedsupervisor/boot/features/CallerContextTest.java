@@ -23,6 +23,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.slf4j.MDC;
+import org.springframework.boot.availability.AvailabilityChangeEvent;
+import org.springframework.boot.availability.AvailabilityState;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Scope;
 import org.springframework.context.event.EventListener;
@@ -53,7 +55,7 @@ class CallerContextTest {
 
     record Tenant(String id) {}
 
-    record Rang() {}
+    record Rang() implements AvailabilityState {}
 
     interface Desk {
         String seen();
@@ -115,7 +117,7 @@ class CallerContextTest {
         }
 
         @Override
-        @EventListener(Rang.class)
+        @EventListener(AvailabilityChangeEvent.class)
         public void note() {
             noted = seen();
         }
@@ -262,7 +264,7 @@ class CallerContextTest {
         assertThat(desk.seenLater().join()).isEqualTo(all);
         assertThat(desk.seenMono().subscribeOn(Schedulers.parallel()).block()).isEqualTo(all);
         TENANT.set("other");
-        applications.context(where).publishEvent(new Rang());
+        AvailabilityChangeEvent.publish(applications.context(where), new Rang());
         assertThat(desk.noted()).isEqualTo("ann r1 other");
     }
 

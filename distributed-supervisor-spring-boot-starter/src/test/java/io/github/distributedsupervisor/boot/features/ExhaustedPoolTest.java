@@ -72,7 +72,7 @@ class ExhaustedPoolTest {
                             .isThrownBy(clerk::book)
                             .withMessageContainingAll(
                                     "on node 'node-0', the connection pool 'orders' of the bean 'dataSource' is exhausted",
-                                    "spring.jpa.open-in-view=false"));
+                                    "outside transactions"));
                 }
             }
 

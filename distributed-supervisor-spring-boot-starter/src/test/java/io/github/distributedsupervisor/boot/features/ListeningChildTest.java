@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -19,44 +20,37 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.springframework.boot.availability.AvailabilityChangeEvent;
+import org.springframework.boot.availability.AvailabilityState;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationContext;
-import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Scope;
 import org.springframework.context.event.EventListener;
-import org.springframework.transaction.event.TransactionalEventListener;
-import org.springframework.transaction.support.TransactionTemplate;
 import reactor.core.publisher.Mono;
 
-/** The children of a node get the events of its application through their mailboxes. */
+/** The workers of a node get the events about that node through their mailboxes. */
 @Tag("slow")
 @ExtendWith(OutputCaptureExtension.class)
 class ListeningChildTest {
 
     private static final AtomicInteger INSTANCES = new AtomicInteger();
 
-    record Price(int cents) {}
+    record Price(int cents) implements AvailabilityState {}
 
-    record Asked() {}
+    record Asked() implements AvailabilityState {}
 
-    record AskedLater() {}
+    record AskedLater() implements AvailabilityState {}
 
-    record Saved(String what) {}
+    record Shared() implements AvailabilityState {}
 
-    record Shared() {}
+    record Broken() implements AvailabilityState {}
 
-    record Broken() {}
+    record Hold(CompletableFuture<String> gate) implements AvailabilityState {}
 
-    record Hold(CompletableFuture<String> gate) {}
-
-    static final class Closing extends ApplicationEvent {
-        Closing() {
-            super("test");
-        }
-    }
+    record Closing() implements AvailabilityState {}
 
     interface Ear {
         List<String> heard();
@@ -67,49 +61,44 @@ class ListeningChildTest {
         final List<String> heard = new ArrayList<>();
 
         @EventListener
-        void shared(Shared event) {
+        void shared(AvailabilityChangeEvent<Shared> event) {
             heard.add("shared");
         }
     }
 
-    static class EarChild extends Hearing implements Ear, Child, ApplicationListener<Closing> {
+    static class EarChild extends Hearing implements Ear, Child, ApplicationListener<AvailabilityChangeEvent<Closing>> {
 
         EarChild() {
             INSTANCES.incrementAndGet();
         }
 
-        @EventListener(condition = "#price.cents() > 0")
-        void price(Price price) {
-            heard.add("price " + price.cents());
-        }
-
-        @EventListener(Asked.class)
-        Price asked() {
-            return new Price(7);
+        @EventListener(condition = "#price.state.cents() > 0")
+        void price(AvailabilityChangeEvent<Price> price) {
+            heard.add("price " + price.getState().cents());
         }
 
         @EventListener
-        Mono<Price> askedLater(AskedLater event) {
-            return Mono.just(new Price(8));
-        }
-
-        @TransactionalEventListener
-        void saved(Saved saved) {
-            heard.add(saved.what());
+        AvailabilityChangeEvent<Price> asked(AvailabilityChangeEvent<Asked> event) {
+            return new AvailabilityChangeEvent<>(this, new Price(7));
         }
 
         @EventListener
-        void hold(Hold hold) {
-            hold.gate().join();
+        Mono<AvailabilityChangeEvent<Price>> askedLater(AvailabilityChangeEvent<AskedLater> event) {
+            return Mono.just(new AvailabilityChangeEvent<>(this, new Price(8)));
         }
 
         @EventListener
-        void broken(Broken event) {
+        void hold(AvailabilityChangeEvent<Hold> hold) {
+            hold.getState().gate().join();
+        }
+
+        @EventListener
+        void broken(AvailabilityChangeEvent<Broken> event) {
             throw new IllegalStateException("as told");
         }
 
         @Override
-        public void onApplicationEvent(Closing event) {
+        public void onApplicationEvent(AvailabilityChangeEvent<Closing> event) {
             heard.add("closing");
         }
 
@@ -156,6 +145,10 @@ class ListeningChildTest {
 
     private static Applications applications;
 
+    private static void publish(ApplicationContext context, AvailabilityState... states) {
+        Stream.of(states).forEach(state -> AvailabilityChangeEvent.publish(context, state));
+    }
+
     @BeforeAll
     static void start() {
         applications = new Applications(2, Ears.class, EarChild.class, "distributed-supervisor.mailbox.capacity=50");
@@ -178,8 +171,7 @@ class ListeningChildTest {
         ApplicationContext context = applications.context(where);
         int instances = INSTANCES.get();
 
-        List.of(new Price(1), new Price(0), new Closing(), new Shared(), new Price(2))
-                .forEach(context::publishEvent);
+        publish(context, new Price(1), new Price(0), new Closing(), new Shared(), new Price(2));
 
         assertThat(ear.heard()).containsExactly("price 1", "closing", "shared", "price 2");
         assertThat(context.getBean("bean", Hearing.class).heard).contains("shared");
@@ -191,29 +183,10 @@ class ListeningChildTest {
     void resultIsPublished(Where where) {
         Ear ear = applications.create(where, Ear.class);
 
-        applications.context(where).publishEvent(new Asked());
-        applications.context(where).publishEvent(new AskedLater());
+        publish(applications.context(where), new Asked());
+        publish(applications.context(where), new AskedLater());
 
         await().untilAsserted(() -> assertThat(ear.heard()).containsExactly("price 7", "price 8"));
-    }
-
-    @ParameterizedTest
-    @EnumSource(names = {"PLAIN_BEAN", "LOCAL_CHILD"})
-    void transactionalListenerWaitsForTheCommit(Where where) {
-        Ear ear = applications.create(where, Ear.class);
-        ApplicationContext context = applications.context(where);
-        TransactionTemplate transactions = context.getBean(TransactionTemplate.class);
-
-        transactions.executeWithoutResult(status -> {
-            context.publishEvent(new Saved("rolled back"));
-            status.setRollbackOnly();
-        });
-        transactions.executeWithoutResult(status -> {
-            context.publishEvent(new Saved("committed"));
-            assertThat(ear.heard()).isEmpty();
-        });
-
-        assertThat(ear.heard()).containsExactly("committed");
     }
 
     @Test
@@ -221,8 +194,8 @@ class ListeningChildTest {
         Ear one = applications.create(Where.LOCAL_CHILD, Ear.class);
         Ear other = applications.create(Where.LOCAL_CHILD, Ear.class);
 
-        applications.node(0).publishEvent(new Price(1));
-        applications.node(1).publishEvent(new Price(2));
+        publish(applications.node(0), new Price(1));
+        publish(applications.node(1), new Price(2));
 
         assertThat(one.heard()).containsExactly("price 1");
         assertThat(other.heard()).containsExactly("price 1");
@@ -233,7 +206,7 @@ class ListeningChildTest {
         Ear ear = applications.create(Where.LOCAL_CHILD, Ear.class);
         Hold hold = new Hold(new CompletableFuture<String>().completeOnTimeout("", 5, TimeUnit.SECONDS));
 
-        List.of(new Price(1), hold, new Broken(), new Price(2)).forEach(applications.node(0)::publishEvent);
+        publish(applications.node(0), new Price(1), hold, new Broken(), new Price(2));
         hold.gate().complete("open");
 
         assertThat(ear.heard()).containsExactly("price 2");
@@ -244,7 +217,7 @@ class ListeningChildTest {
         try (Applications durable = new Applications(1, DurableEars.class, DurableEarChild.class)) {
             Ear ear = durable.create(Where.LOCAL_CHILD, Ear.class);
 
-            List.of(new Price(1), new Broken(), new Price(2)).forEach(durable.node(0)::publishEvent);
+            publish(durable.node(0), new Price(1), new Broken(), new Price(2));
 
             assertThat(ear.heard()).containsExactly("price 1", "price 2");
         }
@@ -254,16 +227,17 @@ class ListeningChildTest {
     void fullMailboxIsLogged(CapturedOutput output) {
         Ear ear = applications.create(Where.LOCAL_CHILD, Ear.class);
         Hold hold = new Hold(new CompletableFuture<String>().completeOnTimeout("", 5, TimeUnit.SECONDS));
-        applications.node(0).publishEvent(hold);
+        publish(applications.node(0), hold);
         await().until(() ->
                 hold.gate().getNumberOfDependents() > 1 || hold.gate().isDone());
 
         for (int cents = 1; cents <= 51; cents++) {
-            applications.node(0).publishEvent(new Price(cents));
+            publish(applications.node(0), new Price(cents));
         }
         hold.gate().complete("open");
 
         await().ignoreExceptions().until(() -> ear.heard().size() == 50);
-        await().untilAsserted(() -> assertThat(output).contains(applications.lastChild(), "Price", "mailbox.capacity"));
+        await().untilAsserted(() ->
+                assertThat(output).contains(applications.lastChild(), "AvailabilityChangeEvent", "mailbox.capacity"));
     }
 }

@@ -25,7 +25,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.web.server.ResponseStatusException;
 
@@ -176,7 +175,7 @@ abstract class EntityContract {
     }
 
     @Test
-    void mistakesNameTheirCause(CapturedOutput log) {
+    void mistakesNameTheirCause() {
         assertThatThrownBy(() -> supervisor.entity(Cart.class, "closed").summary())
                 .isInstanceOf(Cart.Closed.class);
         assertThatThrownBy(() -> supervisor.existingEntity(Cart.class, id).summary())
@@ -185,8 +184,5 @@ abstract class EntityContract {
                 .hasMessageContainingAll("none of", "entity(\"type\", id, Runnable.class)");
         assertThatThrownBy(() -> supervisor.messages().to(Stateful.class, id))
                 .hasMessageContaining("each of the child types [cart, counter]");
-        assertThat(log)
-                .contains("The fields [lines, count] of the entity " + Market.Forgetful.class.getName())
-                .doesNotContain("of the entity " + CartChild.class.getName());
     }
 }

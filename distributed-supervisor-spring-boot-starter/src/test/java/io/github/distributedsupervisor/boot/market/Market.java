@@ -7,10 +7,8 @@ import io.github.distributedsupervisor.Once;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.SupervisedChild;
 import io.github.distributedsupervisor.SupervisedEntity;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
-import java.util.function.IntSupplier;
 import java.util.stream.Stream;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.springframework.aop.Advisor;
@@ -26,22 +24,6 @@ import org.springframework.context.annotation.Role;
 @EnableAutoConfiguration
 @Import({Orders.class, Listeners.class})
 class Market {
-
-    @SupervisedEntity("forgetful")
-    static class Forgetful implements Child, IntSupplier {
-        final List<String> lines = new ArrayList<>();
-        final Orders orders;
-        int count;
-
-        Forgetful(Orders orders) {
-            this.orders = orders;
-        }
-
-        @Override
-        public int getAsInt() {
-            return ++count;
-        }
-    }
 
     interface Counter {
         @Once

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.test.AutoConfigureTestSupervisor;
-import io.github.distributedsupervisor.test.ChildProbe;
 import java.util.List;
 import java.util.function.IntSupplier;
 import java.util.stream.Stream;
@@ -45,34 +44,6 @@ class EntityChecksTest {
         return context.getBean(DistributedSupervisor.class)
                 .entity(type, id, IntSupplier.class)
                 .getAsInt();
-    }
-
-    @Test
-    void aWorkerThatWouldMissTheEventsOfOtherNodesIsNamed(CapturedOutput log) {
-        with(Entities.ListeningWorker.class)
-                .run(context -> assertThat(log).contains("The listeners [counted, withoutParameter] of the worker"));
-    }
-
-    @Test
-    void unsavedFieldsAndTriggersAreNamedOnce(CapturedOutput log) {
-        with(Entities.Forgetful.class, Entities.OwnState.class, Entities.Triggered.class)
-                .run(context -> {
-                    assertThat(log)
-                            .contains("[calls] of the entity " + Entities.OwnState.class.getName())
-                            .contains("[broker, committed, event, onApplicationEvent, tick, twice] of the entity")
-                            .contains("reminders", "durable messages");
-                    call(context, "forgetful", "a");
-                    call(context, "forgetful", "b");
-                    assertNamesFields(log);
-                });
-    }
-
-    @Test
-    void copiesThatDifferFromTheirOriginalsAreNamed(CapturedOutput log) {
-        with(Entities.Library.class, Entities.WithoutState.class)
-                .run(context -> assertThat(log)
-                        .containsOnlyOnce("The final transient field 'counts'")
-                        .containsOnlyOnce("[notes] of the entity " + Entities.WithoutState.class.getName()));
     }
 
     @Test
@@ -116,27 +87,8 @@ class EntityChecksTest {
     }
 
     @Test
-    void aProbeNamesTheSameFields(CapturedOutput log) {
-        ChildProbe.of(Entities.Forgetful.class).start().move();
-
-        assertNamesFields(log);
-    }
-
-    private static void assertNamesFields(CapturedOutput log) {
-        assertThat(log)
-                .containsOnlyOnce(
-                        "[count, atomic, tally, inherited] of the entity " + Entities.Forgetful.class.getName())
-                .containsOnlyOnce("[lines, byName, slots] of the entity");
-    }
-
-    @Test
-    void correctEntitiesCauseNoWarning(CapturedOutput log) {
-        with(
-                        Entities.Careful.class,
-                        Entities.Snapshot.class,
-                        Entities.Keyed.class,
-                        Entities.Configured.class,
-                        Entities.Timed.class)
+    void correctEntitiesRun() {
+        with(Entities.Careful.class, Entities.Keyed.class, Entities.Configured.class, Entities.Timed.class)
                 .run(context -> {
                     assertThat(call(context, "careful", "a")).isOne();
                     assertThat(Stream.of("a", "bcd", "a").map(id -> call(context, "keyed", id)))
@@ -146,7 +98,6 @@ class EntityChecksTest {
                                     .map(id -> supervisor.entity(Entities.Prices.class, id))
                                     .flatMap(each -> Stream.of(each.price("apple"), each.price("pear"))))
                             .containsExactly(5, 4, 15, 12);
-                    assertThat(log).doesNotContain(Entities.class.getName());
                 });
     }
 
@@ -162,16 +113,7 @@ class EntityChecksTest {
         with(Entities.Cached.class)
                 .run(context -> assertThat(context)
                         .getFailure()
-                        .hasMessageContaining(
-                                "[composed, grouped, jcache, ofClass, ofInterface, plain, put] of the entity"));
-    }
-
-    @Test
-    void aCacheKeyWithoutTheIdIsReported(CapturedOutput log) {
-        with(Entities.SharedKeys.class).run(context -> {
-            assertThat(context).hasNotFailed();
-            assertThat(log).containsOnlyOnce("The cache keys of the methods [byMethod, byName] of the entity");
-        });
+                        .hasMessageContaining("[composed, grouped, ofClass, ofInterface, plain, put] of the entity"));
     }
 
     @ParameterizedTest

@@ -269,7 +269,7 @@ class Loyalty {
 
         @Override
         public void setTimer() {
-            context().schedule(Duration.ofDays(1), () -> {});
+            context().scheduleAtFixedRate(Duration.ofSeconds(9), Duration.ofSeconds(9), () -> {});
         }
 
         @Override

@@ -7,6 +7,7 @@ import io.github.distributedsupervisor.boot.programs.Attempt.ListedException;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.springframework.boot.availability.AvailabilityState;
 import reactor.core.publisher.Flux;
 
 /** The ways to make a child attempt the current step of its {@link Script}, and to look at it. */
@@ -20,8 +21,8 @@ interface Actor {
 
     record View(List<String> state, List<String> reminders) {}
 
-    /** An event, which reaches all children of a type on its node. */
-    record Signal(String type, String id) {}
+    /** The content of an event about one node, which reaches all workers of a type there. */
+    record Signal(String type, String id) implements AvailabilityState {}
 
     void call() throws ListedException, CheckedException, IOException;
 

@@ -23,9 +23,9 @@ import reactor.core.publisher.Sinks;
 abstract class ActorChild implements Actor, Child, Stateful<List<String>> {
 
     private final List<String> state = new ArrayList<>();
-    private Sinks.Many<String> elements = Sinks.many().unicast().onBackpressureBuffer();
+    private transient Sinks.Many<String> elements = Sinks.many().unicast().onBackpressureBuffer();
     private ChildContext context;
-    private Script script;
+    private transient Script script;
 
     @Autowired
     private JdbcTemplate jdbc;

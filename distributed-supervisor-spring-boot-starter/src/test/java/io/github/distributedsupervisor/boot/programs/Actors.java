@@ -7,6 +7,7 @@ import io.github.distributedsupervisor.SupervisedEntity;
 import io.github.distributedsupervisor.boot.programs.Attempt.CheckedException;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
+import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.context.event.EventListener;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.transaction.annotation.Transactional;
@@ -60,110 +61,88 @@ final class Actors {
 
     @SupervisedChild(value = "PLAIN", onDemand = true, passivateAfter = "1ms")
     static class PlainActor extends ActorChild {
-        @EventListener(condition = "#a0.type == 'PLAIN'")
-        public void on(Signal signal) throws CheckedException, IOException {
-            hear(signal);
+        @EventListener(condition = "#a0.state.type == 'PLAIN'")
+        public void on(AvailabilityChangeEvent<Signal> event) throws CheckedException, IOException {
+            hear(event.getState());
         }
     }
 
     @SupervisedChild(value = "PLAIN_ANNOTATED", onDemand = true, passivateAfter = "1ms")
     static class PlainAnnotatedActor extends Annotated {
-        @EventListener(condition = "#a0.type == 'PLAIN_ANNOTATED'")
+        @EventListener(condition = "#a0.state.type == 'PLAIN_ANNOTATED'")
         @Transactional
-        public void on(Signal signal) throws CheckedException, IOException {
-            hear(signal);
+        public void on(AvailabilityChangeEvent<Signal> event) throws CheckedException, IOException {
+            hear(event.getState());
         }
     }
 
     @Durable
     @SupervisedChild(value = "DURABLE", onDemand = true, passivateAfter = "1ms")
     static class DurableActor extends ActorChild {
-        @EventListener(condition = "#a0.type == 'DURABLE'")
-        public void on(Signal signal) throws CheckedException, IOException {
-            hear(signal);
+        @EventListener(condition = "#a0.state.type == 'DURABLE'")
+        public void on(AvailabilityChangeEvent<Signal> event) throws CheckedException, IOException {
+            hear(event.getState());
         }
     }
 
     @Durable
     @SupervisedChild(value = "DURABLE_ANNOTATED", onDemand = true, passivateAfter = "1ms")
     static class DurableAnnotatedActor extends Annotated {
-        @EventListener(condition = "#a0.type == 'DURABLE_ANNOTATED'")
+        @EventListener(condition = "#a0.state.type == 'DURABLE_ANNOTATED'")
         @Transactional
-        public void on(Signal signal) throws CheckedException, IOException {
-            hear(signal);
+        public void on(AvailabilityChangeEvent<Signal> event) throws CheckedException, IOException {
+            hear(event.getState());
         }
     }
 
     @Durable
     @SupervisedChild(value = "DURABLE_PERIODIC", onDemand = true, passivateAfter = "1ms")
     static class DurablePeriodicActor extends Periodic {
-        @EventListener(condition = "#a0.type == 'DURABLE_PERIODIC'")
+        @EventListener(condition = "#a0.state.type == 'DURABLE_PERIODIC'")
         @Transactional
-        public void on(Signal signal) throws CheckedException, IOException {
-            hear(signal);
+        public void on(AvailabilityChangeEvent<Signal> event) throws CheckedException, IOException {
+            hear(event.getState());
         }
     }
 
     @Durable(transactional = true)
     @SupervisedChild(value = "TRANSACTIONAL", onDemand = true, passivateAfter = "1ms")
     static class TransactionalActor extends ActorChild {
-        @EventListener(condition = "#a0.type == 'TRANSACTIONAL'")
-        public void on(Signal signal) throws CheckedException, IOException {
-            hear(signal);
+        @EventListener(condition = "#a0.state.type == 'TRANSACTIONAL'")
+        public void on(AvailabilityChangeEvent<Signal> event) throws CheckedException, IOException {
+            hear(event.getState());
         }
     }
 
     @Durable(transactional = true)
     @SupervisedChild(value = "TRANSACTIONAL_ANNOTATED", onDemand = true, passivateAfter = "1ms")
     static class TransactionalAnnotatedActor extends Annotated {
-        @EventListener(condition = "#a0.type == 'TRANSACTIONAL_ANNOTATED'")
+        @EventListener(condition = "#a0.state.type == 'TRANSACTIONAL_ANNOTATED'")
         @Transactional
-        public void on(Signal signal) throws CheckedException, IOException {
-            hear(signal);
+        public void on(AvailabilityChangeEvent<Signal> event) throws CheckedException, IOException {
+            hear(event.getState());
         }
     }
 
     @Durable(transactional = true)
     @SupervisedChild(value = "TRANSACTIONAL_PERIODIC", onDemand = true, passivateAfter = "1ms")
     static class TransactionalPeriodicActor extends Periodic {
-        @EventListener(condition = "#a0.type == 'TRANSACTIONAL_PERIODIC'")
+        @EventListener(condition = "#a0.state.type == 'TRANSACTIONAL_PERIODIC'")
         @Transactional
-        public void on(Signal signal) throws CheckedException, IOException {
-            hear(signal);
+        public void on(AvailabilityChangeEvent<Signal> event) throws CheckedException, IOException {
+            hear(event.getState());
         }
     }
 
     @SupervisedEntity(value = "DURABLE_ENTITY", passivateAfter = "1ms", transactional = false)
-    static class DurableEntityActor extends ActorChild {
-        @EventListener(condition = "#a0.type == 'DURABLE_ENTITY'")
-        public void on(Signal signal) throws CheckedException, IOException {
-            hear(signal);
-        }
-    }
+    static class DurableEntityActor extends ActorChild {}
 
     @SupervisedEntity(value = "DURABLE_ENTITY_ANNOTATED", passivateAfter = "1ms", transactional = false)
-    static class DurableEntityAnnotatedActor extends Annotated {
-        @EventListener(condition = "#a0.type == 'DURABLE_ENTITY_ANNOTATED'")
-        @Transactional
-        public void on(Signal signal) throws CheckedException, IOException {
-            hear(signal);
-        }
-    }
+    static class DurableEntityAnnotatedActor extends Annotated {}
 
     @SupervisedEntity(value = "TRANSACTIONAL_ENTITY", passivateAfter = "1ms")
-    static class TransactionalEntityActor extends ActorChild {
-        @EventListener(condition = "#a0.type == 'TRANSACTIONAL_ENTITY'")
-        public void on(Signal signal) throws CheckedException, IOException {
-            hear(signal);
-        }
-    }
+    static class TransactionalEntityActor extends ActorChild {}
 
     @SupervisedEntity(value = "TRANSACTIONAL_ENTITY_ANNOTATED", passivateAfter = "1ms")
-    static class TransactionalEntityAnnotatedActor extends Annotated {
-        @EventListener(condition = "#a0.type == 'TRANSACTIONAL_ENTITY_ANNOTATED'")
-        @Transactional
-        public void on(Signal signal) throws CheckedException, IOException {
-            hear(signal);
-        }
-    }
+    static class TransactionalEntityAnnotatedActor extends Annotated {}
 }

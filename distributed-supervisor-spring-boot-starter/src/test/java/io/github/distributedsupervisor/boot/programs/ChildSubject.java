@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
+import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.dao.CannotAcquireLockException;
 import org.springframework.transaction.TransactionSystemException;
 import org.springframework.web.server.ResponseStatusException;
@@ -222,7 +223,7 @@ final class ChildSubject implements StarterRunner.Subject {
 
     private void publish() {
         actor.view(); // an event starts no child
-        runner.contextOfHost(script).publishEvent(new Actor.Signal(kind.name(), script.id));
+        AvailabilityChangeEvent.publish(runner.contextOfHost(script), new Actor.Signal(kind.name(), script.id));
     }
 
     private void send(Step step) {

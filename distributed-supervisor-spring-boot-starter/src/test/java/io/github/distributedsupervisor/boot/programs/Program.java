@@ -105,7 +105,8 @@ record Program(Kind kind, List<Step> steps) {
                     && (step.then() == Then.STAY || step.then() == Then.MOVE);
         }
         return switch (step.work()) {
-            case CALL, CAST, EVENT, REMINDER, TIMER, CONSUME, CANCELLATION -> true;
+            case CALL, CAST, REMINDER, TIMER, CONSUME, CANCELLATION -> true;
+            case EVENT -> !kind.isEntity();
             case ONCE_CALL, TWO_ONCE_CALLS, KEYED_CALL -> !kind.isPlain();
             case MESSAGE, KEYED_MESSAGE -> kind.isTransactional();
             case PERIODIC -> kind.isPeriodic();

@@ -1,7 +1,7 @@
 package io.github.distributedsupervisor.boot.programs;
 
 import io.github.distributedsupervisor.ChildContext;
-import java.time.Duration;
+import io.github.distributedsupervisor.Consumption;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -32,7 +32,7 @@ final class Script {
     final AtomicBoolean terminated = new AtomicBoolean();
 
     private boolean maySleep;
-    private ChildContext.Timer keepsAwake = () -> {};
+    private Consumption keepsAwake = () -> {};
 
     /** A step, and what its code has done so far. */
     static final class Cue {
@@ -80,11 +80,11 @@ final class Script {
         return Integer.toString(Math.floorMod(id.hashCode(), 16));
     }
 
-    /** A child with a timer does not sleep, so the program decides when it does, and not the speed of the machine. */
+    /** A child that waits for a future does not sleep, so the program decides when it does, and not the speed of the machine. */
     synchronized void keepAwake(ChildContext context) {
         keepsAwake.cancel();
         if (!maySleep) {
-            keepsAwake = context.schedule(Duration.ofDays(1), () -> {});
+            keepsAwake = context.consume(new CompletableFuture<String>(), result -> {}, failure -> {});
         }
     }
 

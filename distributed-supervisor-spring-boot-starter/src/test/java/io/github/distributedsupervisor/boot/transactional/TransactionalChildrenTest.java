@@ -30,6 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -388,7 +389,8 @@ class TransactionalChildrenTest {
         cart("cart");
         assertThatThrownBy(() -> cart.add("x", Then.CAST_AFTER_ROLLBACK)).isInstanceOf(Refused.class);
         cart.add("b", Then.CAST_AFTER_COMMIT);
-        shop.node(shop.awaitRunning(name).node()).applicationContext().publishEvent(new Gift(name));
+        AvailabilityChangeEvent.publish(
+                shop.node(shop.awaitRunning(name).node()).applicationContext(), new Gift(name));
 
         assertLines("a", "b", "gift");
         refer(name.replace(":", ":other-"));

@@ -23,6 +23,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.availability.AvailabilityChangeEvent;
+import org.springframework.boot.availability.AvailabilityState;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Scope;
@@ -86,7 +88,7 @@ class TransactionalShop {
 
     record AfterRollback(Runnable action) {}
 
-    record Gift(String cart) {}
+    record Gift(String cart) implements AvailabilityState {}
 
     interface Cart {
         int add(String line, Then then) throws IOException, Refused;
@@ -225,7 +227,7 @@ class TransactionalShop {
                 case CAST_AFTER_COMMIT ->
                     events.publishEvent(new AfterCommit(() -> other().addLater(line, Then.NOTHING)));
                 case GIVE_AND_REFUSE -> {
-                    events.publishEvent(new Gift(context.name()));
+                    AvailabilityChangeEvent.publish(events, this, new Gift(context.name()));
                     throw new Refused(line);
                 }
                 case CAST_AFTER_ROLLBACK -> {
@@ -299,8 +301,8 @@ class TransactionalShop {
 
         @EventListener
         @Transactional
-        public void on(Gift gift) throws IOException {
-            if (gift.cart().equals(context.name())) {
+        public void on(AvailabilityChangeEvent<Gift> gift) throws IOException {
+            if (gift.getState().cart().equals(context.name())) {
                 add("gift", Then.NOTHING);
             }
         }

@@ -26,6 +26,8 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import org.aopalliance.intercept.MethodInterceptor;
+import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -36,10 +38,17 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.aop.Advisor;
+import org.springframework.aop.ProxyMethodInvocation;
+import org.springframework.aop.support.NameMatchMethodPointcutAdvisor;
+import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.availability.AvailabilityChangeEvent;
+import org.springframework.boot.availability.AvailabilityState;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Role;
 import org.springframework.context.annotation.Scope;
 import org.springframework.context.event.EventListener;
 import org.springframework.dao.DataAccessException;
@@ -47,8 +56,6 @@ import org.springframework.dao.DuplicateKeyException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DataSourceUtils;
 import org.springframework.jdbc.support.JdbcUtils;
-import org.springframework.resilience.annotation.EnableResilientMethods;
-import org.springframework.resilience.annotation.Retryable;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.transaction.TransactionException;
@@ -84,7 +91,7 @@ class FailedCommitTest {
         }
     }
 
-    record Added(String cart, String line) {}
+    record Added(String cart, String line) implements AvailabilityState {}
 
     interface Cart {
         void add(String line, Fault fault);
@@ -210,7 +217,6 @@ class FailedCommitTest {
 
         @Override
         @Transactional
-        @Retryable(maxRetries = 1, delay = 1)
         public void addRetried(String line, Fault fault) {
             add(line, fault);
         }
@@ -235,7 +241,8 @@ class FailedCommitTest {
 
         @EventListener
         @Transactional
-        public void on(Added event) {
+        public void on(AvailabilityChangeEvent<Added> change) {
+            Added event = change.getState();
             if (event.cart().equals(context().name())) {
                 add(event.line(), Fault.DUPLICATE);
             }
@@ -360,9 +367,25 @@ class FailedCommitTest {
     }
 
     @EnableAutoConfiguration
-    @EnableResilientMethods
     @EnableScheduling
     static class Shop {
+        /** Retries like an aspect of the application, which the start cannot recognize. */
+        @Bean
+        @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+        static Advisor retries() {
+            var advisor = new NameMatchMethodPointcutAdvisor((MethodInterceptor) call -> {
+                MethodInvocation again = ((ProxyMethodInvocation) call).invocableClone();
+                try {
+                    return call.proceed();
+                } catch (RuntimeException e) {
+                    return again.proceed();
+                }
+            });
+            advisor.setMappedName("addRetried");
+            advisor.setOrder(0);
+            return advisor;
+        }
+
         @Bean
         @Scope("prototype")
         ScheduledCart scheduled(Table table) {
@@ -524,7 +547,7 @@ class FailedCommitTest {
             assertThatThrownBy(() -> cart.addAndThrowChecked("c", Fault.DUPLICATE))
                     .hasMessageContaining("DuplicateKey");
             assertLines(cart, "a");
-            shop.node(0).applicationContext().publishEvent(new Added(name, "d"));
+            AvailabilityChangeEvent.publish(shop.node(0).applicationContext(), new Added(name, "d"));
             assertLines(cart, "a");
             assertThat(restarts())
                     .as("the failed commit of an event is a crash, and the others are rollbacks")
@@ -639,13 +662,13 @@ class FailedCommitTest {
         }
 
         @Test
-        void retryIsReportedAndItsFailureTakesBackAllAttempts(CapturedOutput output) {
+        void retryAfterAFailedCommitIsRefusedAndTheAttemptTakenBack() {
             Cart cart = cart("plain");
 
-            assertThatThrownBy(() -> cart.addRetried("b", Fault.DUPLICATE)).hasMessageContaining("DuplicateKey");
+            assertThatThrownBy(() -> cart.addRetried("b", Fault.DUPLICATE))
+                    .hasMessageContaining("addRetried cannot be retried");
 
             assertLines(cart, "a");
-            assertThat(output).contains("addRetried is retried after its commit has failed");
         }
     }
 }

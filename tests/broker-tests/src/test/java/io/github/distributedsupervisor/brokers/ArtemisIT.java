@@ -14,7 +14,6 @@ import org.junit.jupiter.api.Test;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Scope;
 import org.springframework.jms.annotation.JmsListener;
 import org.springframework.jms.config.DefaultJmsListenerContainerFactory;
 import org.springframework.jms.config.JmsListenerEndpointRegistry;
@@ -48,14 +47,6 @@ class ArtemisIT extends ListenerContract {
         }
     }
 
-    @Scope("prototype")
-    static class JmsTill extends Till {
-        @JmsListener(destination = "${destination}")
-        void receive(String order) {
-            take(order);
-        }
-    }
-
     @Override
     String connection() {
         return "spring.artemis.broker-url=vm://0";
@@ -64,11 +55,6 @@ class ArtemisIT extends ListenerContract {
     @Override
     Class<? extends Desk> desk() {
         return JmsDesk.class;
-    }
-
-    @Override
-    Class<? extends Till> till() {
-        return JmsTill.class;
     }
 
     @Override

@@ -3,7 +3,6 @@ package io.github.distributedsupervisor.brokers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.boot.once.OncePerCluster;
 import java.math.BigInteger;
 import java.time.Duration;
@@ -25,7 +24,6 @@ import org.springframework.beans.factory.annotation.Value;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Scope;
 import org.springframework.kafka.annotation.BackOff;
 import org.springframework.kafka.annotation.DltHandler;
 import org.springframework.kafka.annotation.KafkaListener;
@@ -79,15 +77,6 @@ class KafkaIT extends ListenerContract {
         }
     }
 
-    @Scope("prototype")
-    static class KafkaTill extends Till {
-        @KafkaListener(topics = "${destination}")
-        void receive(String order) {
-            failIfAsked();
-            take(order);
-        }
-    }
-
     @Override
     String connection() {
         return "spring.kafka.bootstrap-servers=" + BROKER.getBrokersAsString();
@@ -96,11 +85,6 @@ class KafkaIT extends ListenerContract {
     @Override
     Class<? extends Desk> desk() {
         return KafkaDesk.class;
-    }
-
-    @Override
-    Class<? extends Till> till() {
-        return KafkaTill.class;
     }
 
     @Override
@@ -155,41 +139,6 @@ class KafkaIT extends ListenerContract {
 
         await().during(QUIET).until(() -> !onlyContainer(0).isRunning());
         assertThat(failures("desk")).isEmpty();
-    }
-
-    @Test
-    void childWhoseContainerStopsIsRestarted() {
-        start(till(), StoppingOnErrors.class);
-        cluster.supervisor(0).startChild(ChildSpec.of(till()).name("till"));
-        FAIL.set(true);
-
-        send(context(0), "order");
-
-        await().until(() -> SEEN.contains("order"));
-        awaitCrash("till", "ABNORMAL");
-    }
-
-    @Test
-    void childIsRestartedAlthoughItsMailboxIsFullAndAllExceptionsAreAnswers() {
-        properties.addAll(List.of(
-                "distributed-supervisor.mailbox.capacity=1",
-                "distributed-supervisor.call-timeout=60s",
-                "distributed-supervisor.answers=java.lang.RuntimeException"));
-        start(till(), StoppingOnErrors.class);
-        cluster.supervisor(0).startChild(ChildSpec.of(till()).name("till"));
-        move("till", 0);
-        var blocked = inBackground(() -> cluster.supervisor(1).call("till", "block"));
-        await().until(() -> SEEN.contains("blocked"));
-        cluster.supervisor(0).cast("till", "fills the mailbox");
-        FAIL.set(true);
-        send(context(0), "order");
-        await().during(QUIET).until(() -> !onlyContainer(0).isRunning());
-
-        FINISH.release();
-
-        blocked.join();
-        awaitCrash("till", "ABNORMAL");
-        await().until(() -> SEEN.contains("order"));
     }
 
     @Test
@@ -338,15 +287,6 @@ class KafkaIT extends ListenerContract {
         }
     }
 
-    @Scope("prototype")
-    static class RetryingTill extends Till {
-        @RetryableTopic(attempts = "2", backOff = @BackOff(delay = 8000))
-        @KafkaListener(id = "till", idIsGroup = false, topics = "${destination}")
-        void receive(String order, @Header(KafkaHeaders.RECEIVED_TOPIC) String topic) {
-            attempt(order, topic);
-        }
-    }
-
     /** Leaves the container of the retries with a record that it has fetched, and that is not due. */
     private void holdRetries(String child) {
         cluster.awaitRunning(child);
@@ -415,17 +355,5 @@ class KafkaIT extends ListenerContract {
         await().until(() -> SEEN.contains("retry of late") || SEEN.contains("dead late"));
         assertThat(SEEN).doesNotContain("dead late");
         left.join();
-    }
-
-    @Test
-    void moveOfAChildKeepsARetry() {
-        BROKER.addTopics(destination + "-retry", destination + "-dlt");
-        start(RetryingTill.class);
-        cluster.supervisor(0).startChild(ChildSpec.of(RetryingTill.class).name("till"));
-        holdRetries("till");
-
-        assertRetriedAfter("till", () -> move("till", 1));
-        assertThat(containerIds(context(0))).isEmpty();
-        move("till", 0);
     }
 }

@@ -1,16 +1,11 @@
 package io.github.distributedsupervisor.brokers;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.ChildFailure;
-import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.ChildStatus;
 import io.github.distributedsupervisor.DistributedSupervisor;
-import io.github.distributedsupervisor.Stateful;
-import io.github.distributedsupervisor.exception.ChildInvocationException;
 import io.github.distributedsupervisor.test.SupervisorCluster;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,22 +15,17 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.SmartLifecycle;
 
 /** What must hold for the listeners of each broker, on two nodes in the database mode. */
-@ExtendWith(OutputCaptureExtension.class)
 abstract class ListenerContract {
 
     static final List<String> SEEN = new CopyOnWriteArrayList<>();
@@ -56,8 +46,6 @@ abstract class ListenerContract {
     abstract String connection();
 
     abstract Class<? extends Desk> desk();
-
-    abstract Class<? extends Till> till();
 
     abstract void send(ApplicationContext context, String order);
 
@@ -85,38 +73,6 @@ abstract class ListenerContract {
             if (order.startsWith("order-") && slowly) {
                 LockSupport.parkNanos(Duration.ofMillis(100).toNanos());
             }
-        }
-    }
-
-    /** A child whose subclass listens. */
-    static class Till implements Child, Stateful<Integer> {
-        private final AtomicInteger orders = new AtomicInteger();
-
-        void take(String order) {
-            orders.incrementAndGet();
-            SEEN.add(order);
-        }
-
-        @Override
-        public Object onCall(Object message) {
-            if (message.equals("crash")) {
-                throw new IllegalStateException("as asked");
-            }
-            if (message.equals("block")) {
-                SEEN.add("blocked");
-                FINISH.acquireUninterruptibly();
-            }
-            return orders.get();
-        }
-
-        @Override
-        public Integer captureState() {
-            return orders.get();
-        }
-
-        @Override
-        public void restoreState(Integer state) {
-            orders.set(state);
         }
     }
 
@@ -298,26 +254,5 @@ abstract class ListenerContract {
 
         await().until(() -> SEEN.size() >= 3);
         assertThat(SEEN).containsExactly("slow on node-0", "finished", "next on node-1");
-    }
-
-    @Test
-    void listenerOfAChildEndsWithItsInstance(CapturedOutput output) {
-        start(till());
-        DistributedSupervisor supervisor = cluster.supervisor(0);
-        supervisor.startChild(ChildSpec.of(till()).name("till"));
-        assertThatThrownBy(() -> supervisor.call("till", "crash")).isInstanceOf(ChildInvocationException.class);
-        assertThat(supervisor.<Integer>call("till", "count")).isZero();
-        for (int node : new int[] {0, 1, 0}) {
-            sendOrders(0);
-            move("till", node);
-        }
-        sendOrders(0);
-
-        await().until(() -> SEEN.size() >= 4 * ORDERS);
-        assertThat(supervisor.<Integer>call("till", "count")).isEqualTo(4 * ORDERS);
-        assertThat(containerIds(context(1))).isEmpty();
-        supervisor.terminateChild("till");
-        assertThat(containerIds(context(0))).isEmpty();
-        assertThat(output).contains("bypasses the mailbox", "@OncePerCluster");
     }
 }

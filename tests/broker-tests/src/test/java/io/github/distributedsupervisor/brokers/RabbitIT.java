@@ -3,7 +3,6 @@ package io.github.distributedsupervisor.brokers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.boot.once.OncePerCluster;
 import java.net.ConnectException;
@@ -21,7 +20,6 @@ import org.springframework.amqp.rabbit.listener.RabbitListenerEndpointRegistry;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.SmartLifecycle;
-import org.springframework.context.annotation.Scope;
 import org.springframework.util.backoff.FixedBackOff;
 
 /** With the simple container. Run by {@code .ci/rabbitmq}. */
@@ -30,14 +28,6 @@ class RabbitIT extends ListenerContract {
 
     static class RabbitDesk extends Desk {
         @OncePerCluster("desk")
-        @RabbitListener(queuesToDeclare = @Queue("${destination}"))
-        void receive(String order) {
-            take(order);
-        }
-    }
-
-    @Scope("prototype")
-    static class RabbitTill extends Till {
         @RabbitListener(queuesToDeclare = @Queue("${destination}"))
         void receive(String order) {
             take(order);
@@ -66,11 +56,6 @@ class RabbitIT extends ListenerContract {
     @Override
     Class<? extends Desk> desk() {
         return RabbitDesk.class;
-    }
-
-    @Override
-    Class<? extends Till> till() {
-        return RabbitTill.class;
     }
 
     @Override
@@ -118,14 +103,6 @@ class RabbitIT extends ListenerContract {
         }
     }
 
-    @Scope("prototype")
-    static class TillOfAnotherQueue extends Till {
-        @RabbitListener(queues = "${destination}")
-        void receive(String order) {
-            take(order);
-        }
-    }
-
     private void declareQueue() {
         context(0).getBean(AmqpAdmin.class).declareQueue(new org.springframework.amqp.core.Queue(destination));
     }
@@ -152,20 +129,6 @@ class RabbitIT extends ListenerContract {
         deleteQueueForAWhile("desk");
 
         awaitTaken("second", 0);
-    }
-
-    @Test
-    void listenerOfAChildContinuesWhenItsQueueIsBack() {
-        start(TillOfAnotherQueue.class);
-        declareQueue();
-        cluster.supervisor(0).startChild(ChildSpec.of(TillOfAnotherQueue.class).name("till"));
-        send(context(0), "first");
-        await().until(() -> SEEN.contains("first"));
-
-        deleteQueueForAWhile("till");
-
-        send(context(0), "second");
-        await().until(() -> SEEN.contains("second"));
     }
 
     /** Ends the connection of a node, and refuses new ones until the action is done. */

@@ -14,6 +14,8 @@ import org.awaitility.Awaitility.await
 import org.junit.jupiter.api.Test
 import org.junit.jupiter.api.extension.ExtendWith
 import org.springframework.boot.autoconfigure.SpringBootApplication
+import org.springframework.boot.availability.AvailabilityChangeEvent
+import org.springframework.boot.availability.AvailabilityState
 import org.springframework.boot.test.system.CapturedOutput
 import org.springframework.boot.test.system.OutputCaptureExtension
 import org.springframework.context.event.EventListener
@@ -24,7 +26,7 @@ import org.springframework.scheduling.annotation.Scheduled
 @EnableScheduling
 class BellApplication
 
-data class Rang(val who: String)
+data class Rang(val who: String) : AvailabilityState
 
 interface Bell {
     fun steps(): String
@@ -41,7 +43,7 @@ class BellChild : Bell, Child {
     suspend fun tick() = step("tick")
 
     @EventListener
-    suspend fun heard(event: Rang) = step(event.who)
+    suspend fun heard(event: AvailabilityChangeEvent<Rang>) = step(event.state.who)
 
     private suspend fun step(name: String) {
         steps += "<$name"
@@ -66,7 +68,7 @@ class SuspendingChildIT {
 
     @Test
     fun scheduledMethodsAndListenersSuspend() = withBell { cluster, bell ->
-        cluster.node(0).applicationContext().publishEvent(Rang("ann"))
+        AvailabilityChangeEvent.publish(cluster.node(0).applicationContext(), Rang("ann"))
 
         await().atMost(Duration.ofSeconds(30)).until { bell.steps().contains("<tick><tick>") }
         assertThat(bell.steps()).contains("<ann>").matches("(<[a-z]+>)+")

@@ -1,14 +1,12 @@
 package io.github.distributedsupervisor.boot.internal.children;
 
 import io.github.distributedsupervisor.Child;
-import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.transactions.ChildMailbox;
 import java.lang.reflect.Method;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -24,10 +22,7 @@ import org.springframework.context.support.AbstractApplicationContext;
 import org.springframework.core.Ordered;
 import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.AnnotationAwareOrderComparator;
-import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.core.annotation.OrderUtils;
-import org.springframework.transaction.event.TransactionPhase;
-import org.springframework.transaction.event.TransactionalApplicationListenerMethodAdapter;
 import org.springframework.util.ClassUtils;
 
 /**
@@ -35,9 +30,6 @@ import org.springframework.util.ClassUtils;
  * object for each event instead, because children are prototypes.
  */
 public final class ChildListeners implements ChildFeature, EventListenerFactory, SmartInitializingSingleton, Ordered {
-
-    private static final Logger LOGGER = LogText.logger(ChildListeners.class);
-    private static final String TRANSACTIONAL = "org.springframework.transaction.event.TransactionalEventListener";
 
     private static final Method ON_EVENT =
             ClassUtils.getMethod(ApplicationListener.class, "onApplicationEvent", ApplicationEvent.class);
@@ -76,11 +68,7 @@ public final class ChildListeners implements ChildFeature, EventListenerFactory,
             return usualFactoryOf(AopUtils.getMostSpecificMethod(method, type))
                     .createApplicationListener(beanName, type, method);
         }
-        ChildAudience audience = audienceOf(beanName);
-        return MergedAnnotations.from(method, MergedAnnotations.SearchStrategy.TYPE_HIERARCHY)
-                        .isPresent(TRANSACTIONAL)
-                ? AfterTransaction.of(beanName, type, method, audience)
-                : new AtOnce(beanName, type, method, audience);
+        return new ByMethod(beanName, type, method, audienceOf(beanName));
     }
 
     private EventListenerFactory usualFactoryOf(Method method) {
@@ -114,46 +102,15 @@ public final class ChildListeners implements ChildFeature, EventListenerFactory,
     }
 
     /** Spring's adapter still chooses the events and checks the condition, on the thread of the publisher. */
-    private static final class AtOnce extends ApplicationListenerMethodAdapter {
+    private static final class ByMethod extends ApplicationListenerMethodAdapter {
 
         private final Method method;
         private final ChildAudience audience;
 
-        AtOnce(String beanName, Class<?> type, Method method, ChildAudience audience) {
+        ByMethod(String beanName, Class<?> type, Method method, ChildAudience audience) {
             super(beanName, type, method);
             this.method = method;
             this.audience = audience;
-        }
-
-        @Override
-        protected @Nullable Object doInvoke(@Nullable Object... arguments) {
-            tell(audience, method, arguments, this::handleResult);
-            return null;
-        }
-    }
-
-    /** Loaded only with Spring's transactions. */
-    private static final class AfterTransaction extends TransactionalApplicationListenerMethodAdapter {
-
-        private final Method method;
-        private final ChildAudience audience;
-
-        private AfterTransaction(String beanName, Class<?> type, Method method, ChildAudience audience) {
-            super(beanName, type, method);
-            this.method = method;
-            this.audience = audience;
-        }
-
-        static ApplicationListener<?> of(String beanName, Class<?> type, Method method, ChildAudience audience) {
-            AfterTransaction listener = new AfterTransaction(beanName, type, method, audience);
-            if (listener.getTransactionPhase() == TransactionPhase.BEFORE_COMMIT) {
-                LOGGER.warn(
-                        "{}.{} listens BEFORE_COMMIT, but a child runs on its own thread, outside the transaction of"
-                                + " the publisher. Use AFTER_COMMIT, or move the method to a bean.",
-                        type.getName(),
-                        method.getName());
-            }
-            return listener;
         }
 
         @Override

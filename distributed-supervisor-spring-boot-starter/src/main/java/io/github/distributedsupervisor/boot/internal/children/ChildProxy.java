@@ -4,7 +4,6 @@ import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.boot.internal.ReactorFailures;
 import io.github.distributedsupervisor.boot.internal.transactions.TurnInterceptor;
-import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.transactions.ChildClass;
 import io.github.distributedsupervisor.internal.transactions.ChildTransaction;
 import java.lang.reflect.Method;
@@ -23,7 +22,6 @@ import java.util.stream.Stream;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
 import org.springframework.aop.Advisor;
 import org.springframework.aop.PointcutAdvisor;
 import org.springframework.aop.ProxyMethodInvocation;
@@ -41,7 +39,6 @@ import org.springframework.util.ClassUtils;
  */
 final class ChildProxy implements MethodInterceptor {
 
-    private static final Logger LOGGER = LogText.logger(ChildProxy.class);
     private static final String CALL = ChildProxy.class.getName();
     private static final Set<String> OF_SUPERVISOR = Stream.concat(
                     Stream.of("onStart", "onStop", "onSchedule"),
@@ -213,11 +210,9 @@ final class ChildProxy implements MethodInterceptor {
             return MethodTransaction.watch(() -> transactions.apply(target));
         }
         if (call.returned && !earlier.hasCommitted() && target instanceof Stateful) {
-            LOGGER.warn(
-                    "{}.{} is retried after its commit has failed, so it changes the state of its child twice. Move"
-                            + " @Retryable and @Transactional to a bean, and change the state after that has returned",
-                    target.getClass().getName(),
-                    method);
+            throw new IllegalStateException(target.getClass().getName() + "." + method
+                    + " cannot be retried after its commit has failed, because it would change the state of its child twice."
+                    + " Move the retry and @Transactional to a bean, and change the state after that has returned");
         }
         return earlier.again();
     }

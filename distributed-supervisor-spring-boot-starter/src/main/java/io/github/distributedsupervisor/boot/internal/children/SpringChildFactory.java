@@ -2,7 +2,6 @@ package io.github.distributedsupervisor.boot.internal.children;
 
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.DistributedSupervisor;
-import io.github.distributedsupervisor.boot.internal.listeners.BrokerListener;
 import io.github.distributedsupervisor.boot.internal.settings.Placeholders;
 import io.github.distributedsupervisor.internal.transactions.ChildClass;
 import io.github.distributedsupervisor.internal.transactions.ChildMailbox;
@@ -51,8 +50,6 @@ public final class SpringChildFactory implements HookedFactory {
 
     /** What ends with each instance to which a feature applies. */
     private final Map<Child, List<Runnable>> attached = Collections.synchronizedMap(new IdentityHashMap<>());
-
-    private final Map<Child, List<BrokerListener<?>>> listeners = Collections.synchronizedMap(new IdentityHashMap<>());
 
     /**
      * Injects fields and setters in an application that was compiled ahead of time; null in any other. The generated
@@ -106,12 +103,8 @@ public final class SpringChildFactory implements HookedFactory {
     public Child create(List<@Nullable Object> arguments) {
         CREATING.set(beanName);
         try {
-            List<BrokerListener<?>> own = new ArrayList<>(0);
-            Child child = ChildBrokerListeners.collect(own, () -> createBean(arguments));
+            Child child = createBean(arguments);
             ChildProxy.fit(child);
-            if (!own.isEmpty()) {
-                listeners.put(child, own);
-            }
             return child;
         } finally {
             CREATING.remove();
@@ -188,25 +181,12 @@ public final class SpringChildFactory implements HookedFactory {
 
     @Override
     public void attach(Child child, ChildMailbox mailbox) {
-        for (BrokerListener<?> listener : listeners.getOrDefault(child, List.of())) {
-            listener.onFailure(reason -> ChildBrokerListeners.crash(child, mailbox, reason));
-        }
         for (ChildFeature feature : features.obtain()) {
             Runnable end = feature.attach(beanName, child, mailbox);
             if (end != null) {
                 attached.computeIfAbsent(child, any -> new ArrayList<>(2)).add(end);
             }
         }
-    }
-
-    @Override
-    public void started(Child child) {
-        listeners.getOrDefault(child, List.of()).forEach(BrokerListener::start);
-    }
-
-    @Override
-    public void stopping(Child child) {
-        listeners.getOrDefault(child, List.of()).forEach(BrokerListener::stop);
     }
 
     @Override
@@ -226,8 +206,6 @@ public final class SpringChildFactory implements HookedFactory {
 
     @Override
     public void destroy(Child child) {
-        stopping(child); // its start may have failed
-        listeners.remove(child);
         List<Runnable> ends = attached.remove(child);
         if (ends != null) {
             ends.forEach(Runnable::run);

@@ -36,7 +36,7 @@ public enum Broker {
                 .anyMatch(each -> isSupported(each.getType()));
     }
 
-    public static boolean isSupported(Class<?> annotationType) {
+    private static boolean isSupported(Class<?> annotationType) {
         return Stream.of(values())
                 .anyMatch(each -> each.annotation.equals(annotationType.getName()) && each.fitsLibrary());
     }

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The containers that belong to children of this node. Two children of one class can have containers with the same id.
+ * The containers that belong to children of this node. Two beans of one class can have containers with the same id.
  *
  * @param <C> the type of the containers
  */

@@ -81,6 +81,19 @@ record HibernateSession(SessionImplementor session) implements OrmSession {
         }
     }
 
+    /** Lets a resource of a thread release its connection if it is an entity manager without a transaction or an open cursor. */
+    static void releaseConnection(Object resource) {
+        if (resource instanceof EntityManagerHolder holder
+                && holder.getEntityManager().isOpen()
+                && holder.getEntityManager().getDelegate() instanceof SessionImplementor session
+                && !session.isTransactionInProgress()) {
+            var connection = session.getJdbcCoordinator().getLogicalConnection();
+            if (!connection.getResourceRegistry().hasRegisteredResources()) {
+                connection.manualDisconnect();
+            }
+        }
+    }
+
     @Override
     public void bypassCache() {
         session.setCacheMode(CacheMode.REFRESH);

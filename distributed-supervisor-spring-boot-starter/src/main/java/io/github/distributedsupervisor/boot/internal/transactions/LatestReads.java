@@ -3,7 +3,6 @@ package io.github.distributedsupervisor.boot.internal.transactions;
 import io.github.distributedsupervisor.boot.internal.store.TablePlace;
 import io.github.distributedsupervisor.internal.support.LogText;
 import java.sql.SQLException;
-import java.util.concurrent.atomic.AtomicBoolean;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -11,6 +10,7 @@ import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 import org.springframework.transaction.TransactionExecution;
+import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
@@ -21,22 +21,20 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 final class LatestReads {
 
     private static final Logger LOGGER = LogText.logger(LatestReads.class);
-    private static final ThreadLocal<@Nullable Start> STARTING = new ThreadLocal<>();
+    private static final ThreadLocal<@Nullable String> STARTING = new ThreadLocal<>();
 
-    private record Start(String child, AtomicBoolean warned) {}
-
-    private final AtomicBoolean warned = new AtomicBoolean();
+    private LatestReads() {}
 
     /** Applies to the transactions of this thread until the result is run. */
-    Runnable begin(String child) {
-        STARTING.set(new Start(child, warned));
+    static Runnable begin(String child) {
+        STARTING.set(child);
         return STARTING::remove;
     }
 
     static void begun(Object manager, TransactionExecution transaction) {
-        Start start = STARTING.get();
-        DataSource source = start == null ? null : TransactionManagers.dataSourceOf(manager);
-        if (start == null
+        String child = STARTING.get();
+        DataSource source = child == null ? null : TransactionManagers.dataSourceOf(manager);
+        if (child == null
                 || source == null
                 || !(TransactionSynchronizationManager.getResource(source) instanceof ConnectionHolder holder)) {
             return;
@@ -49,16 +47,22 @@ final class LatestReads {
             TransactionSynchronizationManager.setCurrentTransactionReadOnly(false);
             allowWrites(holder);
             boolean mayRoute = source instanceof DelegatingDataSource || source instanceof AbstractRoutingDataSource;
-            if (mayRoute
-                    && !start.warned().get()
-                    && isReplica(holder)
-                    && !start.warned().getAndSet(true)) {
-                LOGGER.warn(
-                        "The transactional child '{}' reads from a replica while it starts, so it may miss its own last"
-                                + " commits and overwrite them. Put @Transactional on its onStart. This is logged only once.",
-                        start.child());
+            if (mayRoute && isReplica(holder)) {
+                refuseResult(child);
             }
         }
+    }
+
+    /** An exception at the beginning would leave the transaction open. One before its commit still keeps the rows from the child. */
+    private static void refuseResult(String child) {
+        TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+            @Override
+            public void beforeCommit(boolean readOnly) {
+                throw new IllegalStateException("the transactional child '" + child + "' reads from a replica while it"
+                        + " starts, so it could miss its own last commits and overwrite them. Put @Transactional on its"
+                        + " onStart");
+            }
+        });
     }
 
     private static void allowWrites(ConnectionHolder holder) {

@@ -143,7 +143,7 @@ public record SpringTransactions(
 
     @Override
     public Runnable readLatest(String child) {
-        return methods.latestReads.begin(child);
+        return LatestReads.begin(child);
     }
 
     @Override

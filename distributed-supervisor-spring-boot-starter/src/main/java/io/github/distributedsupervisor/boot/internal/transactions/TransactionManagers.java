@@ -75,8 +75,8 @@ public final class TransactionManagers {
             if (waited.compareTo(LONG_WAIT) > 0 && !warned.getAndSet(true)) {
                 LOGGER.warn(
                         "{} has waited {} ms for a connection. If the database is up, its pool is exhausted, probably by"
-                                + " requests that call a child while they hold a connection. Call children outside transactions,"
-                                + " and set spring.jpa.open-in-view=false. This is logged only once.",
+                                + " requests that call a child while they hold a connection. Call children outside transactions."
+                                + " This is logged only once.",
                         StringUtils.capitalize(CurrentEvent.listener().orElse("child '" + child + "'")),
                         waited.toMillis());
             }

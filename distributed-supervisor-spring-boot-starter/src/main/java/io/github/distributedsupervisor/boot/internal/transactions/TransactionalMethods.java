@@ -1,9 +1,7 @@
 package io.github.distributedsupervisor.boot.internal.transactions;
 
-import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.boot.DurableEventListener;
-import io.github.distributedsupervisor.boot.internal.listeners.Broker;
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
 import io.github.distributedsupervisor.boot.internal.store.JdbcMessageTable;
 import io.github.distributedsupervisor.internal.transactions.ChildClass;
@@ -26,7 +24,6 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.KotlinDetector;
 import org.springframework.core.ReactiveAdapterRegistry;
 import org.springframework.core.annotation.AnnotatedElementUtils;
-import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.TransactionManager;
 import org.springframework.transaction.annotation.AnnotationTransactionAttributeSource;
@@ -40,10 +37,6 @@ import org.springframework.util.function.SingletonSupplier;
 /** Finds the methods that run in the transaction of their turn, and refuses those that could not be atomic. Any thread. */
 public final class TransactionalMethods {
 
-    private static final Set<String> RETRYABLE = Set.of(
-            "org.springframework.resilience.annotation.Retryable",
-            "org.springframework.retry.annotation.Retryable",
-            "io.github.resilience4j.retry.annotation.Retry");
     private static final Set<String> CHECKS_RESULT = Set.of(
             "org.springframework.security.access.prepost.PostAuthorize",
             "org.springframework.security.access.prepost.PostFilter");
@@ -52,8 +45,6 @@ public final class TransactionalMethods {
             TransactionDefinition.PROPAGATION_REQUIRES_NEW,
             TransactionDefinition.PROPAGATION_NESTED);
     private static final String ASYNC = "org.springframework.scheduling.annotation.Async";
-
-    final LatestReads latestReads = new LatestReads();
 
     final TransactionManagers managers;
     private final SingletonSupplier<TransactionAttributeSource> attributes;
@@ -148,7 +139,7 @@ public final class TransactionalMethods {
                             + " commit apart from the end of its run.",
                     "Put @Transactional on that method.");
         }
-        if (hasAnnotation(type, method, Set.of(ASYNC))) {
+        if (MethodAnnotations.hasAny(type, method, Set.of(ASYNC))) {
             throw refusal(who, "has @Async", "Remove @Async. The run has a thread of its own anyway.");
         }
         outside();
@@ -200,20 +191,19 @@ public final class TransactionalMethods {
                     "returns a " + method.getReturnType().getSimpleName() + " or suspends, so its work is asynchronous",
                     "Let it return its result itself. If it writes nothing, remove @Transactional from it or set readOnly = true.");
         }
-        if (hasAnnotation(type, method, RETRYABLE)) {
+        if (MethodAnnotations.isRetried(type, method)) {
             throw refusal(
                     who,
                     "is retried (@Retryable), and its next attempt would find the changes of the last one",
                     "Remove that annotation. Runs, and calls with @Once or @RequestKey, are repeated after a conflict anyway.");
         }
-        if (Child.class.isAssignableFrom(type) && Broker.listens(method)) {
-            throw refusal(
-                    who,
-                    "is called by the thread of a broker's listener",
-                    "Let the listener call a method of the child through its reference.");
-        }
         Definition definition = new Definition(who, attribute, managers.find(who, attribute.getQualifier(), type));
-        return new Found(type, method, definition, new AtomicBoolean(hasAnnotation(type, method, CHECKS_RESULT)), null);
+        return new Found(
+                type,
+                method,
+                definition,
+                new AtomicBoolean(MethodAnnotations.hasAny(type, method, CHECKS_RESULT)),
+                null);
     }
 
     /** A listener is called outside any transaction, so each propagation either begins one or does not. */
@@ -228,7 +218,7 @@ public final class TransactionalMethods {
         if (!BEGINNING.contains(propagation)) {
             return null;
         }
-        if (hasAnnotation(type, method, RETRYABLE)) {
+        if (MethodAnnotations.isRetried(type, method)) {
             throw new InvalidSupervisorSetupException(
                     who + " has @Transactional and is retried by an annotation such as @Retryable.",
                     "Remove that annotation. The event is retried anyway, as distributed-supervisor.messages.* says.");
@@ -252,12 +242,6 @@ public final class TransactionalMethods {
                 || Stream.of(CompletionStage.class, Future.class, Flow.Publisher.class)
                         .anyMatch(each -> each.isAssignableFrom(result))
                 || ReactiveAdapterRegistry.getSharedInstance().getAdapter(result) != null;
-    }
-
-    private static boolean hasAnnotation(Class<?> type, Method method, Set<String> names) {
-        return Stream.of(method, type)
-                .map(each -> MergedAnnotations.from(each, MergedAnnotations.SearchStrategy.TYPE_HIERARCHY))
-                .anyMatch(annotations -> names.stream().anyMatch(annotations::isPresent));
     }
 
     private static String nameOf(Class<?> type, Method method) {

@@ -22,7 +22,6 @@ import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.support.JdbcTransactionManager;
-import org.springframework.kafka.annotation.KafkaListener;
 import org.springframework.resilience.annotation.Retryable;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.transaction.annotation.Propagation;
@@ -62,12 +61,6 @@ class TransactionalSetUpTest {
     static class RequiresNew extends Plain {
         @Transactional(propagation = Propagation.REQUIRES_NEW)
         public void pay() {}
-    }
-
-    static class Listener extends Plain {
-        @KafkaListener(topics = "orders")
-        @Transactional
-        public void pay(String order) {}
     }
 
     static class OfOtherDatabase extends Plain {
@@ -144,7 +137,6 @@ class TransactionalSetUpTest {
                 arguments(StreamOfAnnotatedClass.class, "asynchronous"),
                 arguments(Retried.class, "@Retryable"),
                 arguments(RequiresNew.class, "REQUIRED"),
-                arguments(Listener.class, "broker"),
                 arguments(OfOtherDatabase.class, "another DataSource"),
                 arguments(OfCopiedDatabase.class, "another DataSource"),
                 arguments(OfOtherDatabaseByClass.class, "another DataSource"),

@@ -96,12 +96,12 @@ class JpaIT {
                 .isNotEmpty()
                 .allSatisfy(failure -> assertThat(failure)
                         .isInstanceOfAny(ChildCallTimeoutException.class, ChildUnavailableException.class)
-                        .hasMessageContainingAll("pool 'shop'", "all 10 connections", "spring.jpa.open-in-view=false"));
+                        .hasMessageContainingAll("pool 'shop'", "all 10 connections", "outside transactions"));
         assertThat(failuresOfRequests(host, false, Duration.ofMinutes(1))).isEmpty();
     }
 
-    /** Each request reads an entity and then calls the child. With open-in-view, its entity manager is still open. */
-    private List<Throwable> failuresOfRequests(int node, boolean openInView, Duration timeout)
+    /** Each request reads an entity and then calls the child. Its own entity manager may still be open. */
+    private List<Throwable> failuresOfRequests(int node, boolean keepsOpen, Duration timeout)
             throws InterruptedException {
         EntityManagerFactory factory = cluster.node(node).applicationContext().getBean(EntityManagerFactory.class);
         Cart called =
@@ -110,12 +110,12 @@ class JpaIT {
         Runnable request = () -> {
             try (EntityManager entities = factory.createEntityManager()) {
                 entities.find(Article.class, id);
-                if (openInView) {
+                if (keepsOpen) {
                     pool.awaitOtherHolders();
                     called.lines();
                 }
             }
-            if (!openInView) {
+            if (!keepsOpen) {
                 called.lines();
             }
         };

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.distributedsupervisor.Child;
+import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.compatibility.payloads.Payloads.Order;
 import io.github.distributedsupervisor.exception.InvalidMessageException;
 import io.github.distributedsupervisor.internal.codec.DefaultCodec;
-import io.github.distributedsupervisor.internal.transactions.CopiedTypes;
+import io.github.distributedsupervisor.internal.transactions.ChildRules;
 import java.io.Serializable;
 import java.lang.reflect.RecordComponent;
 import java.math.BigDecimal;
@@ -26,11 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.core.io.Resource;
 import org.springframework.http.HttpHeaders;
 import org.springframework.util.unit.DataSize;
@@ -116,26 +114,23 @@ class DeclaredPayloadsIT {
     }
 
     interface Orders {
-
         void save(Map<String, List<Order>> orders);
 
-        Order find(Class<Order> type, long id);
+        Order find(Class<Order> type, Id<Order> id);
     }
 
+    abstract static class KeepsOrders implements Child, Stateful<Refused>, Orders {}
+
+    abstract static class KeepsIds implements Child, Stateful<Accepted> {}
+
     @Test
-    @ExtendWith(OutputCaptureExtension.class)
-    void jpaEntitiesInTheStateOrTheParametersOfAnEntityAreNamed(CapturedOutput log) {
+    void jpaEntitiesInTheStateOrTheParametersOfAChildAreRefused() {
         String order = "the JPA entities [" + Order.class.getName() + "]";
 
-        CopiedTypes.checkState(Orders.class, Refused.class);
-        Stream.of(Orders.class.getMethods())
-                .forEach(
-                        method -> CopiedTypes.checkParameters(Orders.class, method, method.getGenericParameterTypes()));
-
-        assertThat(log)
-                .containsOnlyOnce("contains " + order)
-                .containsOnlyOnce("takes " + order)
-                .contains("The method save");
+        assertThatThrownBy(() -> ChildRules.require(KeepsOrders.class, true))
+                .hasMessageContainingAll("contains " + order, "takes " + order, "The method save")
+                .hasMessageNotContaining("The method find");
+        assertThat(ChildRules.slipsOf(KeepsIds.class, true)).isEmpty();
     }
 
     @Test

@@ -12,8 +12,6 @@ class ShopController {
     private final DistributedSupervisor supervisor;
     private final Articles articles;
 
-    volatile Runnable afterQuery = () -> {};
-
     ShopController(DistributedSupervisor supervisor, Articles articles) {
         this.supervisor = supervisor;
         this.articles = articles;
@@ -24,11 +22,9 @@ class ShopController {
         return supervisor.entity("stock", id, Stock.class).take(key, count);
     }
 
-    /** With open-in-view, the request still has the connection of its query while it waits for the child. */
     @PostMapping("/accounts/{id}")
     long deposit(@PathVariable String id, @RequestParam String key, @RequestParam long amount) {
         articles.findById(id);
-        afterQuery.run();
         return supervisor.entity("account", id, Account.class).deposit(key, amount);
     }
 }

@@ -5,13 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
-import io.github.distributedsupervisor.compatibility.FullPool;
 import io.github.distributedsupervisor.exception.OutcomeUnknownException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.IntStream;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -21,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 
-/** What needs a shop of its own: settings that are refused, jobs, open-in-view, and a replica of the database that is missing. */
+/** What needs a shop of its own: settings that are refused, jobs, and a replica of the database that is missing. */
 @EnabledIfSystemProperty(named = Shop.POSTGRESQL, matches = ".+")
 @ExtendWith(OutputCaptureExtension.class)
 class TransactionSetUpsIT {
@@ -94,32 +91,6 @@ class TransactionSetUpsIT {
     private void awaitMoreBills() {
         int before = bills().size();
         await().atMost(Shop.PATIENCE).until(() -> bills().size() >= before + 2);
-    }
-
-    /** More requests than connections, each of which holds one while it waits for the child. */
-    @Test
-    void openInViewBooksEachRequestOnceAndNamesThePool(CapturedOutput log) {
-        shop.start("spring.jpa.open-in-view=true", "distributed-supervisor.call-timeout=3s");
-        assertThat(log).containsOnlyOnce("spring.jpa.open-in-view is on beside");
-        await().atMost(Shop.PATIENCE)
-                .until(() -> shop.post("/accounts/ann?key=0&amount=1").equals("200 1"));
-        shop.bean(ShopController.class).afterQuery = new FullPool()::awaitOtherHolders;
-        List<String> paths = IntStream.rangeClosed(1, 30)
-                .mapToObj(key -> "/accounts/ann?amount=1&key=" + key)
-                .toList();
-
-        List<CompletableFuture<String>> answers = paths.stream()
-                .map(path -> Shop.inBackground(() -> shop.post(path)))
-                .toList();
-
-        assertThat(answers.stream().map(CompletableFuture::join))
-                .allMatch(answer -> answer.matches("(200|503|504) .*"));
-        assertThat(log).contains("pool 'shop'", "spring.jpa.open-in-view=false");
-        paths.forEach(path ->
-                await().atMost(Shop.PATIENCE).until(() -> shop.post(path).startsWith("200")));
-        shop.assertBooked("ann", LongStream.generate(() -> 1).limit(31).toArray());
-        assertThat(shop.supervisor().whereis("account:ann").orElseThrow().restarts())
-                .isZero();
     }
 
     /** An administrator who cancels the wait makes the commit look like a success, though only the primary has it. */

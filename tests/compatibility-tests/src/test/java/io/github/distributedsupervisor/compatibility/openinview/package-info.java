@@ -1,0 +1,4 @@
+@NullMarked
+package io.github.distributedsupervisor.compatibility.openinview;
+
+import org.jspecify.annotations.NullMarked;
