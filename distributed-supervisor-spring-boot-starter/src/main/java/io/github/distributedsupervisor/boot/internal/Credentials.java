@@ -2,12 +2,10 @@ package io.github.distributedsupervisor.boot.internal;
 
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.Deque;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -43,7 +41,7 @@ public final class Credentials {
             Pattern.compile("Bearer \\S{8,}|Basic [A-Za-z0-9+/=]{12,}|eyJ[\\w-]+\\.[\\w.-]+");
 
     /** A value with more objects is not examined to its end, and counts as a credential. */
-    private static final int MOST_OBJECTS = 1_000;
+    private static final int MOST_OBJECTS = 200;
 
     private static final ClassValue<List<Field>> FIELDS = new ClassValue<>() {
         @Override
@@ -70,22 +68,17 @@ public final class Credentials {
         if (value instanceof String text) {
             return FORMS.matcher(text).matches();
         }
-        Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
-        Deque<Object> open = new ArrayDeque<>(List.of(value));
-        while (!open.isEmpty()) {
-            Object next = open.pop();
-            if (seen.add(next)) {
-                if (seen.size() > MOST_OBJECTS || isOrNamesOne(next)) {
-                    return true;
-                }
-                partsOf(next).limit(MOST_OBJECTS + 1).forEach(part -> {
-                    if (part != null) {
-                        open.push(part);
-                    }
-                });
-            }
+        return mayBeIn(value, Collections.newSetFromMap(new IdentityHashMap<>()));
+    }
+
+    private static boolean mayBeIn(@Nullable Object value, Set<Object> seen) {
+        if (value == null || !seen.add(value)) {
+            return false;
         }
-        return false;
+        if (seen.size() > MOST_OBJECTS || isOrNamesOne(value)) {
+            return true;
+        }
+        return partsOf(value).anyMatch(part -> mayBeIn(part, seen));
     }
 
     /** The texts, numbers and constants in the fields of an object, except its credentials. */
