@@ -4,6 +4,7 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
+import java.lang.reflect.WildcardType;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -49,7 +50,12 @@ final class MutableFields {
         if (isHandle(field.getGenericType()) || isOfLombok(field)) {
             return false;
         }
-        return !Modifier.isFinal(field.getModifiers()) || isMutable(field.getGenericType(), seen);
+        if (!Modifier.isFinal(field.getModifiers())) {
+            return true;
+        }
+        return field.getGenericType() instanceof ParameterizedType generic && UnmodifiableFields.include(field)
+                ? hasMutableArgument(generic, seen)
+                : isMutable(field.getGenericType(), seen);
     }
 
     /** Includes a container of handles, such as a meter for each outcome. */
@@ -80,9 +86,10 @@ final class MutableFields {
         if (type instanceof ParameterizedType generic) {
             Class<?> raw = (Class<?>) generic.getRawType();
             boolean holdsArguments = DataTypes.isContainer(raw) || DataTypes.isData(raw);
-            return isMutable(raw, seen)
-                    || (holdsArguments
-                            && Stream.of(generic.getActualTypeArguments()).anyMatch(each -> isMutable(each, seen)));
+            return isMutable(raw, seen) || (holdsArguments && hasMutableArgument(generic, seen));
+        }
+        if (type instanceof WildcardType wildcard) {
+            return isMutable(wildcard.getUpperBounds()[0], seen);
         }
         if (!(type instanceof Class<?> raw)) {
             return type.getTypeName().endsWith("[]");
@@ -100,6 +107,10 @@ final class MutableFields {
                 && (DataTypes.fieldsOf(raw).anyMatch(field -> canChange(field, seen))
                         || (raw.isSealed()
                                 && Stream.of(raw.getPermittedSubclasses()).anyMatch(each -> isMutable(each, seen))));
+    }
+
+    private boolean hasMutableArgument(ParameterizedType generic, Set<Type> seen) {
+        return Stream.of(generic.getActualTypeArguments()).anyMatch(each -> isMutable(each, seen));
     }
 
     /** Whether the package of a class begins like that of the entity, as {@code com.shop} does. */

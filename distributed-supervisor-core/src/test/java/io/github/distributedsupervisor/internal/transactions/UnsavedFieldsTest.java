@@ -84,6 +84,7 @@ class UnsavedFieldsTest {
         final AtomicInteger atomic = new AtomicInteger();
         final List<String> filled = new ArrayList<>(List.of("a"));
         final List<Discount> ofInterface = new ArrayList<>();
+        final List<Tally> ofMutables = List.of(new Tally());
         final int[] slots = {1, 2};
         final Tally tally = new Tally();
         final Page nested = new Page(new Lines(new ArrayList<>()));
@@ -109,6 +110,9 @@ class UnsavedFieldsTest {
         final Money fee = new Money(BigDecimal.ONE, "EUR");
         final Box<Money> boxed = new Box<>(fee);
         final ImmutableList<String> names = ImmutableList.of("a");
+        final List<String> units = List.of("kg");
+        final List<Integer> lengths = units.stream().map(String::length).toList();
+        final Map<String, Money> fees = Map.of("post", fee);
         final Pattern pattern = Pattern.compile("a");
         final DateTimeFormatter format = DateTimeFormatter.ISO_DATE;
         final Map<String, Logger> logs = new HashMap<>();
@@ -223,7 +227,7 @@ class UnsavedFieldsTest {
                 .singleElement()
                 .asString()
                 .contains(
-                        "[count, chosen, last, atomic, filled, ofInterface, slots, tally, nested, boxed, optional, date,"
+                        "[count, chosen, last, atomic, filled, ofInterface, ofMutables, slots, tally, nested, boxed, optional, date,"
                                 + " cache, inherited]");
     }
 

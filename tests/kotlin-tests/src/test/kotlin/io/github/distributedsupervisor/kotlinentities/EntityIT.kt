@@ -10,9 +10,12 @@ import org.assertj.core.api.Assertions.assertThat
 import org.assertj.core.api.Assertions.assertThatThrownBy
 import org.awaitility.Awaitility.await
 import org.junit.jupiter.api.Test
+import org.slf4j.LoggerFactory
+import org.springframework.beans.factory.annotation.Autowired
 import org.springframework.boot.autoconfigure.SpringBootApplication
 import org.springframework.boot.runApplication
 import org.springframework.context.ApplicationEventPublisher
+import org.springframework.core.env.Environment
 import org.springframework.transaction.annotation.Transactional
 
 private val confirmed = CopyOnWriteArrayList<Added>()
@@ -32,11 +35,22 @@ interface Basket {
 @SupervisedEntity("basket")
 open class BasketChild(private val events: ApplicationEventPublisher) : EntityChild<Lines>(Lines()), Basket {
 
+    // none of these keeps data beside the state
+    private val log = LoggerFactory.getLogger(javaClass)
+    private val rare = setOf("gold")
+    private val title by lazy { "basket " + id() }
+
+    @Autowired private lateinit var environment: Environment
+
+    @Transient private var last = ""
+
     @Transactional
     override fun add(article: String): Lines {
         setState(Lines(state().articles + article))
         events.publishEvent(Added(id(), article))
-        return if (article == "gold") throw SoldOut() else state()
+        log.debug("{} of {} gets {} after {}", title, environment.activeProfiles, article, last)
+        last = article
+        return if (article in rare) throw SoldOut() else state()
     }
 }
 
