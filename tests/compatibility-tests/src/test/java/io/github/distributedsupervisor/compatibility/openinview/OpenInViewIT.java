@@ -95,7 +95,10 @@ class OpenInViewIT {
                 .properties(
                         "server.port=0",
                         "server.address=127.0.0.1",
-                        "spring.datasource.url=jdbc:h2:mem:" + UUID.randomUUID(),
+                        "spring.datasource.url="
+                                + System.getProperty("postgresql.url", "jdbc:h2:mem:" + UUID.randomUUID()),
+                        "spring.datasource.username=postgres",
+                        "spring.jpa.hibernate.ddl-auto=create-drop",
                         "distributed-supervisor.cluster.name=" + UUID.randomUUID())
                 .properties(properties)
                 .run();
