@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.child;
 
+import io.github.distributedsupervisor.internal.calls.MessageContent;
 import io.github.distributedsupervisor.internal.calls.Rejection;
 import io.github.distributedsupervisor.internal.protocol.Envelope;
 import io.github.distributedsupervisor.internal.protocol.Reply;
@@ -147,10 +148,15 @@ public final class Mailbox {
         return take(each -> each.hasCaller() && !(hasReceipts && each.envelope().kind() == Envelope.Kind.INVOKE_ONCE));
     }
 
-    /** Fails all calls that wait or arrive until the next process starts, because the state cannot be read. */
+    /**
+     * Fails all calls that wait or arrive until the next process starts, because the state cannot be read. A hint at
+     * durable messages waits, because its sender would take the failure for a refusal of these messages.
+     */
     public void failCalls(String why) {
         Reply reply = Reply.Failed.of(Rejection.UNREADABLE, why);
-        consumer = () -> takeCalls(false).accept(reply);
+        consumer = () -> take(each ->
+                        each.hasCaller() && !each.envelope().headers().containsKey(MessageContent.HINT))
+                .accept(reply);
         consumer.run();
     }
 

@@ -35,6 +35,9 @@ public final class MessageDispatcher {
     /** After this time, a receiver may be out of reach. */
     private static final long ANSWER_MILLIS = 2_000;
 
+    /** After this time, the start of a receiver may have failed. */
+    private static final long START_MILLIS = 250;
+
     private final MessageParts parts;
     private final NodeContext context;
     private final Channels channels;
@@ -48,6 +51,8 @@ public final class MessageDispatcher {
         final String receiver;
         final Permits.Permit place;
         volatile Timer.Task watch = () -> {};
+        volatile Timer.Task watchOfStart = () -> {};
+        volatile boolean closed;
 
         /** Whether a message was committed after it was sent. */
         volatile boolean again;
@@ -110,6 +115,7 @@ public final class MessageDispatcher {
     private void begin(Hint hint, boolean creates) {
         hint.again = false;
         watch(hint);
+        watchStart(hint, context.time().epochMillis(), START_MILLIS);
         if (creates && !channels.hasRoute(hint.receiver)) {
             var unused = CompletableFuture.completedFuture(hint.receiver)
                     .thenComposeAsync(context.lookup()::isKnownAwake, Runnable::run)
@@ -132,6 +138,26 @@ public final class MessageDispatcher {
             } else if (hint.place.isGranted()) {
                 watch(hint);
             }
+        });
+    }
+
+    /** A receiver that cannot start loses its place, so that it does not hold up the others of its type. */
+    private void watchStart(Hint hint, long since, long afterMillis) {
+        hint.watchOfStart = context.threads().timer().after(afterMillis, () -> {
+            var unused = context.lookup()
+                    .hint(hint.receiver)
+                    .whenCompleteAsync(
+                            (record, failure) -> {
+                                if (hint.closed) {
+                                    return;
+                                }
+                                if (record != null && undelivered.failsToStart(record, since)) {
+                                    hint.place.release();
+                                } else {
+                                    watchStart(hint, since, ANSWER_MILLIS);
+                                }
+                            },
+                            parts.blocking());
         });
     }
 
@@ -176,7 +202,9 @@ public final class MessageDispatcher {
         synchronized (this) {
             open.remove(hint.receiver, hint);
         }
+        hint.closed = true;
         hint.watch.cancel();
+        hint.watchOfStart.cancel();
         hint.place.release();
         if (more || hint.again) {
             committed(hint.receiver, false);

@@ -1,9 +1,13 @@
 package io.github.distributedsupervisor.internal.outbox;
 
+import io.github.distributedsupervisor.ChildFailure;
 import io.github.distributedsupervisor.exception.ChildNotFoundException;
 import io.github.distributedsupervisor.exception.ChildUnavailableException;
 import io.github.distributedsupervisor.internal.calls.MessageContent;
+import io.github.distributedsupervisor.internal.decisions.FailedStarts;
 import io.github.distributedsupervisor.internal.protocol.Reply;
+import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.support.LimitedWarnings;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.Time;
@@ -60,6 +64,29 @@ final class Undelivered {
         return List.of();
     }
 
+    /**
+     * Notes the failure of a receiver whose start has failed since a time, although it exists. Its mailbox keeps the hint
+     * for the next start, so no answer tells of that. Returns whether this is the case.
+     */
+    boolean failsToStart(ChildRecord receiver, long since) {
+        ChildFailure last = receiver.history().lastFailure();
+        if (receiver.phase() == Phase.RUNNING
+                || last == null
+                || !FailedStarts.isOfStart(last)
+                || last.at().toEpochMilli() < since) {
+            return false;
+        }
+        try {
+            if (parts.context().saves().outage() == null) {
+                waits(receiver.name(), "child '" + receiver.name() + "' cannot start: " + last.summary());
+                return true;
+            }
+        } catch (RuntimeException e) {
+            warnings.warn("cannot save the failure of a durable message: " + LogText.explain(e));
+        }
+        return false;
+    }
+
     /** Only a node with the type can tell whether it starts on demand. A declared child is about to start. */
     private boolean knowsAsMissing(String receiver) {
         return parts.types().knows(MessageTable.typeOf(receiver))
@@ -98,7 +125,7 @@ final class Undelivered {
                 .filter(first -> !first.holdsBack(time.epochMillis()))
                 .ifPresent(first -> parts.fail(
                         first,
-                        RetryRules.of(first, parts.table(), time).unreached(cause),
+                        RetryRules.of(first, parts.table(), time).unreached(LogText.of(cause)),
                         MessageTable.ANY_INCARNATION));
     }
 }
