@@ -36,7 +36,7 @@ final class ChildName {
                 .toString();
     }
 
-    private static boolean isName(String name) {
+    static boolean isName(String name) {
         return !name.isEmpty() && name.length() <= LONGEST && (isPlain(name) || EntityName.isCanonical(name));
     }
 

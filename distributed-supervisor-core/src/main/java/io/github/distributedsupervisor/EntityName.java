@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.Objects;
+import java.util.regex.Pattern;
 
 /**
  * Converts between the id of an entity and the name of its child, which is {@code type:id}. Characters that a name
@@ -13,12 +14,17 @@ import java.util.Objects;
  * room:living~20room}. If that is too long, the whole id follows {@code ~~} in Base64. Each id has exactly one name.
  *
  * <p>Any text of 1 to 128 bytes in UTF-8 is an id, if the type has at most 26 characters. Ids are compared exactly,
- * including case and spaces. The console shows the id itself, and the endpoint's routes take either form. Use the name
- * for an id with {@code /} or {@code %}, which servers often refuse in a path.
+ * including case and spaces.
+ *
+ * <p>Operations, logs and spans show the {@linkplain #readable id as it was written}, as in {@code room:living room}.
+ * Methods that look a child up {@linkplain #stored take either form}.
  */
 public final class EntityName {
 
     private static final String PACKED = "~~";
+
+    /** What a reader could not see, or could take for another id. */
+    private static final Pattern MISLEADING = Pattern.compile("\\p{C}|[\\p{Z}&&[^ ]]| $| {2}|~~|~[0-9A-F]{2}");
 
     private EntityName() {}
 
@@ -59,7 +65,7 @@ public final class EntityName {
     }
 
     /**
-     * Writes a part of an id as it appears in names, in order to search for it.
+     * Writes a part of an id as it appears in stored names.
      *
      * @param text any text
      * @return the text with each character escaped that a name cannot have
@@ -79,21 +85,60 @@ public final class EntityName {
     /**
      * The id in the name of a child.
      *
-     * @param name a valid name
+     * @param name a name in either form
      * @return the text after the first colon, as it was given to {@link #of}; the whole name if it has no colon
      */
     public static String idOf(String name) {
+        return name.indexOf('~') >= 0 && isCanonical(name) ? decoded(name) : name.substring(name.indexOf(':') + 1);
+    }
+
+    private static String decoded(String name) {
         String written = name.substring(name.indexOf(':') + 1);
         return written.startsWith(PACKED)
                 ? new String(Base64.getUrlDecoder().decode(written.substring(PACKED.length())), StandardCharsets.UTF_8)
                 : URLDecoder.decode(written.replace('~', '%'), StandardCharsets.UTF_8);
     }
 
+    /**
+     * Returns a name with its id as it was written, such as {@code subscription:acme/17}. An id stays escaped if it has
+     * invisible characters or looks like an escaped one, so different children never get the same text.
+     *
+     * @param name a name in either form
+     * @return a text that {@link #stored} turns back into the name
+     * @since 0.7.0
+     */
+    public static String readable(String name) {
+        if (name.indexOf('~') < 0) {
+            return name;
+        }
+        String id = idOf(name);
+        return MISLEADING.matcher(id).find() ? name : name.substring(0, name.indexOf(':') + 1) + id;
+    }
+
+    /**
+     * Returns the name under which a child is stored. A text that is a valid name stays as it is, so use {@link #of} for
+     * an id that may itself look escaped, such as {@code a~20b}.
+     *
+     * @param name a valid name, or a type and any id with a colon between them
+     * @return the name
+     * @throws InvalidNameException when the text is neither
+     * @since 0.7.0
+     */
+    public static String stored(String name) {
+        if (ChildName.isName(Objects.requireNonNull(name, "name"))) {
+            return name;
+        }
+        int colon = name.indexOf(':');
+        return colon > 0 && ChildName.isPlain(name.substring(0, colon))
+                ? of(name.substring(0, colon), name.substring(colon + 1))
+                : ChildName.check(name);
+    }
+
     /** Whether {@link #of} returns this name for some id. No other spelling is valid, or an id would have two children. */
     static boolean isCanonical(String name) {
         int colon = name.indexOf(':');
         try {
-            return colon > 0 && of(name.substring(0, colon), idOf(name)).equals(name);
+            return colon > 0 && of(name.substring(0, colon), decoded(name)).equals(name);
         } catch (IllegalArgumentException e) {
             return false;
         }

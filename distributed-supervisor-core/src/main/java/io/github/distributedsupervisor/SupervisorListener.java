@@ -88,8 +88,8 @@ public interface SupervisorListener {
     default void childAbandoned(ChildId id, String type) {}
 
     /**
-     * A run of a schedule or reminder has ended on this node. A run that crashes is not reported. It is repeated, and
-     * the event comes when it has ended without a crash.
+     * A run of a schedule or reminder has ended on this node, or an attempt has failed and is going to be retried. An
+     * attempt that crashes a worker is reported by {@link #childStopped} instead, and a job reports only its last attempt.
      *
      * @param id the instance
      * @param type its type

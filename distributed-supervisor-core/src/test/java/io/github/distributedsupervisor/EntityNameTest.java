@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.distributedsupervisor.exception.InvalidNameException;
+import io.github.distributedsupervisor.internal.support.LogText;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Random;
@@ -65,5 +66,27 @@ class EntityNameTest {
                     .isInstanceOf(InvalidNameException.class)
                     .hasMessageContaining("144 bytes");
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a/b", "50%", "a b", "a:b c", "ä", "~ann", "a~2fb", "42"})
+    void aReadableNameHasTheIdAsItWasWritten(String id) {
+        String name = EntityName.of("cart", id);
+
+        assertThat(EntityName.readable(name)).isEqualTo("cart:" + id);
+        assertThat(EntityName.stored("cart:" + id)).isEqualTo(name);
+        assertThat(EntityName.idOf("cart:" + id)).isEqualTo(id);
+        assertThat(LogText.of("child '" + name + "' has failed: 50~25"))
+                .isEqualTo("child 'cart:" + id + "' has failed: 50~25");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a~2Fb", "a~20b c", "~~IA", "a\nb", "a ", "a  b", "a\u00a0b", "a\u202eb"})
+    void anIdThatCouldBeMisreadStaysEscaped(String id) {
+        String name = EntityName.of("cart", id);
+
+        assertThat(EntityName.readable(name)).isEqualTo(name);
+        assertThat(EntityName.stored(name)).isEqualTo(name);
+        assertThat(LogText.of("child '" + name + "'")).isEqualTo("child '" + name + "'");
     }
 }

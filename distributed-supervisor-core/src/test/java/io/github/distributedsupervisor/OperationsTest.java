@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -74,6 +75,30 @@ class OperationsTest {
             query = query.after(page.after());
         } while (page.after() != null);
         assertThat(seen).isEqualTo(NAMES);
+    }
+
+    @Test
+    void pagesListChildrenThatAreMoving() {
+        List<String> names = List.of("moving-0", "moving-1", "moving-2");
+        names.forEach(
+                name -> supervisor.startChild(ChildSpec.of(CounterChild.class).name(name)));
+        IntConsumer moveAll = round ->
+                names.forEach(name -> operations.move(name, supervisor.nodes().get(round % 3)));
+        IntStream.range(0, 3).forEach(moveAll);
+        ChildQuery query = ChildQuery.ALL.prefix("moving-");
+        await().during(Duration.ofMillis(500))
+                .until(() -> namesOf(operations.children(query)).equals(names));
+
+        CompletableFuture<Void> moves =
+                CompletableFuture.runAsync(() -> IntStream.range(0, 30).forEach(moveAll));
+        try {
+            while (!moves.isDone()) {
+                assertThat(namesOf(operations.children(query))).isEqualTo(names);
+            }
+        } finally {
+            moves.join();
+            names.forEach(supervisor::terminateChild);
+        }
     }
 
     @Test

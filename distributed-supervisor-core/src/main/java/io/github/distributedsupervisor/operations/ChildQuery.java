@@ -6,7 +6,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Selects children and the size of a page. Immutable: each setter returns a changed copy.
+ * Selects children and the size of a page. Immutable: each setter returns a changed copy. Write the id of an entity as
+ * it was given, as in {@code prefix("subscription:acme/")}.
  *
  * @param prefix the names start with this; empty for all
  * @param contains the names contain this; empty for all

@@ -6,7 +6,7 @@ import java.time.Instant;
  * A durable message whose last attempt has failed. Its texts come from the application, and are not escaped.
  *
  * @param id for {@link MessageOperations#repeat} and {@link MessageOperations#discard}
- * @param receiver the name of the child
+ * @param receiver the name of the child, with the id of an entity as it was written
  * @param method the name and the parameter types of the method
  * @param arguments the beginning of the arguments as text
  * @param status what happens next

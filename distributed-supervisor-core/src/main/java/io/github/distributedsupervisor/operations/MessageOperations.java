@@ -114,9 +114,9 @@ public interface MessageOperations {
     boolean repeat(long id);
 
     /**
-     * Deletes a failed message, so that the later ones of its receiver go on.
+     * Deletes a message that waits or has failed, so that the later ones of its receiver go on.
      *
-     * @param id the id of a {@link FailedMessage}
+     * @param id the id of a {@link FailedMessage}, or one that a {@linkplain SupervisorOperations#purge purge} has named
      * @return false when there is no such message
      */
     boolean discard(long id);

@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.operations;
 import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.DistributedSupervisorBuilder;
+import io.github.distributedsupervisor.EntityName;
 import io.github.distributedsupervisor.Quorum;
 import io.github.distributedsupervisor.Schedule.Missed;
 import io.github.distributedsupervisor.Shutdown;
@@ -27,6 +28,9 @@ import java.util.function.Consumer;
  * <p>Counts and pages are collected from all nodes; each node has two seconds to answer. The data of running children
  * is current. The data of other children may be as old as one {@linkplain DistributedSupervisorBuilder#sweepInterval
  * sweep interval}.
+ *
+ * <p>Names have the id of an entity as it was written, such as {@code subscription:acme/17}. The methods also take the
+ * {@linkplain EntityName stored name}, unless it could be mistaken for another entity that exists.
  *
  * <p>Methods that change a child wait until the change is made. After the {@linkplain
  * DistributedSupervisorBuilder#startTimeout start timeout} they throw a {@link ChildUnavailableException}, but the
@@ -65,7 +69,7 @@ public interface SupervisorOperations {
     SupervisorOverview overview();
 
     /**
-     * Returns a page of children, ordered by name.
+     * Returns a page of children, ordered by name. The pages have each child once that matches throughout.
      *
      * @param query which children
      * @return the page
@@ -351,11 +355,15 @@ public interface SupervisorOperations {
      * Terminates a child and erases its state, arguments, receipts, durable messages and history. This also works when
      * the child has ended already. Its name stays in a tombstone for an hour, so that no outdated node brings it back.
      *
+     * <p>The events that the child has published are deleted too, and the purge waits for a listener that is handling
+     * one. It also waits for the messages that the child has sent to others, and for events that release 0.6.0 has saved
+     * without their publisher. If one of these is delayed or has failed, the purge fails at once and names it.
+     *
      * <p>A later message to an on-demand name creates a new child, which takes a repeated request key for a new one.
      *
      * @param name the name of the child
      * @return false when there was no such child, and nothing was left of one
-     * @throws ChildUnavailableException when this was not finished in time; call it again
+     * @throws ChildUnavailableException when this was not finished in time, or a message is in the way; call it again
      * @throws SupervisorException when the child is unreadable and the records are in memory
      */
     boolean purge(String name);

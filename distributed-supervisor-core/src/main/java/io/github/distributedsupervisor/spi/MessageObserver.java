@@ -23,7 +23,8 @@ public interface MessageObserver {
     Sending sending(Message message);
 
     /**
-     * Called before a message is handled, on the thread of the child.
+     * Called before a message is handled, on the thread of the child. A run of a reminder or schedule counts as a cast
+     * with the operation {@code onSchedule}, which nobody has sent.
      *
      * @param message the data of the message
      * @param headers the headers that the observer on the sending node added
@@ -45,7 +46,7 @@ public interface MessageObserver {
      * The data of a message.
      *
      * @param supervisor the name of the supervisor
-     * @param child the name of the child
+     * @param child the name of the child, with the id of an entity as it was written
      * @param type the type of the child; null on the sending node, where it is not known
      * @param incarnation the instance; 0 on the sending node
      * @param mode how it was sent

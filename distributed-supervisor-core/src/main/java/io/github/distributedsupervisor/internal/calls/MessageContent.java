@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.calls;
 
+import io.github.distributedsupervisor.EntityName;
 import io.github.distributedsupervisor.internal.support.FailureText;
 import io.github.distributedsupervisor.internal.support.ValueTree;
 import io.github.distributedsupervisor.internal.transactions.DurableListener;
@@ -17,10 +18,13 @@ import java.lang.reflect.Method;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.BiFunction;
@@ -52,6 +56,17 @@ public record MessageContent(
     /** The value of that header in a hint that may create its receiver. */
     public static final String CREATES = "creates";
 
+    /**
+     * The header that names the child which has sent a message. It comes first, so it is in the beginning of a row, and
+     * earlier releases ignore it.
+     */
+    public static final String SENDER = "!sender";
+
+    /** The same for an event. It is empty if no child has published the event, and missing if an earlier release has. */
+    public static final String PUBLISHER = "!publisher";
+
+    private static final Set<String> ORIGINS = Set.of(SENDER, PUBLISHER);
+
     private static final byte FORMAT = 10;
 
     /** Has {@link #onlyFor} behind the key. */
@@ -77,6 +92,38 @@ public record MessageContent(
         return !ANY_LIFE.equals(Objects.requireNonNullElse(onlyFor(message), ANY_LIFE));
     }
 
+    /** The value of {@link #SENDER} or {@link #PUBLISHER}, for which the beginning of a row is enough. Null without that header. */
+    public static @Nullable String origin(StoredMessage message, String header) {
+        try {
+            DataInputStream in = afterSignature(message);
+            return in.readInt() > 0 && read(in).equals(header) ? read(in) : null;
+        } catch (IOException damaged) {
+            return null;
+        }
+    }
+
+    private static DataInputStream afterSignature(StoredMessage message) throws IOException {
+        DataInputStream in = new DataInputStream(new ByteArrayInputStream(message.content()));
+        in.skipNBytes((in.readByte() == FOR_EXISTING ? 4L : 2L) * Long.BYTES);
+        read(in);
+        return in;
+    }
+
+    /** The {@link #key} of a message, even if the rest of it cannot be read. */
+    public static String keyOf(StoredMessage message) {
+        ByteBuffer bytes = ByteBuffer.wrap(Arrays.copyOf(message.content(), 1 + 2 * Long.BYTES));
+        return new UUID(bytes.getLong(1), bytes.getLong(1 + Long.BYTES)).toString();
+    }
+
+    /** The bytes that the name or the value of a header has in a row. */
+    public static byte[] bytesOf(String text) {
+        byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+        return ByteBuffer.allocate(Integer.BYTES + bytes.length)
+                .putInt(bytes.length)
+                .put(bytes)
+                .array();
+    }
+
     public byte[] toBytes() {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (DataOutputStream out = new DataOutputStream(bytes)) {
@@ -87,7 +134,7 @@ public record MessageContent(
             }
             write(signature, out);
             out.writeInt(headers.size());
-            for (Map.Entry<String, String> header : new TreeMap<>(headers).entrySet()) {
+            for (Map.Entry<String, String> header : sortedHeaders().entrySet()) {
                 write(header.getKey(), out);
                 write(header.getValue(), out);
             }
@@ -98,10 +145,15 @@ public record MessageContent(
         return bytes.toByteArray();
     }
 
+    private Map<String, String> sortedHeaders() {
+        Map<String, String> sorted = new TreeMap<>(Comparator.comparing((String name) -> !ORIGINS.contains(name))
+                .thenComparing(Comparator.naturalOrder()));
+        sorted.putAll(headers);
+        return sorted;
+    }
+
     private static void write(String text, DataOutputStream out) throws IOException {
-        byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-        out.writeInt(bytes.length);
-        out.write(bytes);
+        out.write(bytesOf(text));
     }
 
     public static MessageContent of(byte[] bytes) throws IOException {
@@ -117,6 +169,7 @@ public record MessageContent(
         for (int left = in.readInt(); left > 0; left--) {
             headers.put(read(in), read(in));
         }
+        headers.keySet().removeAll(ORIGINS); // they are for operators, not for the receiver
         return new MessageContent(key, signature, headers, in.readAllBytes(), onlyFor);
     }
 
@@ -171,7 +224,7 @@ public record MessageContent(
         }
         return new FailedMessage(
                 message.id(),
-                message.receiver(),
+                EntityName.readable(message.receiver()),
                 method,
                 arguments.length() <= LONGEST_TEXT ? arguments : arguments.substring(0, LONGEST_TEXT) + "...",
                 failure.status(),

@@ -9,6 +9,7 @@ import io.github.distributedsupervisor.internal.transactions.DurableListener;
 import io.github.distributedsupervisor.spi.ChildFactory;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -593,6 +594,11 @@ public final class ChildProcess implements RunningChild, ChildThread.Steps {
     @Override
     public StackTraceElement[] currentStack() {
         return attempts != null ? attempts.stackOfOldest() : thread.slot.stack();
+    }
+
+    @Override
+    public Map<String, Long> recall(String publisher) {
+        return attempts != null ? attempts.recall(publisher) : Map.of();
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.child;
 
+import io.github.distributedsupervisor.EntityName;
 import org.slf4j.MDC;
 
 /**
@@ -19,7 +20,7 @@ final class LogContext {
 
     LogContext(String supervisor, String child, long incarnation) {
         this.supervisor = supervisor;
-        this.child = child;
+        this.child = EntityName.readable(child);
         this.incarnation = Long.toString(incarnation);
     }
 

@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.child;
 
+import io.github.distributedsupervisor.EntityName;
 import io.github.distributedsupervisor.internal.calls.CallerContexts;
 import io.github.distributedsupervisor.internal.protocol.Envelope;
 import io.github.distributedsupervisor.internal.protocol.Payload;
@@ -31,13 +32,14 @@ public final class Observing {
     /** Tells the observer that a message is being sent. Returns null when the observer fails. */
     public @Nullable Sending sending(String child, Envelope.Kind kind, Payload payload) {
         return quietly(() -> {
-            Message message = new Message(supervisor, child, null, 0, mode(kind), payload.operation());
+            Message message =
+                    new Message(supervisor, EntityName.readable(child), null, 0, mode(kind), payload.operation());
             Sending sending = observer.sending(message);
             return new QuietSending(sending, Map.copyOf(sending.headers()));
         });
     }
 
-    /** For a durable message, whose call begins with its signature. */
+    /** For a durable message or a run, whose call begins with its signature. */
     public @Nullable Handling handling(
             String child, Map<String, String> headers, Object call, String type, long incarnation) {
         return handling(
@@ -52,7 +54,7 @@ public final class Observing {
         return quietly(() -> new QuietHandling(observer.handling(
                 new Message(
                         supervisor,
-                        envelope.name(),
+                        EntityName.readable(envelope.name()),
                         type,
                         incarnation,
                         mode(envelope.kind()),

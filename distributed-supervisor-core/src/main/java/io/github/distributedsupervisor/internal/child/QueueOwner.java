@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.child;
 
+import java.util.Map;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
@@ -30,5 +31,11 @@ public interface QueueOwner {
         Runnable holdWhenIdle(Runnable action);
 
         void interrupt();
+
+        /**
+         * Forgets the events of a publisher that were read before their deletion. Returns the ids of those whose
+         * attempts have begun all the same, by their keys.
+         */
+        Map<String, Long> recall(String publisher);
     }
 }

@@ -11,10 +11,12 @@ import io.github.distributedsupervisor.internal.state.ChildChange;
 import io.github.distributedsupervisor.internal.support.FailureText;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.transactions.CurrentRun;
+import io.github.distributedsupervisor.spi.MessageObserver;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
@@ -50,6 +52,8 @@ final class RunHandling {
         private Retry retry = Retry.NO;
         private @Nullable Duration retryAfter;
         private @Nullable String problem;
+        private @Nullable Throwable thrown;
+        private MessageObserver.@Nullable Handling observer;
 
         Run(RunningChild.DueRun due, long firedAt) {
             this.due = due;
@@ -73,7 +77,22 @@ final class RunHandling {
                 return Admission.SKIPPED;
             }
             reminders.runBegins(due);
+            Observing observing = parts.services().observing();
+            if (observing != null && !isOfJob()) {
+                Object[] call = {ChildMethods.signatureOf(ON_SCHEDULE)};
+                observer = observing.handling(
+                        parts.name(),
+                        Map.of(),
+                        call,
+                        parts.child().maker.type(),
+                        parts.owner().incarnation());
+            }
             return Admission.RUN;
+        }
+
+        /** Spring observes the method of a job. */
+        private boolean isOfJob() {
+            return ends.rules().subject() == ExceptionRules.Subject.JOB;
         }
 
         @Override
@@ -112,6 +131,7 @@ final class RunHandling {
             retry = turn.outcome().retry();
             retryAfter = turn.retryAfter();
             Throwable failure = turn.failure();
+            thrown = failure;
             if (failure != null) {
                 log(turn, failure);
             }
@@ -145,12 +165,25 @@ final class RunHandling {
 
         @Override
         public void finished() {
+            if (observer != null) {
+                observer.ended(thrown);
+            }
             if (end != null) {
                 due.report(end);
             } else if (retry == Retry.BACK_OFF) {
+                if (problem != null && !isOfJob()) {
+                    due.reportAttempt(firedAt, problem);
+                }
                 due.backOff(firedAt, String.valueOf(problem), retryAfter);
             } else if (retry == Retry.SOON && !parts.ending().crashed()) {
                 due.notDone();
+            }
+        }
+
+        @Override
+        public void left() {
+            if (observer != null) {
+                observer.left();
             }
         }
     }

@@ -5,6 +5,7 @@ import io.github.distributedsupervisor.StopReason;
 import io.github.distributedsupervisor.internal.protocol.Reply;
 import io.github.distributedsupervisor.internal.state.ChildChange;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -176,6 +177,11 @@ public interface RunningChild {
     /** The current stack trace of the child; empty when no thread runs it. Can be called on any thread. */
     StackTraceElement[] currentStack();
 
+    /** See {@link QueueOwner.Attempts#recall}. Any thread. */
+    default Map<String, Long> recall(String publisher) {
+        return Map.of();
+    }
+
     /** A run of a schedule or reminder that is due. Its methods are called on the child's thread and do not block. */
     interface DueRun {
 
@@ -203,6 +209,9 @@ public interface RunningChild {
 
         /** Tells the listeners of an end that the child is going to save, or has committed. */
         default void report(ChildChange.EndOfRun end) {}
+
+        /** Tells the listeners of a failed attempt that is going to be retried. */
+        default void reportAttempt(long firedAt, String failure) {}
 
         /**
          * Called when the run was no longer planned or was interrupted. If it is still planned, it is repeated, perhaps

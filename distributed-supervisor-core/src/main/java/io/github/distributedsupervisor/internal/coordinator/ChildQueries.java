@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.internal.coordinator;
 
 import io.github.distributedsupervisor.ChildStatus;
+import io.github.distributedsupervisor.EntityName;
 import io.github.distributedsupervisor.SupervisorNode;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.decisions.NodeLoss;
@@ -19,6 +20,7 @@ import io.github.distributedsupervisor.operations.ChildReport.MailboxReport;
 import io.github.distributedsupervisor.operations.NodeReport;
 import io.github.distributedsupervisor.operations.StuckChild;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
@@ -32,6 +34,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
@@ -132,7 +135,8 @@ public final class ChildQueries {
             } else if (request instanceof Query.Declared || request instanceof Query.Differences) {
                 return declarations.apply(request);
             } else {
-                return inspect(((Query.Inspect) request).name());
+                Query.Inspect inspect = (Query.Inspect) request;
+                return inspect.recalls() ? recall(inspect.name()) : inspect(inspect.name());
             }
         } catch (RuntimeException e) {
             LOG.error("request {} failed", request.kind(), e);
@@ -154,6 +158,26 @@ public final class ChildQueries {
                         OLDEST_MILLIS,
                                 TimeUnit.NANOSECONDS.toMillis(child.mailbox.waitingNanos(
                                         context.time().nanos()))));
+    }
+
+    private NodeReply recall(String publisher) {
+        Map<String, Long> handled = new HashMap<>();
+        for (String type : types.known()) {
+            host.recallEvents(type, publisher).forEach((key, id) -> handled.put(key + SEPARATOR + type, id));
+        }
+        return NodeReply.collected(handled);
+    }
+
+    /** Describes the events in an answer to an INSPECT that recalls them, except the one with the given key. */
+    public static List<String> handledEvents(NodeReply reply, @Nullable String except) {
+        List<String> events = new ArrayList<>();
+        reply.incarnations().forEach((key, id) -> {
+            int separator = key.indexOf(SEPARATOR);
+            if (separator >= 0 && !key.substring(0, separator).equals(except)) {
+                events.add("the listener '" + key.substring(separator + 1) + "' is still handling its event " + id);
+            }
+        });
+        return events;
     }
 
     private NodeReply ifLost() {
@@ -224,7 +248,9 @@ public final class ChildQueries {
         return reply.incarnations().entrySet().stream()
                 .filter(entry -> entry.getKey().startsWith(STUCK))
                 .map(entry -> new StuckChild(
-                        entry.getKey().substring(STUCK.length()), node, Duration.ofMillis(entry.getValue())))
+                        EntityName.readable(entry.getKey().substring(STUCK.length())),
+                        node,
+                        Duration.ofMillis(entry.getValue())))
                 .toList();
     }
 

@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.events;
 
+import io.github.distributedsupervisor.internal.calls.MessageContent;
 import io.github.distributedsupervisor.internal.child.QueueOwner;
 import io.github.distributedsupervisor.internal.child.Reception;
 import io.github.distributedsupervisor.internal.support.LimitedWarnings;
@@ -9,12 +10,15 @@ import io.github.distributedsupervisor.internal.transactions.ListenerSlots;
 import io.github.distributedsupervisor.internal.transactions.StoredMessage;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
@@ -67,6 +71,12 @@ final class EventQueue implements QueueOwner.Attempts {
 
     /** Those whose attempts hang on dead connections, and do not count towards the concurrency. */
     private final Set<Long> hanging = new HashSet<>();
+
+    /** The events whose attempts have begun and not ended, by id. */
+    private final Map<Long, StoredMessage> begun = new HashMap<>();
+
+    /** The publishers that were purged during the read that is under way. */
+    private final Set<String> recalled = new HashSet<>();
 
     private final Step reads;
     private final Step runs;
@@ -245,6 +255,7 @@ final class EventQueue implements QueueOwner.Attempts {
         // an event would expire during a long interval, whose end comes back here
         if (needed && (runs.notBefore - now <= FRESH / 2 || runs.mayBegin()) && reads.mayBegin()) {
             Set<Long> except = Set.copyOf(known);
+            recalled.clear();
             mayHaveUntried = false;
             mayHaveRetries = mayHaveRetries && !withRetries;
             reads.begin(() -> read(except, withRetries, seeksUntried, size));
@@ -267,6 +278,7 @@ final class EventQueue implements QueueOwner.Attempts {
                     suspects.add(event.id());
                 }
             }
+            recalled.forEach(this::forget);
             readAhead.readEnded(began, parts.time().nanos());
             failedOverAt = 0;
             mayHaveUntried |= seeksUntried && events.size() == (readsTwice ? 2 * size : size);
@@ -302,6 +314,7 @@ final class EventQueue implements QueueOwner.Attempts {
         runs.pause(parts.type().interval().toNanos());
         readAhead.attemptBegins(parts.time().nanos());
         Runnable freeSlot = takeSlot();
+        begun.put(event.id(), event);
         runs.begin(() -> {
             Runnable endOfWatch = parts.transactions().ifHanging(() -> {
                 freeSlot.run();
@@ -328,6 +341,7 @@ final class EventQueue implements QueueOwner.Attempts {
     }
 
     private void ended(StoredMessage event, EventDelivery.Result result) {
+        begun.remove(event.id());
         if (hanging.remove(event.id())) {
             runs.most--;
         } else {
@@ -383,6 +397,25 @@ final class EventQueue implements QueueOwner.Attempts {
     @Override
     public void interrupt() {
         methods.interruptAll();
+    }
+
+    @Override
+    public synchronized Map<String, Long> recall(String publisher) {
+        if (reads.underWay > 0) {
+            recalled.add(publisher);
+        }
+        change(() -> forget(publisher));
+        return begun.values().stream()
+                .filter(event -> isOf(publisher, event))
+                .collect(Collectors.toMap(MessageContent::keyOf, StoredMessage::id, (one, copy) -> one));
+    }
+
+    private void forget(String publisher) {
+        ready.remove(event -> isOf(publisher, event)).forEach(this::readAgain);
+    }
+
+    private static boolean isOf(String publisher, StoredMessage event) {
+        return publisher.equals(MessageContent.origin(event, MessageContent.PUBLISHER));
     }
 
     /** Returns when no method runs, because only then may another node take the listener. Passes an interruption on to them. */

@@ -5,6 +5,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** The events that a listener has read. New ones and retries take turns, and retries leave one place free. It has no clock and no threads. */
 final class ReadyEvents {
@@ -33,6 +34,16 @@ final class ReadyEvents {
             }
         }
         return old;
+    }
+
+    /** Removes and returns some events. */
+    List<StoredMessage> remove(Predicate<StoredMessage> which) {
+        List<StoredMessage> removed = new ArrayList<>(0);
+        for (Deque<Ready> each : List.of(untried, retries)) {
+            each.stream().map(Ready::event).filter(which).forEach(removed::add);
+            each.removeIf(ready -> which.test(ready.event()));
+        }
+        return removed;
     }
 
     boolean hasNext() {

@@ -8,15 +8,15 @@ import java.util.Base64;
  * Encodes the name at which a page of children ended. Users pass the text back to get the next page. It is encoded, so
  * that they do not rely on its content.
  */
-final class Cursor {
+public final class Cursor {
 
     private Cursor() {}
 
-    static String at(String name) {
+    public static String at(String name) {
         return Base64.getUrlEncoder().withoutPadding().encodeToString(name.getBytes(StandardCharsets.UTF_8));
     }
 
-    static String nameOf(String cursor) {
+    public static String nameOf(String cursor) {
         try {
             return ChildSpec.checkName(new String(Base64.getUrlDecoder().decode(cursor), StandardCharsets.UTF_8));
         } catch (IllegalArgumentException e) {

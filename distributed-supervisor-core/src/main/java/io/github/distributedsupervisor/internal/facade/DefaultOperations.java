@@ -1,7 +1,7 @@
 package io.github.distributedsupervisor.internal.facade;
 
-import io.github.distributedsupervisor.ChildInfo;
 import io.github.distributedsupervisor.ChildSpec;
+import io.github.distributedsupervisor.EntityName;
 import io.github.distributedsupervisor.RestartIntensity;
 import io.github.distributedsupervisor.SupervisorNode;
 import io.github.distributedsupervisor.exception.ChildUnavailableException;
@@ -21,12 +21,12 @@ import io.github.distributedsupervisor.internal.protocol.NodeReply;
 import io.github.distributedsupervisor.internal.protocol.NodeRequest;
 import io.github.distributedsupervisor.internal.protocol.NodeRequest.ChildRequest;
 import io.github.distributedsupervisor.internal.protocol.NodeRequest.Query;
-import io.github.distributedsupervisor.internal.protocol.NodeRequest.Query.Listing;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.support.Time;
+import io.github.distributedsupervisor.internal.transactions.FailingRuns;
 import io.github.distributedsupervisor.internal.transactions.NoMessages;
 import io.github.distributedsupervisor.internal.transport.PartitionInternals;
 import io.github.distributedsupervisor.operations.ChildCounts;
@@ -56,9 +56,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -70,16 +68,14 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /** Answers operators: sends requests to the nodes and combines their replies. Runs on the thread of the caller. */
-final class DefaultOperations implements SupervisorOperations, NodeCondition.Source {
+final class DefaultOperations implements SupervisorOperations, NodeCondition.Source, FailingRuns {
 
     private static final Logger LOG = LogText.logger(DefaultOperations.class);
 
-    private static final long ANSWER_MILLIS = 2_000;
-    private static final long LATE_MILLIS = 500;
+    static final long ANSWER_MILLIS = 2_000;
+    static final long LATE_MILLIS = 500;
     private static final long DECLARED_MILLIS = 10_000;
     private static final long STEP_MILLIS = 50;
-    /** Records contain states, which can be large. */
-    private static final int READ_AT_ONCE = 20;
 
     private final DefaultSupervisor.Parts parts;
     private final ChildDescriptions descriptions;
@@ -143,76 +139,17 @@ final class DefaultOperations implements SupervisorOperations, NodeCondition.Sou
 
     @Override
     public ChildPage children(ChildQuery query) {
-        parts.directory().requireAccess();
-        List<SupervisorNode> asked = parts.directory().nodes();
-        String wanted = query.node();
-        if (wanted != null) {
-            asked = asked.stream().filter(node -> node.isCalled(wanted)).toList();
-            if (asked.isEmpty()) {
-                throw new NodeUnavailableException("there is no node '" + wanted + "'");
-            }
-        }
-        Listing listing = new Listing(
-                query.prefix(),
-                query.contains(),
-                query.status(),
-                query.type(),
-                wanted != null,
-                query.limit(),
-                query.after() == null ? "" : Cursor.nameOf(query.after()));
-        List<String> unreachable = new ArrayList<>();
-        SortedSet<String> names = new TreeSet<>();
-        long total = 0;
-        boolean more = false;
-        List<NodeReply.Page> pages = new ArrayList<>();
-        gather(listing, asked, unreachable).values().forEach(reply -> pages.add(NodeReply.Page.of(reply)));
-        pages.add(new TablePages(parts.records()).of(listing, unreachable));
-        for (NodeReply.Page page : pages) {
-            names.addAll(page.incarnations().keySet());
-            total += page.total();
-            more |= page.incarnations().size() == query.limit();
-        }
-        List<String> first = names.stream().limit(query.limit()).toList();
-        more |= names.size() > query.limit();
-        String after = more && !first.isEmpty() ? Cursor.at(first.get(first.size() - 1)) : null;
-        return new ChildPage(describe(first, unreachable), after, total, unreachable);
+        return new ChildPages(parts, this, descriptions, query).read();
     }
 
-    /** Reads the records of one page. A child that has ended meanwhile is left out. */
-    private List<ChildInfo> describe(List<String> names, List<String> unreachable) {
-        List<ChildInfo> children = new ArrayList<>();
-        long deadline = Time.SYSTEM.millis() + ANSWER_MILLIS;
-        int from = 0;
-        while (from < names.size() && Time.SYSTEM.millis() < deadline) {
-            int to = Math.min(from + READ_AT_ONCE, names.size());
-            describe(names.subList(from, to), deadline, children, unreachable);
-            from = to;
-        }
-        // a node hangs: the other nodes still have a chance to answer
-        describe(names.subList(from, names.size()), deadline + LATE_MILLIS, children, unreachable);
-        return children;
-    }
-
-    private void describe(List<String> names, long deadline, List<ChildInfo> children, List<String> unreachable) {
-        Map<String, CompletableFuture<@Nullable ChildRecord>> reads = new LinkedHashMap<>();
-        names.forEach(name -> reads.put(name, parts.records().readUntilAnswered(name)));
-        reads.forEach((name, read) -> {
-            ChildRecord record = await(read, deadline);
-            if (record != null && record.live()) {
-                children.add(descriptions.describe(record));
-            } else if (!read.isDone() || read.isCompletedExceptionally()) {
-                SupervisorNode keeper = forecasts.nodeOf(parts.directory().coordinatorOf(name));
-                if (keeper != null && !unreachable.contains(keeper.name())) {
-                    unreachable.add(keeper.name());
-                }
-            }
-            read.cancel(false); // otherwise a read without an answer would be repeated
-        });
+    @Override
+    public Map<String, Duration> agesOfFailingRuns() {
+        return parts.host().failingRuns();
     }
 
     @Override
     public Optional<ChildReport> child(String name) {
-        return record(name).map(this::report);
+        return record(resolve(name)).map(this::report);
     }
 
     private ChildReport report(ChildRecord record) {
@@ -221,7 +158,7 @@ final class DefaultOperations implements SupervisorOperations, NodeCondition.Sou
         long counted =
                 record.history().recent().stream().filter(time -> time > begin).count();
         return new ChildReport(
-                descriptions.describe(record),
+                WrittenNames.in(descriptions.describe(record)),
                 (int) counted,
                 intensity,
                 mailbox(record),
@@ -237,7 +174,7 @@ final class DefaultOperations implements SupervisorOperations, NodeCondition.Sou
 
     @Override
     public Optional<PlacementExplanation> explain(String name) {
-        return record(name).map(forecasts::explain);
+        return record(resolve(name)).map(forecasts::explain);
     }
 
     @Override
@@ -253,7 +190,7 @@ final class DefaultOperations implements SupervisorOperations, NodeCondition.Sou
 
     @Override
     public List<HistoryEvent> history(String name) {
-        String child = ChildSpec.checkName(name);
+        String child = resolve(name);
         return history(recorder -> recorder.of(child));
     }
 
@@ -271,7 +208,8 @@ final class DefaultOperations implements SupervisorOperations, NodeCondition.Sou
                     "the cluster keeps no history, so nobody can be told of events of other nodes;"
                             + " set historySize (distributed-supervisor.history-size) to more than 0");
         }
-        recorder.tell(Objects.requireNonNull(listener));
+        Objects.requireNonNull(listener);
+        recorder.tell(event -> listener.accept(WrittenNames.in(event)));
     }
 
     private List<HistoryEvent> history(Function<FlightRecorder, CompletableFuture<List<HistoryEvent>>> question) {
@@ -284,7 +222,7 @@ final class DefaultOperations implements SupervisorOperations, NodeCondition.Sou
         if (events == null) {
             throw new SupervisorException("the node that keeps this part of the history does not answer; try again");
         }
-        return events;
+        return events.stream().map(WrittenNames::in).toList();
     }
 
     @Override
@@ -294,7 +232,10 @@ final class DefaultOperations implements SupervisorOperations, NodeCondition.Sou
                 .values()) {
             DeclarationReplies.differences(reply).forEach(each -> byName.put(each.name(), each));
         }
-        return byName.values().stream().limit(DeclarationWatch.MOST_LISTED).toList();
+        return byName.values().stream()
+                .limit(DeclarationWatch.MOST_LISTED)
+                .map(each -> new SpecDifference(EntityName.readable(each.name()), each.difference(), each.advice()))
+                .toList();
     }
 
     @Override
@@ -318,9 +259,10 @@ final class DefaultOperations implements SupervisorOperations, NodeCondition.Sou
     }
 
     @Override
-    public boolean applyDeclaration(String name) {
+    public boolean applyDeclaration(String written) {
+        String name = resolve(written);
         requireNode("apply the declaration of child '" + name + "'");
-        StoredSpec spec = parts.types().declarations().of(ChildSpec.checkName(name));
+        StoredSpec spec = parts.types().declarations().of(name);
         if (spec == null && record(name).isPresent()) {
             throw new NodeUnavailableException("child '" + name + "' stays as it is: node '"
                     + parts.directory().localNode().name() + "' has no declaration or template for it");
@@ -329,7 +271,8 @@ final class DefaultOperations implements SupervisorOperations, NodeCondition.Sou
     }
 
     @Override
-    public boolean restart(String name) {
+    public boolean restart(String written) {
+        String name = resolve(written);
         return record(name)
                 .map(record -> done(new ChildRequest.Restart(name, record.incarnation())))
                 .orElse(false);
@@ -339,18 +282,19 @@ final class DefaultOperations implements SupervisorOperations, NodeCondition.Sou
     public boolean move(String name, SupervisorNode node) {
         coordinators.requireOpen(); // a closed supervisor knows no nodes
         SupervisorNode there = NodeNames.taking(parts.directory().nodes(), node);
-        return done(new ChildRequest.Move(ChildSpec.checkName(name), there.id()));
+        return done(new ChildRequest.Move(resolve(name), there.id()));
     }
 
     @Override
     public boolean unpin(String name) {
-        return done(new ChildRequest.Unpin(ChildSpec.checkName(name)));
+        return done(new ChildRequest.Unpin(resolve(name)));
     }
 
     @Override
-    public boolean runNow(String name, String schedule) {
-        boolean done = done(new ChildRequest.RunNow(
-                ChildSpec.checkName(name), schedule, parts.directory().epochMillis()));
+    public boolean runNow(String written, String schedule) {
+        String name = resolve(written);
+        boolean done =
+                done(new ChildRequest.RunNow(name, schedule, parts.directory().epochMillis()));
         if (done) { // without this, a sleeping child would wait for the next sweep
             coordinators.ask(new ChildRequest.Wake(name, null), settings.startTimeout());
         }
@@ -358,8 +302,9 @@ final class DefaultOperations implements SupervisorOperations, NodeCondition.Sou
     }
 
     @Override
-    public boolean pauseSchedules(String name) {
-        ChildRequest.Pause pause = new ChildRequest.Pause(ChildSpec.checkName(name));
+    public boolean pauseSchedules(String written) {
+        String name = resolve(written);
+        ChildRequest.Pause pause = new ChildRequest.Pause(name);
         long deadline = parts.context().time().millis() + DECLARED_MILLIS;
         while (true) {
             boolean mayCome = mayGetSchedules(name);
@@ -395,7 +340,7 @@ final class DefaultOperations implements SupervisorOperations, NodeCondition.Sou
 
     @Override
     public boolean resumeSchedules(String name) {
-        return done(new ChildRequest.Resume(ChildSpec.checkName(name)));
+        return done(new ChildRequest.Resume(resolve(name)));
     }
 
     private boolean done(ChildRequest.Forwarded request) {
@@ -430,7 +375,7 @@ final class DefaultOperations implements SupervisorOperations, NodeCondition.Sou
 
     @Override
     public Optional<SavedState> state(String name) {
-        return new SavedStates(parts, descriptions).read(ChildSpec.checkName(name));
+        return new SavedStates(parts, descriptions).read(resolve(name));
     }
 
     @Override
@@ -438,7 +383,7 @@ final class DefaultOperations implements SupervisorOperations, NodeCondition.Sou
         requireNode("replace the state of child '" + name + "'");
         new SavedStates(parts, descriptions)
                 .replace(
-                        ChildSpec.checkName(name),
+                        resolve(name),
                         Objects.requireNonNull(version, "version"),
                         Objects.requireNonNull(state, "state"));
     }
@@ -446,10 +391,15 @@ final class DefaultOperations implements SupervisorOperations, NodeCondition.Sou
     @Override
     public boolean purge(String name) {
         requireNode("purge child '" + name + "'");
-        return new Purge(parts, terminate, ChildSpec.checkName(name)).run();
+        return new Purge(parts, this, terminate, resolve(name)).run();
     }
 
     // ---- helpers
+
+    /** Returns the stored name for what the application has written. */
+    String resolve(String name) {
+        return WrittenNames.resolve(name, other -> record(other).isPresent());
+    }
 
     private void requireNode(String action) {
         if (parts.directory().isClient()) {
@@ -464,8 +414,7 @@ final class DefaultOperations implements SupervisorOperations, NodeCondition.Sou
     }
 
     /** Returns the replies that arrive in time. Adds the names of the other nodes to {@code unreachable}. */
-    private Map<SupervisorNode, NodeReply> gather(
-            NodeRequest request, List<SupervisorNode> nodes, List<String> unreachable) {
+    Map<SupervisorNode, NodeReply> gather(NodeRequest request, List<SupervisorNode> nodes, List<String> unreachable) {
         coordinators.requireOpen();
         Map<SupervisorNode, CompletableFuture<NodeReply>> asked = new LinkedHashMap<>();
         nodes.forEach(node -> asked.put(node, coordinators.send(node.id(), request)));
@@ -486,7 +435,7 @@ final class DefaultOperations implements SupervisorOperations, NodeCondition.Sou
     }
 
     /** Waits for a result. Null when it fails or does not arrive in time. */
-    private static <T> @Nullable T await(CompletableFuture<T> future, long deadlineMillis) {
+    static <T> @Nullable T await(CompletableFuture<T> future, long deadlineMillis) {
         try {
             return future.get(Math.max(0, deadlineMillis - Time.SYSTEM.millis()), TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {

@@ -6,6 +6,7 @@ import io.github.distributedsupervisor.ChildRef;
 import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.DurableMessages;
+import io.github.distributedsupervisor.EntityName;
 import io.github.distributedsupervisor.StartResult;
 import io.github.distributedsupervisor.SupervisorNode;
 import io.github.distributedsupervisor.exception.CallCycleException;
@@ -122,7 +123,7 @@ public final class DefaultSupervisor implements DistributedSupervisor {
                 settings.startTimeout());
         this.descriptions = new ChildDescriptions(
                 parts.directory(), settings.sweepInterval().toMillis());
-        this.operations = new DefaultOperations(parts, descriptions, this::terminateChild);
+        this.operations = new DefaultOperations(parts, descriptions, child -> terminate(child, 0));
     }
 
     /** Returns null unless this node runs the child, and no other node can have taken it over. */
@@ -236,7 +237,8 @@ public final class DefaultSupervisor implements DistributedSupervisor {
     }
 
     @Override
-    public boolean releaseFromQuarantine(String child) {
+    public boolean releaseFromQuarantine(String written) {
+        String child = operations.resolve(written);
         UUID seen = operations
                 .record(child, settings.startTimeout())
                 .filter(record -> record.phase() == Phase.QUARANTINED)
@@ -248,12 +250,12 @@ public final class DefaultSupervisor implements DistributedSupervisor {
 
     @Override
     public boolean terminateChild(String child) {
-        return terminate(ChildSpec.checkName(child), 0);
+        return terminate(operations.resolve(child), 0);
     }
 
     @Override
     public boolean terminateChild(ChildId id) {
-        return terminate(ChildSpec.checkName(id.name()), id.incarnation());
+        return terminate(EntityName.stored(id.name()), id.incarnation());
     }
 
     /**
@@ -297,22 +299,22 @@ public final class DefaultSupervisor implements DistributedSupervisor {
 
     @Override
     public <R extends @Nullable Object> R call(String child, Object message, Duration timeout) {
-        return unchecked(child).call(message, timeout);
+        return ref(child).call(message, timeout);
     }
 
     @Override
     public <R extends @Nullable Object> CompletableFuture<R> callAsync(String child, Object message) {
-        return unchecked(child).callAsync(message);
+        return ref(child).callAsync(message);
     }
 
     @Override
     public <R extends @Nullable Object> CompletableFuture<R> callAsync(String child, Object message, Duration timeout) {
-        return unchecked(child).timeout(timeout).callAsync(message);
+        return ref(child).timeout(timeout).callAsync(message);
     }
 
     @Override
     public void cast(String child, Object message) {
-        unchecked(child).cast(message);
+        ref(child).cast(message);
     }
 
     @Override
@@ -328,19 +330,14 @@ public final class DefaultSupervisor implements DistributedSupervisor {
                 || operations.record(child).isPresent();
     }
 
-    /** A channel checks its name once, which is faster than a check for each message. */
-    private ChildRef unchecked(String child) {
-        return new NamedRef(this, child, settings.callTimeout(), parts.messenger());
-    }
-
     @Override
     public ChildRef ref(String child) {
-        return unchecked(ChildSpec.checkName(child));
+        return new NamedRef(this, EntityName.stored(child), settings.callTimeout(), parts.messenger());
     }
 
     @Override
     public Optional<ChildInfo> whereis(String child) {
-        return operations.record(child).map(descriptions::describe);
+        return operations.record(EntityName.stored(child)).map(descriptions::describe);
     }
 
     @Override
@@ -377,7 +374,7 @@ public final class DefaultSupervisor implements DistributedSupervisor {
 
     @Override
     public Optional<SupervisorNode> nodeFor(String child) {
-        String id = parts.directory().view().placementOfName(ChildSpec.checkName(child));
+        String id = parts.directory().view().placementOfName(EntityName.stored(child));
         return id == null ? Optional.empty() : parts.directory().nodeOf(id);
     }
 

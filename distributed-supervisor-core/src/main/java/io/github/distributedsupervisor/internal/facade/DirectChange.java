@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.facade;
 
+import io.github.distributedsupervisor.EntityName;
 import io.github.distributedsupervisor.exception.ChildUnavailableException;
 import io.github.distributedsupervisor.exception.SupervisorException;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
@@ -82,6 +83,8 @@ final class DirectChange {
     ChildUnavailableException tooLate(String why) {
         String problem = context.upkeep().storeReport().problem();
         return parts.coordinators()
-                .tooLate(what + " of child '" + name + "'", problem == null ? why : why + ": " + problem);
+                .tooLate(
+                        what + " of child '" + EntityName.readable(name) + "'",
+                        problem == null ? why : why + ": " + problem);
     }
 }

@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.facade;
 
+import io.github.distributedsupervisor.EntityName;
 import io.github.distributedsupervisor.SupervisorNode;
 import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
 import io.github.distributedsupervisor.internal.coordinator.ChildQueries;
@@ -33,7 +34,7 @@ record Forecasts(NodeDirectory directory, PartitionInternals partitions) {
             }
         });
         return new PlacementExplanation(
-                name,
+                EntityName.readable(name),
                 nodeOf(record.host()),
                 nodeOf(whatIf.belongs()),
                 whatIf.reason(),
@@ -56,7 +57,8 @@ record Forecasts(NodeDirectory directory, PartitionInternals partitions) {
             }
         }
         List<LossForecast.Move> moves = new ArrayList<>();
-        forecast.nodes().forEach((child, node) -> moves.add(new LossForecast.Move(child, nodeOf(node))));
+        forecast.nodes()
+                .forEach((child, node) -> moves.add(new LossForecast.Move(EntityName.readable(child), nodeOf(node))));
         return new LossForecast(lost, targets, nowhere, moves);
     }
 

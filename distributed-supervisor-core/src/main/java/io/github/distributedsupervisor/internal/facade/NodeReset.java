@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.facade;
 
+import io.github.distributedsupervisor.EntityName;
 import io.github.distributedsupervisor.exception.ChildStartException;
 import io.github.distributedsupervisor.internal.outbox.MessageSender;
 import io.github.distributedsupervisor.internal.protocol.NodeReply;
@@ -58,7 +59,7 @@ public final class NodeReset {
                 throw new IllegalStateException(
                         "the children " + names + " are started again during the reset. Stop what calls them first");
             }
-            names.forEach(supervisor.operations()::purge);
+            names.forEach(name -> supervisor.operations().purge(EntityName.readable(name)));
         }
     }
 }

@@ -3,17 +3,22 @@ package io.github.distributedsupervisor.internal.facade;
 import io.github.distributedsupervisor.exception.CallCycleException;
 import io.github.distributedsupervisor.exception.ChildUnavailableException;
 import io.github.distributedsupervisor.exception.SupervisorException;
+import io.github.distributedsupervisor.internal.coordinator.ChildQueries;
 import io.github.distributedsupervisor.internal.history.FlightRecorder;
 import io.github.distributedsupervisor.internal.outbox.DefaultMessages;
 import io.github.distributedsupervisor.internal.outbox.MessageSender;
+import io.github.distributedsupervisor.internal.outbox.SentRows;
 import io.github.distributedsupervisor.internal.protocol.NodeReply;
 import io.github.distributedsupervisor.internal.protocol.NodeRequest.ChildRequest;
+import io.github.distributedsupervisor.internal.protocol.NodeRequest.Query;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Outcome;
 import io.github.distributedsupervisor.internal.records.ReceiptFrame;
 import io.github.distributedsupervisor.internal.records.RecordStoreException;
 import io.github.distributedsupervisor.internal.support.CurrentChild;
+import io.github.distributedsupervisor.internal.transactions.CurrentEvent;
 import io.github.distributedsupervisor.operations.HistoryEvent;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -22,12 +27,13 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Erases one child: ends it, deletes its durable messages, empties its tombstone and removes its history. Other nodes get
+ * Erases one child: ends it, deletes its durable messages and its events, empties its tombstone and removes its history. Other nodes get
  * only requests that every release knows. Each step can be repeated. Runs on the thread of the caller.
  */
-final class Purge {
+public final class Purge {
 
     private final DefaultSupervisor.Parts parts;
+    private final DefaultOperations operations;
     private final Predicate<String> terminate;
     private final String name;
     private final DirectChange change;
@@ -36,7 +42,8 @@ final class Purge {
     /** The highest incarnation that the child is known to have had. */
     private long incarnation;
 
-    Purge(DefaultSupervisor.Parts parts, Predicate<String> terminate, String name) {
+    Purge(DefaultSupervisor.Parts parts, DefaultOperations operations, Predicate<String> terminate, String name) {
+        this.operations = operations;
         this.parts = parts;
         this.terminate = terminate;
         this.name = name;
@@ -45,11 +52,8 @@ final class Purge {
 
     /** Returns whether there was anything to erase. */
     boolean run() {
-        CurrentChild.requireNoTransaction(name, false);
-        if (CurrentChild.waiting().contains(name)) {
-            throw new CallCycleException("child '" + name + "' cannot be purged before this call returns, which waits"
-                    + " for its end. Purge it from another thread");
-        }
+        requireOtherThread(name);
+        awaitWhatItHasSent();
         for (String obstacle = attempt(); obstacle != null; obstacle = attempt()) {
             change.pause(obstacle);
         }
@@ -57,11 +61,61 @@ final class Purge {
         return found;
     }
 
+    /** Refuses a purge that could not be rolled back, or that would wait for its own caller. */
+    public static void requireOtherThread(String name) {
+        CurrentChild.requireNoTransaction(name, false);
+        if (CurrentChild.waiting().contains(name)) {
+            throw new CallCycleException("child '" + name + "' cannot be purged before this call returns, which waits"
+                    + " for its end. Purge it from another thread");
+        }
+    }
+
     /** Returns why another attempt is needed; null when the record and the messages are gone. */
     private @Nullable String attempt() {
         deleteMessages(); // they would start the child again
         end();
         deleteMessages(); // those that its last turn has sent to itself
+        awaitWhatItHasSent();
+        String handled = recallEvents(); // before the record is read, because a listener may call the child
+        String left = eraseRecord();
+        return left != null ? left : handled;
+    }
+
+    /** Deletes its events, once nothing else is in the way. */
+    private void awaitWhatItHasSent() {
+        MessageSender.Parts messages = parts.messages();
+        while (messages != null) {
+            SentRows sent = new SentRows(messages.table(), parts.types(), name);
+            String obstacle = sent.obstacle();
+            if (obstacle == null) {
+                found |= sent.deleteEvents();
+                return;
+            } else if (!sent.goSoon(messages.time().epochMillis())) {
+                throw sent.refusal();
+            }
+            change.pause(obstacle);
+        }
+    }
+
+    /** A listener may have read an event before its deletion. Returns what is still running, or null. */
+    private @Nullable String recallEvents() {
+        if (parts.messages() == null) {
+            return null;
+        }
+        List<String> silent = new ArrayList<>();
+        return operations
+                .gather(new Query.Inspect(name, true), parts.directory().nodes(), silent)
+                .values()
+                .stream()
+                .flatMap(reply -> ChildQueries.handledEvents(reply, CurrentEvent.id()).stream())
+                .reduce((one, other) -> one + ", and " + other)
+                .orElse(
+                        silent.isEmpty()
+                                ? null
+                                : "the nodes " + silent + " do not tell whether they are handling its events");
+    }
+
+    private @Nullable String eraseRecord() {
         ChildRecord left = change.read();
         if (left == null) {
             return null;

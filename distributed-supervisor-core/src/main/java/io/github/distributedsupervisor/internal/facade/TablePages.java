@@ -15,13 +15,13 @@ import java.util.Map;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 
-/** Adds the sleeping children that only the database has to what the nodes list. Blocks. */
+/** Adds the children in the table to what the nodes list. Only the sleeping ones count towards the total. Blocks. */
 record TablePages(RecordLookup records) {
 
     private static final Logger LOG = LogText.logger(TablePages.class);
 
     /** Stands among the names of the nodes that did not answer. */
-    private static final String DATABASE = "the database";
+    static final String DATABASE = "the database";
 
     /** What the database would answer if it were a node. */
     NodeReply.Page of(Listing listing, List<String> unreachable) {
@@ -36,12 +36,13 @@ record TablePages(RecordLookup records) {
         SleepingChildren.Filter filter = new SleepingChildren.Filter(
                 listing.prefix(), listing.contains(), unreadable ? null : listing.type(), listing.status());
         try {
-            table.names(filter, listing.after(), listing.limit()).forEach(name -> names.put(name, 0L));
+            table.names(listing.status() == null ? filter.withAwake() : filter, listing.after(), listing.limit())
+                    .forEach(name -> names.put(name, 0L));
             if (listing.anyName()) {
                 return new NodeReply.Page(names, 0); // one of the nodes has counted them
             }
-            boolean all = listing.after().isEmpty() && names.size() < listing.limit();
-            return new NodeReply.Page(names, all ? names.size() : table.total(filter));
+            boolean none = listing.after().isEmpty() && names.isEmpty();
+            return new NodeReply.Page(names, none ? 0 : table.total(filter));
         } catch (RecordStoreException e) {
             LOG.debug("cannot list the sleeping children", e);
             unreachable.add(DATABASE);

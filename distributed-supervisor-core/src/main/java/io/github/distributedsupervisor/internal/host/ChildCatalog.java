@@ -17,13 +17,17 @@ import java.util.function.Supplier;
 
 /**
  * The children that this node counts and lists for operators: those that run here, and those that this node coordinates
- * and that run on no living node. So all nodes together list each child once, except children that are changing at this
+ * and that run on no living node. So all nodes together count each child once, except children that are changing at this
  * moment. Any thread.
  */
 public final class ChildCatalog {
 
     private final ChildIndex hosted = new ChildIndex();
     private final ChildIndex elsewhere = new ChildIndex();
+
+    /** Without a table, all children that this node coordinates. They are listed, so that none is missed while it moves. */
+    private final ChildIndex coordinated = new ChildIndex();
+
     private final HostParts.Node node;
     /** Counts and lists the sleeping children that the nodes do not. */
     private final Supplier<SleepingChildren> sleeping;
@@ -75,6 +79,14 @@ public final class ChildCatalog {
                 elsewhere.note(record.name(), entry(record, status.apply(record)));
             }
         }
+        if (SleepingChildren.NONE.equals(sleeping.get())) {
+            Set<String> gone = new HashSet<>(names);
+            records.stream().filter(ChildRecord::live).forEach(record -> {
+                gone.remove(record.name());
+                coordinated.note(record.name(), entry(record, ChildStatus.RUNNING));
+            });
+            gone.forEach(coordinated::forget);
+        }
         for (String name : names) {
             if (!seen.contains(name)) {
                 elsewhere.forget(name);
@@ -106,6 +118,9 @@ public final class ChildCatalog {
         hosted.collect(listing, incarnations);
         if (!listing.hostedOnly()) {
             elsewhere.collect(listing, incarnations);
+        }
+        if (!listing.hostedOnly() && listing.status() == null) {
+            coordinated.collect(listing, incarnations);
         }
         while (incarnations.size() > listing.limit()) {
             incarnations.pollLastEntry();

@@ -29,17 +29,20 @@ import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.support.SharedSpace;
 import io.github.distributedsupervisor.internal.support.Time;
+import io.github.distributedsupervisor.internal.transactions.DurableListener;
 import io.github.distributedsupervisor.internal.transactions.MessagePolicies;
 import io.github.distributedsupervisor.internal.transactions.NotCommittedException;
 import io.github.distributedsupervisor.internal.transactions.Transactions;
 import io.github.distributedsupervisor.operations.FailedMessage;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BinaryOperator;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -170,6 +173,31 @@ public class ChildHost implements ProcessOwner {
     /** Returns for how many milliseconds each stuck child has been busy, by its name. */
     public Map<String, Long> stuckChildren() {
         return stuck.millisByName();
+    }
+
+    /** Returns for how long the oldest run of each type has been due that waits for its retry, or for a restart. */
+    public Map<String, Duration> failingRuns() {
+        long now = time.epochMillis();
+        Map<String, Duration> ages = new HashMap<>();
+        for (HostedChild child : children.view()) {
+            StoredSpec.PlannedRun first = child.record().phase() == Phase.RESTARTING
+                    ? RunPlanner.first(child.record().spec())
+                    : null;
+            long since = Math.min(child.failingSince, first == null ? Long.MAX_VALUE : first.next());
+            if (since <= now) {
+                ages.merge(
+                        child.record().spec().type(),
+                        Duration.ofMillis(now - since),
+                        BinaryOperator.maxBy(Duration::compareTo));
+            }
+        }
+        return ages;
+    }
+
+    /** See {@link RunningChild#recall}. Empty unless the type is a listener that runs here. */
+    public Map<String, Long> recallEvents(String type, String publisher) {
+        HostedChild listener = find(type + ":" + DurableListener.ID);
+        return listener == null ? Map.of() : listener.process().recall(publisher);
     }
 
     public long abandonedChildren() {

@@ -130,6 +130,10 @@ public final class DueRuns {
                 keepBackOffs(child);
             }
             child.retries.keySet().retainAll(Set.copyOf(child.record().spec().runs()));
+            child.failingSince = child.retries.keySet().stream()
+                    .mapToLong(PlannedRun::next)
+                    .min()
+                    .orElse(Long.MAX_VALUE);
         }
         setAlarm(child);
     }
@@ -305,6 +309,12 @@ public final class DueRuns {
         @Override
         public void report(ChildChange.EndOfRun end) {
             runs.onControl(this, () -> runs.events.ran(child, run.name(), end.past()));
+        }
+
+        @Override
+        public void reportAttempt(long firedAt, String failure) {
+            PastRun attempt = new PastRun(run.next(), firedAt, runs.time.epochMillis(), failure);
+            runs.onControl(this, () -> runs.events.ran(child, run.name(), attempt));
         }
 
         @Override

@@ -79,6 +79,9 @@ public final class HostedChild {
     /** The runs that have asked for a retry. */
     Map<StoredSpec.PlannedRun, RunRetry> retries = Map.of();
 
+    /** When the oldest of them was due, in epoch millis. Read on any thread. */
+    volatile long failingSince = Long.MAX_VALUE;
+
     /** What the rollbacks since its last crash have left. */
     CrashRestarts.Rollbacks rollbacks = CrashRestarts.Rollbacks.NONE;
 

@@ -7,6 +7,7 @@ import io.github.distributedsupervisor.ChildRef;
 import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.DurableMessages;
+import io.github.distributedsupervisor.EntityName;
 import io.github.distributedsupervisor.StartResult;
 import io.github.distributedsupervisor.SupervisorNode;
 import io.github.distributedsupervisor.exception.SupervisorClosedException;
@@ -107,7 +108,7 @@ final class ClientSupervisor implements DistributedSupervisor {
 
     @Override
     public ChildRef ref(String name) {
-        return new ClientRef(this, ChildSpec.checkName(name), () -> joined().ref(name));
+        return new ClientRef(this, EntityName.stored(name), () -> joined().ref(name));
     }
 
     @Override

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 import java.util.regex.Matcher;
@@ -24,11 +25,23 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Answers operators about durable messages. Runs on the thread of the caller. */
-public record DefaultMessages(MessageSender.Parts parts) implements MessageOperations, DelayedMessages {
+/**
+ * Answers operators about durable messages. Runs on the thread of the caller.
+ *
+ * @param isOnNodes whether a node has a type
+ * @param recent the last count of each type
+ * @param changed lets the delivery find what has become due
+ */
+public record DefaultMessages(
+        SendingNode parts, Predicate<String> isOnNodes, Supplier<Map<String, MessageBacklog>> recent, Runnable changed)
+        implements MessageOperations, DelayedMessages {
 
     private static final int MOST_AT_ONCE = 1_000;
     private static final Pattern CURSOR = Pattern.compile("([0-2])-(\\d{1,18})");
+
+    public DefaultMessages(MessageSender.Parts node) {
+        this(node, node::isKnownElsewhere, node.office().counts::recent, node.office().sweep::begin);
+    }
 
     @Override
     public MessageBacklog backlog() {
@@ -36,7 +49,7 @@ public record DefaultMessages(MessageSender.Parts parts) implements MessageOpera
     }
 
     private Map<String, MessageBacklog> count() {
-        return ask(() -> parts.table().backlog(parts.context().time().epochMillis()), Map.of());
+        return ask(() -> parts.table().backlog(parts.time().epochMillis()), Map.of());
     }
 
     @Override
@@ -54,23 +67,23 @@ public record DefaultMessages(MessageSender.Parts parts) implements MessageOpera
 
     @Override
     public MessageBacklog recentBacklog() {
-        return MessageCounts.sum(parts.office().counts.recent().values());
+        return MessageCounts.sum(recent.get().values());
     }
 
     @Override
     public Map<String, MessageBacklog> recentBacklogByType() {
-        Map<String, MessageBacklog> byType = new TreeMap<>(parts.office().counts.recent());
+        Map<String, MessageBacklog> byType = new TreeMap<>(recent.get());
         parts.types().receivers().forEach(type -> byType.putIfAbsent(type, MessageBacklog.NONE));
         return byType;
     }
 
     @Override
     public void releaseWithin(Duration time) {
-        long until = parts.context().time().epochMillis() + time.toMillis();
+        long until = parts.time().epochMillis() + time.toMillis();
         for (boolean more = parts.table().hasAny(); more; ) {
             more = parts.table().releaseDelayed(until);
         }
-        parts.office().sweep.begin();
+        changed.run();
     }
 
     @Override
@@ -89,7 +102,7 @@ public record DefaultMessages(MessageSender.Parts parts) implements MessageOpera
         return new FailedPage(
                 rows.stream()
                         .limit(limit)
-                        .map(row -> parts.office().parts.describe(row, Objects.requireNonNull(row.failure())))
+                        .map(row -> MessageParts.describe(parts.types(), row, Objects.requireNonNull(row.failure())))
                         .toList(),
                 last == null ? null : last.rank() + "-" + last.id());
     }
@@ -129,7 +142,7 @@ public record DefaultMessages(MessageSender.Parts parts) implements MessageOpera
 
     /** A misspelt type must not look paused while its mails go out. */
     private void setPaused(String type, boolean paused) {
-        if (parts.context().directory().view().nodesFor(type).isEmpty()) {
+        if (!isOnNodes.test(type)) {
             List<String> known = backlogByType().stream().map(TypeBacklog::type).toList();
             if (!known.contains(type)) {
                 throw new IllegalArgumentException(
@@ -140,7 +153,7 @@ public record DefaultMessages(MessageSender.Parts parts) implements MessageOpera
             parts.table().setPaused(type, paused);
             return true;
         });
-        parts.office().sweep.begin();
+        changed.run();
     }
 
     @Override
@@ -161,23 +174,21 @@ public record DefaultMessages(MessageSender.Parts parts) implements MessageOpera
     @Override
     public long discardAll(String type) {
         // messages that have only waited for a node with their type are sound once there is one
-        boolean receives = parts.types().knows(type)
-                ? parts.types().receivers().contains(type)
-                : !parts.context().directory().view().nodesFor(type).isEmpty();
+        boolean receives = parts.types().knows(type) ? parts.types().receivers().contains(type) : isOnNodes.test(type);
         return changeAll(type, !receives, parts.table()::discard);
     }
 
     /** Goes by the ids, so a message that fails again at once is not taken twice. */
     private long changeAll(String type, boolean alsoNoted, ToIntFunction<List<Long>> statement) {
         Objects.requireNonNull(type, "type");
-        long changed = 0;
+        long count = 0;
         List<Long> ids = List.of(0L);
         do {
             long after = ids.get(ids.size() - 1);
             ids = ask(() -> parts.table().failedIds(type, alsoNoted, after, MOST_AT_ONCE), List.of());
-            changed += ids.isEmpty() ? 0 : change(ids, statement);
+            count += ids.isEmpty() ? 0 : change(ids, statement);
         } while (ids.size() == MOST_AT_ONCE);
-        return changed;
+        return count;
     }
 
     /** Returns whether the receiver had a message. */
@@ -186,16 +197,16 @@ public record DefaultMessages(MessageSender.Parts parts) implements MessageOpera
     }
 
     private int change(List<Long> ids, ToIntFunction<List<Long>> statement) {
-        int changed = ask(() -> statement.applyAsInt(ids), 0);
-        parts.office().sweep.begin();
-        return changed;
+        int count = ask(() -> statement.applyAsInt(ids), 0);
+        changed.run();
+        return count;
     }
 
     private <T> T ask(Supplier<T> statement, T withoutMessages) {
         return ask(() -> parts.table().hasAny() ? statement.get() : withoutMessages);
     }
 
-    private static <T> T ask(Supplier<T> statement) {
+    static <T> T ask(Supplier<T> statement) {
         try {
             return statement.get();
         } catch (RuntimeException e) {

@@ -30,6 +30,7 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -120,7 +121,12 @@ public record MessageSender(SendingNode parts, Duration delay) implements Durabl
 
     @Override
     public void publish(String listener, Method method, Object event) {
-        send(listener + ":" + DurableListener.ID, method, new Object[] {event}, null);
+        send(
+                listener + ":" + DurableListener.ID,
+                method,
+                new Object[] {event},
+                null,
+                Map.of(MessageContent.PUBLISHER, owner()));
     }
 
     @Override
@@ -140,11 +146,13 @@ public record MessageSender(SendingNode parts, Duration delay) implements Durabl
         return api.cast(Proxy.newProxyInstance(
                 api.getClassLoader(), new Class<?>[] {api}, (proxy, method, arguments) -> {
                     if (method.getDeclaringClass() != Object.class) {
+                        String owner = owner();
                         send(
                                 receiver,
                                 method,
                                 arguments == null ? new Object[0] : arguments,
-                                onlyFor(receiver, creates));
+                                onlyFor(receiver, creates),
+                                owner.isEmpty() ? Map.of() : Map.of(MessageContent.SENDER, owner));
                         return null;
                     }
                     return switch (method.getName()) {
@@ -200,7 +208,22 @@ public record MessageSender(SendingNode parts, Duration delay) implements Durabl
         return creates ? null : MessageContent.ANY_LIFE;
     }
 
-    private void send(String receiver, Method method, @Nullable Object[] arguments, @Nullable UUID onlyFor) {
+    /** The entity or worker that this thread runs, whose purge must find what it sends. Empty for any other code. */
+    private String owner() {
+        String child = CurrentChild.name();
+        HostedChild hosted = child.isEmpty() ? null : parts.find(child);
+        return hosted != null
+                        && parts.types().kindOf(hosted.record().spec().type()).canHaveState()
+                ? child
+                : "";
+    }
+
+    private void send(
+            String receiver,
+            Method method,
+            @Nullable Object[] arguments,
+            @Nullable UUID onlyFor,
+            Map<String, String> origin) {
         String signature = ChildMethods.signatureOf(method);
         if (method.getReturnType() != void.class) {
             throw new IllegalArgumentException(
@@ -212,7 +235,9 @@ public record MessageSender(SendingNode parts, Duration delay) implements Durabl
         Map<String, String> context = parts.contexts().capture(receiver);
         MessageObserver.Sending sending = observe(receiver, signature);
         try {
-            Map<String, String> headers = Messenger.merged(sending == null ? Map.of() : sending.headers(), context);
+            Map<String, String> headers =
+                    new HashMap<>(Messenger.merged(sending == null ? Map.of() : sending.headers(), context));
+            headers.putAll(origin);
             insert(
                     new MessageTable.NewMessage(
                             receiver,

@@ -37,6 +37,8 @@
  *       for it, so no node can have missed it.
  *   <li><b>A message to its own sender names that child's start.</b> A later child with the same name deletes it
  *       without running it. So no way to end a child has to be atomic with that deletion.
+ *   <li><b>A row names the child that has sent it</b> in its first header, so that {@code SentRows} finds it for a purge.
+ *       No index serves that search, which reads the beginning of each message.
  *   <li><b>A failure is written after the rollback</b>, and only while the receiver's row has the incarnation that has
  *       failed. A dead letter holds back the later messages, because skipping it would break the order silently.
  *   <li><b>A failure is saved whatever its text.</b> If the server refuses a character, {@code StorableText} writes the

@@ -251,8 +251,18 @@ public sealed interface NodeRequest {
         /** To all: how many children do you host or coordinate? */
         record Count() implements Query {}
 
-        /** To a host: how many messages are waiting for this child? */
-        record Inspect(String name) implements Query {}
+        /**
+         * To a host: how many messages are waiting for this child?
+         *
+         * @param recalls to all instead: the events of this child are deleted, so which of them do your listeners still
+         *     handle? A node of 0.6.0 answers the first question
+         */
+        record Inspect(String name, boolean recalls) implements Query {
+
+            public Inspect(String name) {
+                this(name, false);
+            }
+        }
 
         /** To a node: where would your children run if you were lost? */
         record IfLost() implements Query {}

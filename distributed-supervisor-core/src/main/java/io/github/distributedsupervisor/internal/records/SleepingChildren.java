@@ -25,16 +25,26 @@ public interface SleepingChildren {
      *
      * @param type null for all
      * @param status one of {@link #STATUSES}; null for all
+     * @param alsoAwake whether all other children that exist are selected too, so that none slips through by waking
      */
     record Filter(
             String prefix,
             String contains,
             @Nullable String type,
-            @Nullable ChildStatus status) {
+            @Nullable ChildStatus status,
+            boolean alsoAwake) {
         public static final Filter ALL = new Filter("", "", null);
 
         public Filter(String prefix, String contains, @Nullable String type) {
             this(prefix, contains, type, null);
+        }
+
+        public Filter(String prefix, String contains, @Nullable String type, @Nullable ChildStatus status) {
+            this(prefix, contains, type, status, false);
+        }
+
+        public Filter withAwake() {
+            return new Filter(prefix, contains, type, null, true);
         }
     }
 

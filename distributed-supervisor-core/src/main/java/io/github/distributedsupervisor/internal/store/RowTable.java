@@ -160,7 +160,7 @@ public interface RowTable {
     /** Whether the list of nodes {@linkplain Group#continues continues} this one. */
     boolean continues(Group list);
 
-    /** The next names of sleeping children, in the order of their characters. */
+    /** The next names that a filter selects, in the order of their characters, as of one moment. */
     List<String> sleeping(SleepingChildren.Filter filter, String after, int limit);
 
     /** Counts what {@link #sleeping} would return. */

@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.support;
 
+import io.github.distributedsupervisor.EntityName;
 import io.github.distributedsupervisor.SupervisorListener;
 import java.util.ArrayDeque;
 import java.util.Objects;
@@ -44,7 +45,7 @@ final class ListenerQueue {
     }
 
     boolean wants(String child) {
-        return child.startsWith(namePrefix);
+        return child.startsWith(namePrefix) || EntityName.readable(child).startsWith(namePrefix);
     }
 
     synchronized void offer(long extraBytes, Consumer<SupervisorListener> event) {

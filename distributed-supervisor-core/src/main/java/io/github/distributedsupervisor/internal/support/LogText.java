@@ -1,9 +1,12 @@
 package io.github.distributedsupervisor.internal.support;
 
+import io.github.distributedsupervisor.EntityName;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.Objects;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -17,6 +20,8 @@ public final class LogText {
     /** Causes can form a circle. */
     private static final int MOST_EXPLAINED = 20;
 
+    private static final Pattern QUOTED_NAME = Pattern.compile("(?<=')[\\w.:@~-]{1,200}+(?=')");
+
     private LogText() {}
 
     /** The logger for a class of the library. It escapes each line with its arguments, and the messages of its exception. */
@@ -24,13 +29,13 @@ public final class LogText {
         return new EscapingLogger(LoggerFactory.getLogger(type));
     }
 
-    /** Returns the escaped text. A text without such characters is returned as it is. */
+    /** Returns the escaped text, in which the quoted names of entities are {@linkplain EntityName#readable readable}. */
     public static String of(@Nullable String text) {
         if (text == null || isClean(text)) {
             return String.valueOf(text);
         }
         StringBuilder escaped = new StringBuilder(text.length() + 16);
-        text.codePoints().forEach(each -> {
+        withReadableNames(text).codePoints().forEach(each -> {
             if (each == '\n') {
                 escaped.append("\\n");
             } else if (isHarmless(each)) {
@@ -43,7 +48,16 @@ public final class LogText {
     }
 
     private static boolean isClean(String text) {
-        return text.codePoints().allMatch(LogText::isHarmless);
+        return text.codePoints().allMatch(LogText::isHarmless)
+                && withReadableNames(text).equals(text);
+    }
+
+    private static String withReadableNames(String text) {
+        return text.indexOf('~') < 0
+                ? text
+                : QUOTED_NAME
+                        .matcher(text)
+                        .replaceAll(name -> Matcher.quoteReplacement(EntityName.readable(name.group())));
     }
 
     private static boolean isHarmless(int codePoint) {

@@ -149,8 +149,16 @@ public interface MessageTable {
     /** Forgets the failures of messages. Returns how many had one. */
     int repeat(List<Long> ids);
 
-    /** Deletes those of the messages that have failed, and returns their number. */
+    /** Deletes messages, and returns how many there were. */
     int discard(List<Long> ids);
+
+    /**
+     * Searches the beginnings of all messages, and returns those with the lowest ids above an id.
+     *
+     * @param text selects the messages that contain it
+     * @param markOfEvents selects the rows that lack it, although their receivers are named like listeners
+     */
+    List<StoredMessage> search(byte[] text, byte[] markOfEvents, long after, int limit);
 
     /** Deletes all messages of a receiver, also those that are delayed or have failed. Returns whether there was one. */
     boolean deleteAll(String receiver);

@@ -156,6 +156,7 @@ final class WireNodeRequest {
             listing = list;
         } else if (request instanceof Query.Inspect inspect) {
             name = inspect.name();
+            number = inspect.recalls() ? 1 : 0;
         } else if (request instanceof Query.Declared declared) {
             number = declared.known();
         } else if (request instanceof Query.SleepersChanged sleepers) {
@@ -207,7 +208,7 @@ final class WireNodeRequest {
                                         .collect(Collectors.toSet()));
             case LIST -> requireNonNull(listing);
             case COUNT -> new Query.Count();
-            case INSPECT -> new Query.Inspect(name);
+            case INSPECT -> new Query.Inspect(name, number == 1);
             case IF_LOST -> new Query.IfLost();
             case UPDATE -> new ChildRequest.Update(requireNonNull(spec), requireNonNull(id), number);
             case DECLARED -> new Query.Declared(number);

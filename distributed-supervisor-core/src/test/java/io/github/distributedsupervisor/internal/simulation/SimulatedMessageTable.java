@@ -214,4 +214,9 @@ record SimulatedMessageTable(Simulation simulation, SimulatedMessages messages, 
     public boolean deleteAll(String receiver) {
         throw new UnsupportedOperationException("there is no operator");
     }
+
+    @Override
+    public List<StoredMessage> search(byte[] text, byte[] markOfEvents, long after, int limit) {
+        throw new UnsupportedOperationException("there is no operator");
+    }
 }

@@ -5,8 +5,11 @@ import io.github.distributedsupervisor.SupervisorNode;
 import io.github.distributedsupervisor.operations.ChildPage;
 import io.github.distributedsupervisor.operations.ChildQuery;
 import io.github.distributedsupervisor.operations.SupervisorOperations;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,9 +20,7 @@ final class ChildOrder {
 
     static final String BY_NAME = "name";
     private static final String DESCENDING = "-";
-    /** Prefix of an {@code after} that is a position. Without it, an {@code after} is an encoded name. */
-    private static final String POSITION = "@";
-
+    private static final int MOST_READ = 10 * ChildQuery.LARGEST_LIMIT;
     private final String text;
     private final Comparator<ChildInfo> comparator;
 
@@ -59,28 +60,42 @@ final class ChildOrder {
         return node == null ? "" : node.name();
     }
 
-    /** Returns one page of children in this order, or ordered by name when too many match. */
+    /** Returns one page of children in this order, or ordered by name when too many match. The first page decides that. */
     Sorted find(SupervisorOperations operations, ChildQuery query) {
         String after = query.after();
-        boolean position = after != null && after.startsWith(POSITION);
-        ChildQuery first = query.after(null);
-        if (text.equals(BY_NAME) || operations.children(first.limit(1)).total() > ChildQuery.LARGEST_LIMIT) {
-            return new Sorted(operations.children(position ? first : query), BY_NAME);
+        boolean byName = after == null
+                ? text.equals(BY_NAME) || operations.children(query.limit(1)).total() > ChildQuery.LARGEST_LIMIT
+                : !OrderCursor.is(after);
+        if (byName) {
+            return new Sorted(operations.children(query), BY_NAME);
         }
-        ChildPage all = operations.children(first.limit(ChildQuery.LARGEST_LIMIT));
-        List<ChildInfo> items = all.items().stream().sorted(comparator).toList();
-        int begin = position ? Math.min(positionIn(after), items.size()) : 0;
-        int end = Math.min(begin + query.limit(), items.size());
-        String next = end < items.size() ? POSITION + end : null;
-        return new Sorted(new ChildPage(items.subList(begin, end), next, all.total(), all.unreachable()), text);
+        OrderCursor cursor = after == null ? OrderCursor.FIRST : OrderCursor.of(after);
+        ChildPage all = all(operations, query);
+        List<ChildInfo> left =
+                all.items().stream().filter(cursor::isLeft).sorted(comparator).toList();
+        List<ChildInfo> page = left.subList(0, Math.min(query.limit(), left.size()));
+        List<ChildInfo> rest = left.subList(page.size(), left.size());
+        String next = rest.isEmpty() ? null : cursor.after(page, rest).text();
+        return new Sorted(new ChildPage(page, next, all.total(), all.unreachable()), text);
     }
 
-    private static int positionIn(@Nullable String after) {
-        try {
-            return after == null ? 0 : Integer.parseUnsignedInt(after.substring(1));
-        } catch (NumberFormatException e) {
-            throw new IllegalArgumentException("'after' is to be that of the page before", e);
+    /** The total lags and can grow, so the children may need more than the largest page. */
+    private static ChildPage all(SupervisorOperations operations, ChildQuery query) {
+        List<ChildInfo> items = new ArrayList<>();
+        Set<String> unreachable = new LinkedHashSet<>();
+        String after = null;
+        do {
+            ChildPage page =
+                    operations.children(query.limit(ChildQuery.LARGEST_LIMIT).after(after));
+            items.addAll(page.items());
+            unreachable.addAll(page.unreachable());
+            after = page.after();
+        } while (after != null && items.size() < MOST_READ);
+        if (after != null) {
+            throw new IllegalArgumentException(
+                    "too many children match now to sort them; begin again, or sort by name");
         }
+        return new ChildPage(items, null, items.size(), List.copyOf(unreachable));
     }
 
     /**

@@ -1,7 +1,10 @@
 package io.github.distributedsupervisor.boot.actuate;
 
+import io.github.distributedsupervisor.internal.transactions.FailingRuns;
 import io.github.distributedsupervisor.operations.NodeReport;
 import io.github.distributedsupervisor.operations.SupervisorOperations;
+import java.time.Duration;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -12,6 +15,7 @@ final class RecentReport {
 
     private final SupervisorOperations operations;
     private @Nullable NodeReport report;
+    private Map<String, Duration> failingRuns = Map.of();
     private long madeNanos;
 
     RecentReport(SupervisorOperations operations) {
@@ -24,8 +28,14 @@ final class RecentReport {
         if (current == null || now - madeNanos > KEPT_NANOS) {
             current = operations.local();
             report = current;
+            failingRuns = operations instanceof FailingRuns runs ? runs.agesOfFailingRuns() : Map.of();
             madeNanos = now;
         }
         return current;
+    }
+
+    synchronized Duration ageOfFailingRuns(String type) {
+        get();
+        return failingRuns.getOrDefault(type, Duration.ZERO);
     }
 }

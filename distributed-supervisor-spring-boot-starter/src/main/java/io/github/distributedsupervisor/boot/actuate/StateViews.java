@@ -32,8 +32,7 @@ record StateViews(ApplicationEventPublisher publisher) {
 
     /** Null when there is no such child. */
     @Nullable
-    Object read(DistributedSupervisor supervisor, String child, @Nullable String user) {
-        String name = TypedNames.nameOf(child);
+    Object read(DistributedSupervisor supervisor, String name, @Nullable String user) {
         Optional<SavedState> saved;
         try {
             saved = TypedNames.isName(name) ? supervisor.operations().state(name) : Optional.empty();
@@ -46,7 +45,15 @@ record StateViews(ApplicationEventPublisher publisher) {
         publisher.publishEvent(new AuditApplicationEvent(
                 user == null ? "" : user,
                 SupervisorEndpoint.AUDIT_TYPE,
-                Map.of("supervisor", supervisor.name(), "action", ACTION, "target", name, "outcome", "done")));
+                Map.of(
+                        "supervisor",
+                        supervisor.name(),
+                        "action",
+                        ACTION,
+                        "target",
+                        saved.get().child(),
+                        "outcome",
+                        "done")));
         return State.of(saved.get());
     }
 }

@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.boot.actuate;
 
 import io.github.distributedsupervisor.ChildStatus;
 import io.github.distributedsupervisor.DistributedSupervisor;
+import io.github.distributedsupervisor.EntityName;
 import io.github.distributedsupervisor.SupervisorNode;
 import io.github.distributedsupervisor.boot.actuate.HistoryViews.Forecast;
 import io.github.distributedsupervisor.boot.actuate.HistoryViews.History;
@@ -48,6 +49,9 @@ import org.springframework.context.ApplicationEventPublisher;
  * {@code management.endpoint.supervisor.access} is {@code unrestricted}.
  *
  * <p>Each operation has a parameter {@code supervisor} for applications with several supervisors.
+ *
+ * <p>A child is named as in {@code cart:42}. Servers refuse some characters in a path, such as a slash. On the web, such
+ * an entity is therefore named by its type and the parameter {@code id}, as in {@code /subscription?id=acme/17}.
  *
  * <h2>Responses</h2>
  *
@@ -146,8 +150,8 @@ public final class SupervisorEndpoint {
         }
         try {
             ChildQuery query = new ChildQuery(
-                    TypedNames.partOf(prefix),
-                    TypedNames.partOf(contains),
+                    Objects.requireNonNullElse(prefix, ""),
+                    Objects.requireNonNullElse(contains, ""),
                     status,
                     type,
                     node,
@@ -190,13 +194,14 @@ public final class SupervisorEndpoint {
     public @Nullable Object child(@Selector String child, @Nullable String supervisor) {
         refuseParameters("child");
         DistributedSupervisor found = supervisors.find(supervisor);
-        String name = TypedNames.nameOf(child);
         try {
-            return found == null || !TypedNames.isName(name)
+            return found == null || !TypedNames.isName(child)
                     ? null
-                    : found.operations().child(name).map(Detail::of).orElse(null);
+                    : found.operations().child(child).map(Detail::of).orElse(null);
         } catch (SupervisorException e) {
             return Outcome.late("read", child, String.valueOf(e.getMessage()));
+        } catch (IllegalArgumentException e) {
+            throw invalid(e);
         }
     }
 
@@ -227,19 +232,20 @@ public final class SupervisorEndpoint {
         if (found == null) {
             return null;
         }
-        String name = TypedNames.nameOf(subject);
         try {
             return switch (topic) {
                 case "explain" ->
-                    TypedNames.isName(name)
+                    TypedNames.isName(subject)
                             ? found.operations()
-                                    .explain(name)
+                                    .explain(subject)
                                     .map(Explanation::of)
                                     .orElse(null)
                             : null;
                 case "history" ->
-                    TypedNames.isName(name)
-                            ? History.of(name, found.operations().history(name))
+                    TypedNames.isName(subject)
+                            ? History.of(
+                                    EntityName.readable(subject),
+                                    found.operations().history(subject))
                             : null;
                 case "declarations" ->
                     subject.equals("differences") ? found.operations().differences() : null;
@@ -281,13 +287,12 @@ public final class SupervisorEndpoint {
             @Nullable String schedule,
             @Nullable String supervisor,
             SecurityContext security) {
-        String name = TypedNames.nameOf(child);
         return onChild(
                 action,
-                name,
+                child,
                 supervisor,
                 security,
-                found -> new ChildActions(found, name).find(action, node, schedule));
+                found -> new ChildActions(found, child).find(action, node, schedule));
     }
 
     /**
@@ -301,8 +306,7 @@ public final class SupervisorEndpoint {
     @DeleteOperation
     public WebEndpointResponse<Outcome> terminate(
             @Selector String child, @Nullable String supervisor, SecurityContext security) {
-        String name = TypedNames.nameOf(child);
-        return onChild("terminate", name, supervisor, security, found -> () -> found.terminateChild(name));
+        return onChild("terminate", child, supervisor, security, found -> () -> found.terminateChild(child));
     }
 
     private WebEndpointResponse<Outcome> onChild(
@@ -321,7 +325,7 @@ public final class SupervisorEndpoint {
             return Outcome.unknown(action, child);
         }
         try {
-            return outcome(found, security, action, child, finder.apply(found));
+            return outcome(found, security, action, EntityName.readable(child), finder.apply(found));
         } catch (IllegalArgumentException e) {
             throw invalid(e);
         }
@@ -462,7 +466,7 @@ public final class SupervisorEndpoint {
                 .findFirst();
     }
 
-    private static InvalidEndpointRequestException invalid(RuntimeException cause) {
+    static InvalidEndpointRequestException invalid(RuntimeException cause) {
         String reason = String.valueOf(cause.getMessage());
         return new InvalidEndpointRequestException(reason, reason, cause);
     }

@@ -40,8 +40,8 @@ enum SupervisorMeter {
     MESSAGES_AGE(
             "messages.age",
             Kind.GAUGE,
-            "Seconds for which the oldest durable message to a type or listener has been due, including its retries."
-                    + " Each node reports the types that it can receive, for the whole cluster, so take the maximum.",
+            "Seconds for which the oldest durable message to a type or listener, or its oldest failing reminder or"
+                    + " schedule, has been due, including its retries. Take the maximum of all nodes.",
             SupervisorMeter.CHILD_TYPE),
     NODES("nodes", Kind.GAUGE, "Nodes that this node sees."),
     ROLE(

@@ -15,6 +15,8 @@ import io.micrometer.core.instrument.binder.MeterBinder;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.ToDoubleFunction;
 import org.springframework.beans.factory.ListableBeanFactory;
@@ -89,7 +91,7 @@ final class SupervisorMeters implements MeterBinder, DistributedSupervisorCustom
                 SupervisorMeter.ROLE.gauge(registry, supervisor, each -> has(each, kind) ? 1 : 0, name, role);
             }
         }
-        bindMessages(supervisor, registry);
+        bindMessages(supervisor, recent, registry);
         SupervisorMeter.STREAMS_OPEN.gauge(
                 registry, supervisor, each -> each.operations().localStreams().served(), name, "served");
         SupervisorMeter.STREAMS_OPEN.gauge(
@@ -114,7 +116,7 @@ final class SupervisorMeters implements MeterBinder, DistributedSupervisorCustom
         count(registry, supervisor, SupervisorMeter.AUDIT, each -> each.audit().orphan(), "orphan");
     }
 
-    private static void bindMessages(DistributedSupervisor supervisor, MeterRegistry registry) {
+    private static void bindMessages(DistributedSupervisor supervisor, RecentReport recent, MeterRegistry registry) {
         Map<String, ToDoubleFunction<MessageBacklog>> states = Map.of(
                 "due",
                 MessageBacklog::due,
@@ -129,11 +131,15 @@ final class SupervisorMeters implements MeterBinder, DistributedSupervisorCustom
                 registry, messages, each -> number.applyAsDouble(each.recentBacklog()), supervisor.name(), state));
         SupervisorMeter.MESSAGES_OLDEST.gauge(
                 registry, messages, each -> ageInSeconds(each.recentBacklog()), supervisor.name());
-        for (String type : messages.recentBacklogByType().keySet()) {
+        Set<String> types = new TreeSet<>(messages.recentBacklogByType().keySet());
+        types.addAll(recent.get().types());
+        for (String type : types) {
             SupervisorMeter.MESSAGES_AGE.gauge(
                     registry,
                     messages,
-                    each -> ageInSeconds(each.recentBacklogByType().getOrDefault(type, MessageBacklog.NONE)),
+                    each -> Math.max(
+                            ageInSeconds(each.recentBacklogByType().getOrDefault(type, MessageBacklog.NONE)),
+                            recent.ageOfFailingRuns(type).toMillis() / 1_000.0),
                     supervisor.name(),
                     type);
         }

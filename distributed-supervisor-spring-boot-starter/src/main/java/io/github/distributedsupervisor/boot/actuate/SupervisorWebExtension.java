@@ -2,13 +2,18 @@ package io.github.distributedsupervisor.boot.actuate;
 
 import io.github.distributedsupervisor.ChildStatus;
 import io.github.distributedsupervisor.boot.actuate.RoleViews.SummaryWithRole;
+import io.github.distributedsupervisor.boot.actuate.SupervisorViews.Outcome;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aot.hint.annotation.RegisterReflectionForBinding;
+import org.springframework.boot.actuate.endpoint.SecurityContext;
+import org.springframework.boot.actuate.endpoint.annotation.DeleteOperation;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 import org.springframework.boot.actuate.endpoint.annotation.Selector;
+import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
+import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 import org.springframework.boot.actuate.endpoint.web.annotation.EndpointWebExtension;
 
-/** Adds the role of this node to {@link SupervisorEndpoint#summary}, whose type is fixed, and parameters to {@code about}. */
+/** Adds the role of this node to {@link SupervisorEndpoint#summary}, whose type is fixed, and parameters that only the web needs. */
 @EndpointWebExtension(endpoint = SupervisorEndpoint.class)
 @RegisterReflectionForBinding(SummaryWithRole.class)
 final class SupervisorWebExtension {
@@ -28,8 +33,33 @@ final class SupervisorWebExtension {
             @Selector String subject,
             @Nullable String supervisor,
             @Nullable String type,
-            @Nullable String after) {
-        return endpoint.about(topic, subject, supervisor, type, after);
+            @Nullable String after,
+            @Nullable String id) {
+        return endpoint.about(topic, TypedNames.nameOf(subject, id), supervisor, type, after);
+    }
+
+    @ReadOperation
+    @Nullable
+    Object child(@Selector String child, @Nullable String supervisor, @Nullable String id) {
+        return endpoint.child(TypedNames.nameOf(child, id), supervisor);
+    }
+
+    @WriteOperation
+    WebEndpointResponse<Outcome> act(
+            @Selector String child,
+            String action,
+            @Nullable String node,
+            @Nullable String schedule,
+            @Nullable String supervisor,
+            @Nullable String id,
+            SecurityContext security) {
+        return endpoint.act(TypedNames.nameOf(child, id), action, node, schedule, supervisor, security);
+    }
+
+    @DeleteOperation
+    WebEndpointResponse<Outcome> terminate(
+            @Selector String child, @Nullable String supervisor, @Nullable String id, SecurityContext security) {
+        return endpoint.terminate(TypedNames.nameOf(child, id), supervisor, security);
     }
 
     @ReadOperation

@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.boot.autoconfigure;
 import io.github.distributedsupervisor.ChildFailure;
 import io.github.distributedsupervisor.ChildId;
 import io.github.distributedsupervisor.ChildStatus;
+import io.github.distributedsupervisor.EntityName;
 import io.github.distributedsupervisor.StartReason;
 import io.github.distributedsupervisor.StopReason;
 import io.github.distributedsupervisor.SupervisorListener;
@@ -52,8 +53,13 @@ final class LateListener implements SupervisorListener {
     }
 
     private void tellOf(ChildId id, Consumer<SupervisorListener> event) {
+        tellOf(id.name(), event);
+    }
+
+    private void tellOf(String child, Consumer<SupervisorListener> event) {
         SupervisorListener listener = listener();
-        if (id.name().startsWith(listener.namePrefix())) {
+        String prefix = listener.namePrefix();
+        if (child.startsWith(prefix) || EntityName.readable(child).startsWith(prefix)) {
             event.accept(listener);
         }
     }
@@ -120,9 +126,6 @@ final class LateListener implements SupervisorListener {
 
     @Override
     public void messageSetAside(FailedMessage message) {
-        SupervisorListener listener = listener();
-        if (message.receiver().startsWith(listener.namePrefix())) {
-            listener.messageSetAside(message);
-        }
+        tellOf(EntityName.stored(message.receiver()), listener -> listener.messageSetAside(message));
     }
 }

@@ -2,7 +2,7 @@ import { go, state } from './address.js';
 import { byId, copy, icon, make, swatch, sync, write } from './dom.js';
 import { stateSection } from './state.js';
 import { statusLabel } from './table.js';
-import { ACTIONS, STATUSES, count, duration, event, placement, readable } from './words.js';
+import { ACTIONS, STATUSES, count, duration, event, placement } from './words.js';
 
 const drawer = byId('drawer');
 const parts = {};
@@ -30,7 +30,7 @@ export function startDrawer() {
 export function turnDrawer() {
   if (state.child && drawer.dataset.child !== state.child) {
     drawer.dataset.child = state.child;
-    write(byId('child-name'), readable(state.child));
+    write(byId('child-name'), state.child);
     Object.values(parts).forEach((each) => {
       each.replaceChildren();
       delete each.dataset.shown;

@@ -1,6 +1,6 @@
 import { address, go } from './address.js';
 import { byId, choose, make, sync, write } from './dom.js';
-import { TYPE_ACTIONS, count, duration, readable } from './words.js';
+import { TYPE_ACTIONS, count, duration } from './words.js';
 
 const STATUSES = {
   RETRYING: ['warn', 'is going to be retried'],
@@ -61,7 +61,7 @@ function updateType(element, each) {
 
 function showFailed({ id, receiver, method, arguments: values, status, attempts, cause, nextAttempt }, change) {
   const [tone, meaning] = STATUSES[status];
-  const target = { id, name: `Message ${id} to ${readable(receiver)}` };
+  const target = { id, name: `Message ${id} to ${receiver}` };
   const button = (action, label, style) => make('button',
     { type: 'button', class: style, 'aria-label': `${label} message ${id}`, onclick: () => change('message', action, target) }, `${label} …`);
   const open = (event) => {
@@ -71,7 +71,7 @@ function showFailed({ id, receiver, method, arguments: values, status, attempts,
   const fact = (term, ...content) => [make('dt', {}, term), make('dd', {}, ...content)];
   return make('li', { 'data-tone': tone },
     make('div', { class: 'bar' },
-      make('p', {}, make('strong', {}, `Message ${id} to `, make('a', { href: address({ child: receiver }), onclick: open }, readable(receiver))), ` ${meaning}.`),
+      make('p', {}, make('strong', {}, `Message ${id} to `, make('a', { href: address({ child: receiver }), onclick: open }, receiver)), ` ${meaning}.`),
       ...(change ? [button('repeat', 'Retry'), button('discard', 'Discard', 'danger')] : [])),
     make('dl', {},
       ...fact('Method', make('code', { title: method }, method.replace(/[\w.$]*[.$]/g, '').replaceAll(',', ', '))),

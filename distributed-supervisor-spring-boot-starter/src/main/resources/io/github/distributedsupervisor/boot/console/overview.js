@@ -1,6 +1,6 @@
 import { address, go, state } from './address.js';
 import { byId, choose, icon, make, swatch, sync, write } from './dom.js';
-import { ACTIONS, STATUSES, children, downtime, duration, newsText, readable, roleText, verdict } from './words.js';
+import { ACTIONS, STATUSES, children, downtime, duration, newsText, roleText, verdict } from './words.js';
 
 const link = (changes, text, attributes) => make('a', { href: address(changes), ...attributes }, text);
 
@@ -53,7 +53,7 @@ export function showStatuses({ statuses }) {
 export function showStuck(stuck) {
   byId('stuck').hidden = stuck.length === 0;
   const create = ({ name: child }) => make('li', {},
-    link({ child }, readable(child), { onclick: (event) => follow(event, () => ({ child })) }), make('span'));
+    link({ child }, child, { onclick: (event) => follow(event, () => ({ child })) }), make('span'));
   sync(byId('stuck-children'), stuck, ({ name, node }) => [name, node.id], create, (item, { node, busyMillis }) =>
     write(item.lastChild, ` has been in one method for at least ${duration(busyMillis)}, on ${node.name}.`));
 }

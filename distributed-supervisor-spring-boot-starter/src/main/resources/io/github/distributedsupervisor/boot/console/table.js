@@ -1,7 +1,7 @@
 import { address, clearFilters, go, isFiltered, state, trail } from './address.js';
 import { byId, icon, make, swatch, sync, write } from './dom.js';
 import { follow } from './overview.js';
-import { STATUSES, count, readable } from './words.js';
+import { STATUSES, count } from './words.js';
 
 const COLUMNS = { name: 'Name', status: 'Status', type: 'Type', node: 'Node', restarts: 'Restarts' };
 
@@ -43,7 +43,7 @@ export function showRows({ role, items, total, sort, after }) {
     (child) => child.name,
     (child) => {
       const open = () => ({ child: child.name });
-      const name = make('a', { href: address(open()) }, readable(child.name));
+      const name = make('a', { href: address(open()) }, child.name);
       const row = make('tr', {}, make('th', { scope: 'row', 'data-column': 'name' }, name, make('small')),
         ...['status', 'type', 'node', 'restarts'].map((column) => make('td', { 'data-column': column })));
       row.addEventListener('click', (event) => {

@@ -62,7 +62,7 @@ function workProblems({ backlogs, stuck }) {
       'A dead letter waits until you retry or discard it, and holds back the later messages of an entity.']),
     failing: ofMessages('retrying', (they) => ['warn', 'busy', they('is failing', 'are failing'),
       'Each failed message is listed below, with its cause and its next attempt.']),
-    stuck: stuck.length > 0 && ['warn', 'waits', `${some(stuck.map(({ name }) => readable(name)))} may be stuck`,
+    stuck: stuck.length > 0 && ['warn', 'waits', `${some(stuck.map(({ name }) => name))} may be stuck`,
       `A method has not returned for ${duration(stuck[0].busyMillis)}. See the log of ${stuck[0].node.name}.`],
     refused: ofMessages('refused', (they) => ['warn', 'waits', they('was refused', 'were refused'),
       'A refused message waits until you retry or discard it, and holds nothing back.']),
@@ -305,16 +305,4 @@ export function duration(millis) {
   const [size, name] = units.find(([each]) => millis >= each) ?? [1, 'ms'];
   const number = millis / size;
   return `${size > 1 && number < 10 ? Math.round(10 * number) / 10 : Math.round(number)} ${name}`;
-}
-
-/** The name of a child, with the id of an entity as it was given. An id with invisible characters stays escaped. */
-export function readable(name) {
-  const unpack = (_, packed) => `:${[...atob(packed.replaceAll('-', '+').replaceAll('_', '/'))]
-    .map((byte) => `~${byte.charCodeAt(0).toString(16).padStart(2, '0')}`).join('')}`;
-  try {
-    const text = decodeURIComponent(name.replace(/:~~(.*)/, unpack).replaceAll('~', '%'));
-    return /[\p{C}~]|[^\S ]| $| {2}/u.test(text) ? name : text;
-  } catch {
-    return name;
-  }
 }

@@ -3,8 +3,8 @@ package io.github.distributedsupervisor.boot.actuate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.Mockito.doAnswer;
 import static org.mockito.Mockito.mock;
-import static org.mockito.Mockito.when;
 
 import io.github.distributedsupervisor.ChildInfo;
 import io.github.distributedsupervisor.ChildStatus;
@@ -16,6 +16,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ChildOrderTest {
 
@@ -23,6 +25,10 @@ class ChildOrderTest {
 
     /** Creates children whose numbers of restarts are 0 to 9, again and again. */
     private void children(int count) {
+        children(count, 0);
+    }
+
+    private void children(int count, int shift) {
         List<ChildInfo> all = IntStream.range(0, count)
                 .mapToObj(i -> new ChildInfo(
                         "c%04d".formatted(i),
@@ -30,17 +36,19 @@ class ChildOrderTest {
                         ChildStatus.RUNNING,
                         null,
                         1,
-                        i % 10,
+                        (i + shift) % 10,
                         Restart.PERMANENT,
                         null,
                         List.of()))
                 .toList();
-        when(operations.children(any())).thenAnswer(call -> {
-            ChildQuery query = call.getArgument(0);
-            int begin = query.after() == null ? 0 : Integer.parseInt(query.after());
-            int end = Math.min(begin + query.limit(), count);
-            return new ChildPage(all.subList(begin, end), end < count ? "" + end : null, count, List.of());
-        });
+        doAnswer(call -> {
+                    ChildQuery query = call.getArgument(0);
+                    int begin = query.after() == null ? 0 : Integer.parseInt(query.after());
+                    int end = Math.min(begin + query.limit(), count);
+                    return new ChildPage(all.subList(begin, end), end < count ? "" + end : null, count, List.of());
+                })
+                .when(operations)
+                .children(any());
     }
 
     private List<String> pages(String sort, int limit) {
@@ -68,11 +76,34 @@ class ChildOrderTest {
         assertThat(pages("name", 10)).hasSize(25).startsWith("c0000").endsWith("c0024");
     }
 
+    @ParameterizedTest
+    @CsvSource({"1000, 0", "990, 5", "1010, -5"})
+    void eachChildComesOnceAlthoughItsPlaceAndTheTotalChange(int first, int growth) {
+        List<String> names = new ArrayList<>();
+        String after = null;
+        int page = 0;
+        do {
+            children(first + Math.min(page, 4) * growth, page++);
+            ChildPage found = ChildOrder.of("-restarts")
+                    .find(operations, ChildQuery.ALL.after(after))
+                    .page();
+            found.items().forEach(child -> names.add(child.name()));
+            after = found.after();
+            assertThat(String.valueOf(after)).hasSizeLessThan(3_000);
+        } while (after != null);
+
+        assertThat(names)
+                .doesNotHaveDuplicates()
+                .containsAll(IntStream.range(0, Math.min(first, first + 4 * growth))
+                        .mapToObj("c%04d"::formatted)
+                        .toList());
+    }
+
     @Test
     void tooManyChildrenAreOrderedByName() {
         children(1_001);
 
-        ChildOrder.Sorted found = ChildOrder.of("-restarts").find(operations, ChildQuery.ALL.after("@50"));
+        ChildOrder.Sorted found = ChildOrder.of("-restarts").find(operations, ChildQuery.ALL);
 
         assertThat(found.order()).isEqualTo("name");
         assertThat(found.page().items()).first().extracting(ChildInfo::name).isEqualTo("c0000");

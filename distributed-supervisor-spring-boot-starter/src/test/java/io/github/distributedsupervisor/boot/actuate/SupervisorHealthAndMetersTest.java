@@ -175,7 +175,6 @@ class SupervisorHealthAndMetersTest {
         Set<String> described = Arrays.stream(SupervisorMeter.values())
                 .filter(meter -> meter != SupervisorMeter.ROLE) // exists only in the database mode
                 .filter(meter -> meter != SupervisorMeter.CERTIFICATE_REMAINING) // exists only with TLS
-                .filter(meter -> meter != SupervisorMeter.MESSAGES_AGE) // exists only with receivers of messages
                 .map(meter -> meter.meterName() + " " + tags(meter) + " " + meter.description())
                 .collect(Collectors.toSet());
         runner.run(context -> {

@@ -245,7 +245,7 @@ class ProblemDetailsTest {
                     .book("k", 1);
             for (String route : List.of(
                     "/desk:living%20room", "/desk:living~20room", "?contains=g%20r", "/explain/desk:living%20room")) {
-                assertThat(get("/actuator/supervisor" + route).body()).contains("desk:living~20room");
+                assertThat(get("/actuator/supervisor" + route).body()).contains("desk:living room");
             }
         }
     }

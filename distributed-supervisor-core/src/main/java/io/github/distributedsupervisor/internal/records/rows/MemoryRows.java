@@ -197,7 +197,9 @@ public class MemoryRows implements RowTable {
     }
 
     private List<StoredChild> select(SleepingChildren.Filter filter, String after, int limit) {
-        return access.run(tables -> inPhase(tables, Phase.PASSIVE)
+        return access.run(tables -> tables.children.values().stream()
+                .filter(child ->
+                        filter.alsoAwake() ? !child.removed() : child.phase().equals(Phase.PASSIVE.name()))
                 .filter(child -> child.name().compareTo(after) > 0
                         && child.name().startsWith(filter.prefix())
                         && child.name().contains(filter.contains()))

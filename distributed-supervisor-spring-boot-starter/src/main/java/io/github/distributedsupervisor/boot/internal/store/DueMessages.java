@@ -23,7 +23,7 @@ record DueMessages(Statements statements, String table, Owner owner, Owner pause
     /** An id can be used again after a restore. The sum keeps the planner from a partial index that it takes for empty. */
     static final String THIS_ONE = " WHERE id = ? AND receiver = ? AND due_since = ? AND due_at + 0 = 0";
 
-    private static final String BEGINNING = "SUBSTRING(content FROM 1 FOR " + SMALL_BYTES + ")";
+    static final String BEGINNING = "SUBSTRING(content FROM 1 FOR " + SMALL_BYTES + ")";
     private static final String COLUMNS = "SELECT id, receiver, due_since, attempts, retry_at, failure, ";
 
     /** The range leaves the planner only one index. With an equality, it may prefer to read all messages by their ids. */

@@ -6,6 +6,7 @@ import static io.github.distributedsupervisor.boot.internal.store.DueMessages.TH
 import static io.github.distributedsupervisor.boot.internal.store.DueMessages.keyOf;
 
 import io.github.distributedsupervisor.internal.support.LogText;
+import io.github.distributedsupervisor.internal.transactions.DurableListener;
 import io.github.distributedsupervisor.internal.transactions.EventRows;
 import io.github.distributedsupervisor.internal.transactions.MessageFailure;
 import io.github.distributedsupervisor.internal.transactions.MessagePolicies;
@@ -385,13 +386,26 @@ public final class JdbcMessageTable implements MessageTable {
 
     @Override
     public int repeat(List<Long> ids) {
-        return changeFailed(
-                forms.updateByIds(table) + " SET due_at = 0, attempts = 0, retry_at = 0, failure = NULL", ids);
+        return change(
+                forms.updateByIds(table) + " SET due_at = 0, attempts = 0, retry_at = 0, failure = NULL" + FAILED, ids);
     }
 
     @Override
     public int discard(List<Long> ids) {
-        return changeFailed(forms.deleteByIds(table), ids);
+        return change(forms.deleteByIds(table) + Owner.WHERE, ids);
+    }
+
+    @Override
+    public List<StoredMessage> search(byte[] text, byte[] markOfEvents, long after, int limit) {
+        String position = "POSITION(? IN " + DueMessages.BEGINNING + ")";
+        return rows.beginnings(
+                Owner.WHERE + " AND id > ? AND (" + position + " > 0 OR (receiver LIKE ? AND " + position
+                        + " = 0)) ORDER BY id" + dialect.limit(limit),
+                owner.key(),
+                after,
+                text,
+                "%:" + DurableListener.ID,
+                markOfEvents);
     }
 
     /** The last condition is true for each message. It lets PostgreSQL use its three partial indexes. */
@@ -422,9 +436,7 @@ public final class JdbcMessageTable implements MessageTable {
         List.of(owner, pauses).forEach(whose -> deleteWhere(whose, Sql.of("1 = 1")));
     }
 
-    private int changeFailed(String change, List<Long> ids) {
-        return statements
-                .once(Purpose.BACKGROUND_WRITE)
-                .change(new Sql(change + FAILED, owner.key()).and(forms.hasId(ids)));
+    private int change(String change, List<Long> ids) {
+        return statements.once(Purpose.BACKGROUND_WRITE).change(new Sql(change, owner.key()).and(forms.hasId(ids)));
     }
 }

@@ -16,6 +16,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.RowMapper;
 
@@ -275,12 +277,30 @@ final class JdbcRowTable implements RowTable {
         if (filter.type() != null) {
             conditions.put("child_type = ?", filter.type());
         }
-        String rows = "SELECT " + name + " AS child_name, child_type FROM " + sleepers(filter.status()) + " AND "
-                + String.join(" AND ", conditions.keySet()) + " ORDER BY cluster_name, supervisor_name, " + name
-                + dialect.limit(limit);
+        List<String> sources = !filter.alsoAwake()
+                ? List.of(sleepers(filter.status()))
+                : postgres ? List.of(sleepers(null), awake()) : List.of(table + Owner.WHERE + " AND NOT removed");
+        List<String> selects = sources.stream()
+                .map(source -> "SELECT " + name + " AS child_name, child_type FROM " + source + " AND "
+                        + String.join(" AND ", conditions.keySet()) + " ORDER BY cluster_name, supervisor_name, " + name
+                        + dialect.limit(limit))
+                .toList();
+        String rows = selects.size() == 1
+                ? selects.get(0)
+                : "(" + String.join(") UNION ALL (", selects) + ") ORDER BY child_name" + dialect.limit(limit);
+        List<?> values = List.of(owner.key(), List.copyOf(conditions.values()));
         return statements
                 .of(Purpose.BACKGROUND_READ, SEARCH_SECONDS)
-                .query(query.replace("#", rows), mapper, owner.key(), List.copyOf(conditions.values()));
+                .query(query.replace("#", rows), mapper, Collections.nCopies(selects.size(), values));
+    }
+
+    /** PostgreSQL has only the sleeping children in the order of their names. The index on the phase finds the others. */
+    private String awake() {
+        String phases = Stream.of(Phase.values())
+                .filter(phase -> phase != Phase.PASSIVE && phase != Phase.REMOVED)
+                .map(phase -> "'" + phase + "'")
+                .collect(Collectors.joining(", "));
+        return table + Owner.WHERE + " AND phase IN (" + phases + ") AND due_at >= 0";
     }
 
     /** A table with the beginning of a condition. Its parameters are the key of the owner. */

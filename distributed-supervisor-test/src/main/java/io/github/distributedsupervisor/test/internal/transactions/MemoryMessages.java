@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.test.internal.transactions;
 
 import io.github.distributedsupervisor.internal.batching.Batch;
 import io.github.distributedsupervisor.internal.store.RowTable.Head;
+import io.github.distributedsupervisor.internal.transactions.DurableListener;
 import io.github.distributedsupervisor.internal.transactions.EventRows;
 import io.github.distributedsupervisor.internal.transactions.MessageFailure;
 import io.github.distributedsupervisor.internal.transactions.MessagePolicies;
@@ -12,6 +13,7 @@ import io.github.distributedsupervisor.internal.transactions.StoredMessage;
 import io.github.distributedsupervisor.internal.transactions.Transactions;
 import io.github.distributedsupervisor.operations.FailedMessage;
 import io.github.distributedsupervisor.operations.MessageBacklog;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -240,5 +242,20 @@ public record MemoryMessages(
     @Override
     public boolean deleteAll(String receiver) {
         return rows.get().deleteAll(receiver);
+    }
+
+    @Override
+    public List<StoredMessage> search(byte[] text, byte[] markOfEvents, long after, int limit) {
+        return rows.get().all().stream()
+                .filter(row -> row.id() > after)
+                .filter(row -> contains(row, text)
+                        || (row.receiver().endsWith(":" + DurableListener.ID) && !contains(row, markOfEvents)))
+                .limit(limit)
+                .toList();
+    }
+
+    private static boolean contains(StoredMessage row, byte[] text) {
+        return new String(row.content(), StandardCharsets.ISO_8859_1)
+                .contains(new String(text, StandardCharsets.ISO_8859_1));
     }
 }

@@ -241,7 +241,8 @@ public final class MessageRows {
     }
 
     synchronized boolean discard(long id) {
-        return hasFailed(id) && rows.remove(id) != null;
+        delayed.remove(id);
+        return delete(id);
     }
 
     synchronized boolean deleteAll(String receiver) {

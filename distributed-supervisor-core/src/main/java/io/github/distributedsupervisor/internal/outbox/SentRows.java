@@ -1,0 +1,127 @@
+package io.github.distributedsupervisor.internal.outbox;
+
+import io.github.distributedsupervisor.EntityName;
+import io.github.distributedsupervisor.exception.ChildUnavailableException;
+import io.github.distributedsupervisor.internal.calls.MessageContent;
+import io.github.distributedsupervisor.internal.host.ChildTypes;
+import io.github.distributedsupervisor.internal.support.CurrentChild;
+import io.github.distributedsupervisor.internal.support.Portions;
+import io.github.distributedsupervisor.internal.transactions.CurrentEvent;
+import io.github.distributedsupervisor.internal.transactions.DurableListener;
+import io.github.distributedsupervisor.internal.transactions.MessageTable;
+import io.github.distributedsupervisor.internal.transactions.StoredMessage;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a child has left in the table of messages, as a purge sees it. Its events go with it. Its messages to other
+ * children may carry work that must not be lost, such as a transfer, so the purge waits for them or names them. The same
+ * holds for events whose publisher is unknown. The message or event that the calling thread is handling is left alone.
+ */
+public final class SentRows {
+
+    private static final int AT_ONCE = 500;
+    private static final int MOST_NAMED = 10;
+
+    private final MessageTable table;
+    private final String child;
+    private final List<Long> events = new ArrayList<>();
+    private final List<StoredMessage> messages = new ArrayList<>();
+    private final List<StoredMessage> unknown = new ArrayList<>();
+
+    /** Reads the table. Blocks. */
+    public SentRows(MessageTable table, ChildTypes types, String child) {
+        this.table = table;
+        this.child = child;
+        List<StoredMessage> read;
+        long after = 0;
+        do {
+            long from = after;
+            read = DefaultMessages.ask(() -> table.hasAny()
+                    ? table.search(
+                            MessageContent.bytesOf(child),
+                            MessageContent.bytesOf(MessageContent.PUBLISHER),
+                            from,
+                            AT_ONCE)
+                    : List.of());
+            for (StoredMessage row : read) {
+                sort(row, types);
+                after = row.id();
+            }
+        } while (read.size() == AT_ONCE);
+        // each old event of a listener that purges would otherwise wait for the others
+        unknown.stream()
+                .filter(SentRows::isCurrentEvent)
+                .findAny()
+                .ifPresent(current -> unknown.removeIf(row -> row.receiver().equals(current.receiver())));
+    }
+
+    private void sort(StoredMessage row, ChildTypes types) {
+        if (row.receiver().equals(child) || CurrentChild.waiting().contains(row.receiver())) {
+            return;
+        }
+        String publisher = MessageContent.origin(row, MessageContent.PUBLISHER);
+        String sender = MessageContent.origin(row, MessageContent.SENDER);
+        if (child.equals(publisher) && !isCurrentEvent(row)) {
+            events.add(row.id());
+        } else if (child.equals(sender)) {
+            messages.add(row);
+        } else if (publisher == null && sender == null && mayBeEvent(row, types)) {
+            unknown.add(row);
+        }
+    }
+
+    private static boolean isCurrentEvent(StoredMessage row) {
+        return MessageContent.keyOf(row).equals(CurrentEvent.id());
+    }
+
+    private static boolean mayBeEvent(StoredMessage row, ChildTypes types) {
+        String type = MessageTable.typeOf(row.receiver());
+        return row.receiver().equals(type + ":" + DurableListener.ID)
+                && (!types.knows(type) || types.listenerOf(type) != null);
+    }
+
+    /** Returns whether there was an event. Blocks. */
+    public boolean deleteEvents() {
+        Portions.split(events, AT_ONCE).forEach(ids -> DefaultMessages.ask(() -> table.discard(ids)));
+        return !events.isEmpty();
+    }
+
+    /** The rows that must be delivered or discarded before the child is purged. */
+    public List<StoredMessage> inTheWay() {
+        return Stream.concat(messages.stream(), unknown.stream()).toList();
+    }
+
+    /** Whether all of those are due and have not failed. */
+    public boolean goSoon(long now) {
+        return inTheWay().stream().allMatch(row -> row.failure() == null && row.dueSince() <= now);
+    }
+
+    /** Names them with the remedy; null when there are none. */
+    public @Nullable String obstacle() {
+        if (inTheWay().isEmpty()) {
+            return null;
+        }
+        return (messages.isEmpty()
+                        ? "events still wait that an earlier release has saved without their publisher: "
+                                + named(unknown)
+                        : "messages that it has sent still wait: " + named(messages))
+                + ". Let them be delivered, or delete them with messages().discard(id), and then purge it again";
+    }
+
+    public ChildUnavailableException refusal() {
+        return new ChildUnavailableException(
+                "child '" + EntityName.readable(child) + "' is not purged, because " + obstacle());
+    }
+
+    private static String named(List<StoredMessage> rows) {
+        return rows.stream()
+                        .limit(MOST_NAMED)
+                        .map(row -> row.id() + " to '" + EntityName.readable(row.receiver()) + "'")
+                        .collect(Collectors.joining(", "))
+                + (rows.size() > MOST_NAMED ? " and " + (rows.size() - MOST_NAMED) + " more" : "");
+    }
+}
