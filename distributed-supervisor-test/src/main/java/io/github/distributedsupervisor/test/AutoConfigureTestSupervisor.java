@@ -36,7 +36,8 @@ import org.springframework.context.annotation.Import;
  *
  * <p>Jobs and beans with {@code @OncePerCluster} never start by themselves, and a declared child starts when it is
  * first used or time passes. The {@code @Scheduled} methods of a child follow the real clock, outside the test's
- * transaction. Of {@code operations()}, only {@code restart(name)} works, which shows whether a state survives a move.
+ * transaction. {@code operations()} works as on a single node, but there is no history. Its {@code restart(name)} shows
+ * whether a state survives a move.
  *
  * <p>Each test begins with the children and messages that {@code @BeforeAll} and
  * {@code @BeforeTransaction} have left, and without those of the application's start. A module test of Spring Modulith

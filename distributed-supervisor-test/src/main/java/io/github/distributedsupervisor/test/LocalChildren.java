@@ -57,6 +57,17 @@ final class LocalChildren {
         return List.copyOf(lives.values());
     }
 
+    boolean isEmpty() {
+        return lives.isEmpty() && stored.isEmpty();
+    }
+
+    /** Ends a child and forgets it with its receipts. Returns whether there was anything of it. */
+    boolean erase(String name) {
+        find(name).ifPresent(ProbedLife::end);
+        ProbedLife life = lives.get(name);
+        return life != null && life.erase();
+    }
+
     /** A declared child starts when it is first asked for, because a slice may lack its beans. */
     Optional<ProbedLife> find(String name) {
         ChildRecord ofFixture = stored.remove(name);

@@ -1,12 +1,15 @@
 package io.github.distributedsupervisor.test;
 
+import io.github.distributedsupervisor.ChildFailure;
 import io.github.distributedsupervisor.exception.ChildStartException;
 import io.github.distributedsupervisor.exception.ChildUnavailableException;
 import io.github.distributedsupervisor.internal.calls.MessageContent;
+import io.github.distributedsupervisor.internal.decisions.FailedStarts;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
 import io.github.distributedsupervisor.internal.host.FailureReports;
 import io.github.distributedsupervisor.internal.outbox.MessageParts;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.transactions.MessageFailure;
 import io.github.distributedsupervisor.internal.transactions.MessageTable;
 import io.github.distributedsupervisor.internal.transactions.RetryRules;
@@ -17,6 +20,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.LongStream;
 
 /** Hints the receivers of durable messages when a test asks for it. Used by one thread at a time. */
@@ -38,6 +43,11 @@ record LocalDelivery(LocalChildren children, ChildTypes types, MessageRows rows,
                 fail(message, rules.receiverEnded(), child.incarnation());
             }
         }
+    }
+
+    /** Whether there is no child and no message that depends on the time. */
+    boolean isEmpty() {
+        return children.isEmpty() && rows.all().isEmpty();
     }
 
     void advance(Duration duration) {
@@ -62,9 +72,14 @@ record LocalDelivery(LocalChildren children, ChildTypes types, MessageRows rows,
 
     /** Returns the receivers that have not taken a message which is due. */
     List<String> deliver() {
+        return deliver(receiver -> true);
+    }
+
+    /** The same for some receivers. */
+    List<String> deliver(Predicate<String> which) {
         int pauses = 0;
         for (int round = 0; round < MOST_ROUNDS; round++) {
-            List<String> receivers = dueReceivers();
+            List<String> receivers = dueReceivers().stream().filter(which).toList();
             if (receivers.isEmpty() || pauses > MOST_PAUSES) {
                 return receivers;
             }
@@ -78,7 +93,9 @@ record LocalDelivery(LocalChildren children, ChildTypes types, MessageRows rows,
 
     private List<String> dueReceivers() {
         table().releaseDelayed(now());
+        Set<String> paused = table().pausedTypes();
         return table().heads("", Integer.MAX_VALUE).stream()
+                .filter(head -> !paused.contains(MessageTable.typeOf(head.receiver())))
                 .filter(head -> head.retryAt() <= now() && types.knows(MessageTable.typeOf(head.receiver())))
                 .map(MessageTable.Head::receiver)
                 .toList();
@@ -106,6 +123,10 @@ record LocalDelivery(LocalChildren children, ChildTypes types, MessageRows rows,
         } else if (life.takesMessages()) {
             children.restores.beforeTurn(life);
             life.hint();
+            ChildFailure last = life.record().history().lastFailure();
+            if (life.record().phase() == Phase.RESTARTING && last != null && FailedStarts.isOfStart(last)) {
+                throw new ChildUnavailableException("child '" + life.name() + "' cannot start: " + last.summary());
+            }
         } else {
             throw new ChildUnavailableException("child '" + life.name() + "' is in quarantine");
         }

@@ -7,6 +7,7 @@ import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.ChildStatus;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.DurableMessages;
+import io.github.distributedsupervisor.EntityName;
 import io.github.distributedsupervisor.StartReason;
 import io.github.distributedsupervisor.StartResult;
 import io.github.distributedsupervisor.SupervisorNode;
@@ -19,10 +20,9 @@ import io.github.distributedsupervisor.internal.node.NodePlan;
 import io.github.distributedsupervisor.internal.outbox.MessageSender;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.support.CurrentChild;
-import io.github.distributedsupervisor.operations.SupervisorOperations;
+import io.github.distributedsupervisor.operations.AuditReport;
 import io.github.distributedsupervisor.operations.SupervisorStatistics;
 import io.github.distributedsupervisor.test.internal.probe.CallingThreads;
-import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -122,12 +122,12 @@ final class LocalSupervisor implements DistributedSupervisor {
 
     @Override
     public boolean terminateChild(String name) {
-        return change(name, life -> true, ProbedLife::end);
+        return change(operations().resolve(name), life -> true, ProbedLife::end);
     }
 
     @Override
     public boolean terminateChild(ChildId id) {
-        return change(id.name(), life -> life.incarnation() == id.incarnation(), ProbedLife::end);
+        return change(EntityName.stored(id.name()), life -> life.incarnation() == id.incarnation(), ProbedLife::end);
     }
 
     @Override
@@ -142,7 +142,10 @@ final class LocalSupervisor implements DistributedSupervisor {
 
     @Override
     public boolean releaseFromQuarantine(String name) {
-        return change(name, life -> life.status() == ChildStatus.QUARANTINED, life -> life.resume(StartReason.RESTART));
+        return change(
+                operations().resolve(name),
+                life -> life.status() == ChildStatus.QUARANTINED,
+                life -> life.resume(StartReason.RESTART));
     }
 
     private boolean change(String name, Predicate<ProbedLife> condition, Consumer<ProbedLife> change) {
@@ -189,7 +192,7 @@ final class LocalSupervisor implements DistributedSupervisor {
     @Override
     public ChildRef ref(String name) {
         return new ProbedRef(
-                new LocalTarget(node, ChildSpec.checkName(name), node.settings().callTimeout(), true));
+                new LocalTarget(node, EntityName.stored(name), node.settings().callTimeout(), true));
     }
 
     @Override
@@ -209,10 +212,11 @@ final class LocalSupervisor implements DistributedSupervisor {
 
     @Override
     public Optional<ChildInfo> whereis(String name) {
-        return node.threads.get(() -> node.children().find(name).map(life -> describe(life.record())));
+        return node.threads.get(
+                () -> node.children().find(EntityName.stored(name)).map(life -> describe(life.record())));
     }
 
-    private static ChildInfo describe(ChildRecord record) {
+    static ChildInfo describe(ChildRecord record) {
         return ChildDescriptions.describe(
                 record, ChildDescriptions.statusOf(record), record.host() == null ? null : ProbedLife.NODE);
     }
@@ -259,27 +263,12 @@ final class LocalSupervisor implements DistributedSupervisor {
 
     @Override
     public SupervisorStatistics statistics() {
-        throw needsNode("statistics()");
+        return new SupervisorStatistics(0, 0, 0, 0, 0, new AuditReport(0, 0, 0));
     }
 
     @Override
-    public SupervisorOperations operations() {
-        Object identity = new Object();
-        return (SupervisorOperations) Proxy.newProxyInstance(
-                SupervisorOperations.class.getClassLoader(),
-                new Class<?>[] {SupervisorOperations.class},
-                (proxy, method, arguments) -> switch (method.getName()) {
-                    case "equals", "hashCode", "toString" -> method.invoke(identity, arguments);
-                    case "role" -> Optional.empty();
-                    case "restart" -> change((String) arguments[0], life -> true, ProbedLife::move);
-                    case "declare" -> {
-                        node.types()
-                                .declare(((Collection<?>) arguments[0])
-                                        .stream().map(ChildSpec.class::cast).toList());
-                        yield true;
-                    }
-                    default -> throw needsNode("operations()." + method.getName());
-                });
+    public LocalOperations operations() {
+        return new LocalOperations(this, node);
     }
 
     static UnsupportedOperationException needsNode(String what) {

@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -166,6 +167,26 @@ final class LocalSupervisors
             throw new IllegalArgumentException("time cannot go back by " + duration.negated());
         }
         threads.run(() -> nodes().forEach(node -> node.delivery().advance(duration)));
+    }
+
+    @Override
+    public void setTime(Instant time) {
+        Instant wanted = time.truncatedTo(ChronoUnit.MILLIS);
+        threads.run(() -> {
+            for (LocalNode node : nodes()) {
+                if (!node.delivery().isEmpty() && wanted.isBefore(node.now())) {
+                    throw new IllegalStateException("the time cannot go back from " + node.now() + " to " + wanted
+                            + ", because there are children or messages. Call setTime before the test uses them");
+                }
+            }
+            for (LocalNode node : nodes()) {
+                if (node.delivery().isEmpty()) {
+                    node.children().world.time().set(wanted.toEpochMilli());
+                } else {
+                    node.delivery().advance(Duration.between(node.now(), wanted));
+                }
+            }
+        });
     }
 
     @Override

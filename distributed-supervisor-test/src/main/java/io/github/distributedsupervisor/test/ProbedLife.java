@@ -58,6 +58,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -532,6 +533,34 @@ final class ProbedLife implements RecordSaves, ProbedTarget, MemoryTransactions.
             host.stops().terminate(name, null, 0, reply -> {});
             thread.runAll();
         }
+    }
+
+    /** Empties the tombstone. Returns whether it had anything. */
+    boolean erase() {
+        if (record.live()) {
+            throw new ChildUnavailableException(
+                    "child '" + name + "' is not purged yet, because it waits for an answer");
+        }
+        boolean found = !record.isPurged();
+        record = found ? record.purged() : record;
+        return found;
+    }
+
+    /** Changes the spec for an operator, whether the child runs or not. */
+    void change(UnaryOperator<StoredSpec> update) {
+        HostedChild hosted = host.find(name);
+        if (hosted == null) {
+            replace(record.withSpec(update.apply(record.spec())));
+        } else {
+            host.changeRuns(hosted, update, () -> {}, () -> {});
+            thread.runAll();
+        }
+    }
+
+    /** For a child that does not run. */
+    void replace(ChildRecord next) {
+        record = next;
+        planWake(next);
     }
 
     void terminate() {

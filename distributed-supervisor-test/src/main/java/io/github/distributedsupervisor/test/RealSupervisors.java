@@ -10,6 +10,7 @@ import io.github.distributedsupervisor.internal.transactions.StoreTables;
 import io.github.distributedsupervisor.operations.FailedMessage;
 import io.github.distributedsupervisor.test.internal.caller.CallerState;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -98,6 +99,11 @@ final class RealSupervisors implements TestSupervisor {
     @Override
     public void advance(Duration duration) {
         throw needsAnnotation("advance");
+    }
+
+    @Override
+    public void setTime(Instant time) {
+        throw needsAnnotation("setTime");
     }
 
     @Override

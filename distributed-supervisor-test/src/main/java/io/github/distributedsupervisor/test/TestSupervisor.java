@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.test;
 import io.github.distributedsupervisor.operations.FailedMessage;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 
 /**
@@ -59,6 +60,16 @@ public interface TestSupervisor {
      * @param duration how much time passes
      */
     void advance(Duration duration);
+
+    /**
+     * Sets the time of the children and of {@link #clock} for this test. Call it before the test uses a child or sends
+     * a message, for example in a {@code @BeforeEach} method. Afterwards, it can only {@link #advance} to a later time.
+     *
+     * @param time the new time, which is truncated to milliseconds
+     * @throws IllegalStateException when the time would go back for a child or a message
+     * @since 0.7.0
+     */
+    void setTime(Instant time);
 
     /**
      * Returns the exact time of the children, which follows {@link #advance} instead of the real time. With a real

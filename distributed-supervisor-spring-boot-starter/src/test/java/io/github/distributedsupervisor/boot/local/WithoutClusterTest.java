@@ -79,7 +79,7 @@ class WithoutClusterTest {
     void hasNeitherAMemberNorAStore(ApplicationContext context) {
         assertThat(context.getBeanNamesForType(HazelcastInstance.class)).isEmpty();
         assertThat(context.getBeanNamesForType(StoreDatabase.class)).isEmpty();
-        assertThatThrownBy(supervisor.operations()::overview).hasMessageContaining("needs a real node");
+        assertThatThrownBy(supervisor.operations()::history).hasMessageContaining("needs a real node");
     }
 
     @Test

@@ -25,7 +25,7 @@ public final class HandTime extends ScheduledThreadPoolExecutor implements Time,
     private final Queue<Task> tasks = new PriorityBlockingQueue<>(
             16, Comparator.<Task>comparingLong(task -> task.due).thenComparingLong(task -> task.number));
     private final TestThread control = new TestThread();
-    private final long beginMillis;
+    private volatile long beginMillis;
     private final Executor aroundControl;
     private volatile long nanos;
     private long count;
@@ -47,6 +47,11 @@ public final class HandTime extends ScheduledThreadPoolExecutor implements Time,
         HandTime copy = new HandTime(beginMillis, aroundControl);
         copy.nanos = nanos;
         return copy;
+    }
+
+    /** Changes the date and time that the clock shows. No time passes for its tasks. */
+    public void set(long epochMillis) {
+        beginMillis = epochMillis - millis();
     }
 
     private final class Task extends FutureTask<Void> implements ScheduledFuture<Void> {
