@@ -22,7 +22,6 @@ x-environment: &environment
   SPRING_DATASOURCE_URL: jdbc:postgresql://database/wall
   SPRING_DATASOURCE_USERNAME: wall
   SPRING_DATASOURCE_PASSWORD: only-for-this-sample
-  DISTRIBUTEDSUPERVISOR_CLUSTER_INTERFACE: auto
 
 services:
   database:

@@ -50,10 +50,6 @@ spec:
               value: -XX:MaxRAMPercentage=60 -XX:+ExitOnOutOfMemoryError
             - name: SPRING_PROFILES_ACTIVE # lets the sample use PostgreSQL
               value: database
-            - name: DISTRIBUTEDSUPERVISOR_CLUSTER_INTERFACE # the address of the pod, which need not be a private one
-              valueFrom:
-                fieldRef:
-                  fieldPath: status.podIP
             - name: DISTRIBUTEDSUPERVISOR_CLUSTER_LOCKDIRECTORY
               value: /var/lock/supervisor
             - name: DISTRIBUTEDSUPERVISOR_NODENAME
@@ -129,7 +125,7 @@ spec:
   ingress:
     - ports:
         - port: http
-    - from: # without TLS anybody could join, so only pods of the application may connect
+    - from: # only pods of the application need this port
         - podSelector:
             matchLabels:
               app: ticker-wall

@@ -65,6 +65,8 @@ spec:
               value: -XX:MaxRAMPercentage=60 -XX:+ExitOnOutOfMemoryError
             - name: DISTRIBUTEDSUPERVISOR_CLUSTER_KUBERNETES_SERVICEDNS
               value: rooms-members.default.svc.cluster.local
+            - name: DISTRIBUTEDSUPERVISOR_CLUSTER_SSL_ENABLED # only if your cluster enforces the network policy below; otherwise name an SSL bundle
+              value: "false"
             - name: DISTRIBUTEDSUPERVISOR_MINNODES # more than half of the replicas
               value: "2"
             - name: DISTRIBUTEDSUPERVISOR_DRAINTIMEOUT

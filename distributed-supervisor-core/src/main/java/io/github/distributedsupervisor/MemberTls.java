@@ -3,6 +3,7 @@ package io.github.distributedsupervisor;
 import com.hazelcast.config.Config;
 import com.hazelcast.core.HazelcastInstance;
 import io.github.distributedsupervisor.exception.MemberTlsException;
+import io.github.distributedsupervisor.internal.tls.OpenPort;
 import io.github.distributedsupervisor.internal.tls.TlsChecks;
 import io.github.distributedsupervisor.internal.tls.TlsNode;
 import java.util.Objects;
@@ -10,8 +11,9 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
 /**
- * Starts a Hazelcast member whose connections all use TLS 1.3, with a certificate on both sides. With Spring Boot, set
- * {@code distributed-supervisor.cluster.ssl.bundle} instead.
+ * Starts a Hazelcast member whose connections all use TLS 1.3, with a certificate on both sides. With Spring Boot and a
+ * database, the nodes use TLS without any setting, and {@code distributed-supervisor.cluster.ssl.bundle} gives them your
+ * own certificates.
  *
  * <pre>{@code
  * HazelcastInstance hazelcast = MemberTls.of(sslContext).newMember(config);
@@ -22,16 +24,12 @@ import javax.net.ssl.SSLContext;
  *
  * <h2>The bundle in Spring Boot</h2>
  *
- * <p>With {@code required: true}, the start fails if the {@code bundle} property is missing, empty or misspelt.
- * Otherwise such a node starts without TLS, and warns of an empty or misspelt property unless you set
- * {@code required: false}.
- *
  * <p>Key stores and PEM bundles work. If a key store has several keys, choose one with the bundle's {@code key.alias}.
  * Host names are not checked, and the bundle's {@code options} are ignored. A certificate must allow server and client
  * authentication. Endpoints that you add for clients require TLS too.
  *
  * <p>The start fails if the bundle has no trust store or does not accept its own certificate. It also fails with
- * multicast, with a Hazelcast other than open-source 5.5 or 5.7, and with your own Hazelcast instance or configuration;
+ * multicast, with the commercial edition of Hazelcast, and with your own Hazelcast instance or configuration;
  * a {@code HazelcastConfigCustomizer} is fine. Without Spring, call {@code MemberTls.of(sslContext).newMember(config)}.
  *
  * <p>With {@code cluster.ssl.allowed-names}, a certificate must be trusted and match one entry. An entry with {@code =}
@@ -116,6 +114,20 @@ public final class MemberTls {
     }
 
     /**
+     * Lets supervisors run on a member that listens beyond loopback without TLS. Call this only if something else keeps
+     * strangers from its port, such as a service mesh. With Spring Boot, set {@code
+     * distributed-supervisor.cluster.ssl.enabled=false} instead.
+     *
+     * @param member a member that runs
+     * @return the same member
+     * @since 0.7.0
+     */
+    public static HazelcastInstance waive(HazelcastInstance member) {
+        OpenPort.accept(member);
+        return member;
+    }
+
+    /**
      * Lets a member start as a cluster of its own although other nodes have refused it. Use this only if something else
      * keeps such a member from running the children of the others.
      *
@@ -135,8 +147,7 @@ public final class MemberTls {
      *     handshake fails with an address at which the member looks for others and it finds no cluster that accepts it
      */
     public HazelcastInstance newMember(Config config) {
-        TlsChecks.checkHazelcast(config);
         check(contexts.get());
-        return TlsNode.start(config, contexts, aloneIfRefused);
+        return TlsNode.start(config, contexts, aloneIfRefused, null);
     }
 }

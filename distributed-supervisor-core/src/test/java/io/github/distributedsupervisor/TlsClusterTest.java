@@ -9,6 +9,7 @@ import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
 import io.github.distributedsupervisor.TestCluster.Node;
 import io.github.distributedsupervisor.exception.MemberTlsException;
+import io.github.distributedsupervisor.exception.UnfitHazelcastException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
@@ -156,20 +157,23 @@ class TlsClusterTest {
     }
 
     @Test
-    void nodeThatListensBeyondLoopbackWithoutTlsSaysSoOnce() {
-        LogLines log = closedAtTheEnd(new LogLines());
-        for (Function<Config, HazelcastInstance> start :
-                List.<Function<Config, HazelcastInstance>>of(tls::newMember, Hazelcast::newHazelcastInstance)) {
-            assertThat(log.with("without TLS")).isEmpty();
-            HazelcastInstance member = start.apply(TestCluster.config(cluster.name() + cluster.nodes.size()));
-            // set after the start, so that the port stays on loopback
-            member.getConfig().getProperties().setProperty("hazelcast.socket.server.bind.any", "true");
-            cluster.add(member);
-            DistributedSupervisor.builder(member).name("second").build().close();
-        }
-        cluster.add();
+    void memberThatListensBeyondLoopbackNeedsTlsOrAWaiver() {
+        HazelcastInstance plain = beyondLoopback(Hazelcast::newHazelcastInstance);
+        assertThatThrownBy(() -> DistributedSupervisor.builder(plain).build())
+                .isInstanceOf(UnfitHazelcastException.class)
+                .hasMessageContaining("beyond loopback without TLS");
 
-        assertThat(log.with("without TLS")).hasSize(1);
+        cluster.add(MemberTls.waive(plain));
+        cluster.add(beyondLoopback(tls::newMember));
+
+        assertThat(cluster.nodes).hasSize(2);
+    }
+
+    private HazelcastInstance beyondLoopback(Function<Config, HazelcastInstance> start) {
+        HazelcastInstance member = start.apply(TestCluster.config(cluster.name() + cluster.nodes.size()));
+        // set after the start, so that the port stays on loopback
+        member.getConfig().getProperties().setProperty("hazelcast.socket.server.bind.any", "true");
+        return member;
     }
 
     private void addNode(List<AtomicReference<SSLContext>> contexts, SSLContext first) {

@@ -22,7 +22,9 @@ public final class UnfitHazelcastException extends IllegalStateException {
         /** A supervisor with this name already runs on this member. */
         NAME_IN_USE,
         /** It searches its members instead of listing them, and {@code min-nodes} has no number. */
-        UNKNOWN_SIZE
+        UNKNOWN_SIZE,
+        /** It listens beyond loopback without TLS, so anybody in the network could join. */
+        OPEN_PORT
     }
 
     private final Reason reason;

@@ -119,6 +119,7 @@ class ArchitectureTest {
                 .dependOnClassesThat(outside(
                         "java..",
                         "javax.net.ssl",
+                        "javax.security.auth.x500",
                         "com.hazelcast..",
                         "org.apache.fory..",
                         "org.jspecify.annotations",

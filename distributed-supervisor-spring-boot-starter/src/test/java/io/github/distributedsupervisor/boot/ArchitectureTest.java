@@ -67,13 +67,14 @@ class ArchitectureTest {
             "SleepingChildren",
             "Phase");
 
-    /** The database mode has no public interface, because only the starter's own store may decide about nodes. */
+    /** The database mode has no public interface, because only the starter's own store may decide about nodes and their keys. */
     @Test
     void usesOnlyThePublicTypesOfCore() {
         noClasses()
                 .should()
                 .dependOnClassesThat(resideInAPackage(ROOT + ".internal..")
                         .and(resideOutsideOfPackage(ROOT + ".internal.group"))
+                        .and(resideOutsideOfPackage(ROOT + ".internal.tls"))
                         .and(resideOutsideOfPackage(ROOT + ".internal.transactions"))
                         .and(DescribedPredicate.not(JavaClass.Predicates.equivalentTo(LogText.class)))
                         .and(DescribedPredicate.not(JavaClass.Predicates.equivalentTo(ListenerType.class)))

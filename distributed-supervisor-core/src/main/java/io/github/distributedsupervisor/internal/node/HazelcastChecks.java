@@ -9,7 +9,7 @@ import io.github.distributedsupervisor.exception.UnfitHazelcastException;
 import io.github.distributedsupervisor.exception.UnfitHazelcastException.Reason;
 import io.github.distributedsupervisor.internal.group.ClientMember;
 import io.github.distributedsupervisor.internal.support.LogText;
-import io.github.distributedsupervisor.internal.tls.TlsChecks;
+import io.github.distributedsupervisor.internal.tls.OpenPort;
 import org.slf4j.Logger;
 
 /** Refuses a Hazelcast instance on which a supervisor cannot run, and warns of dangerous settings. */
@@ -22,10 +22,10 @@ final class HazelcastChecks {
 
     static void check(HazelcastInstance hazelcast) {
         refuseUnfit(hazelcast);
+        OpenPort.refuse(hazelcast);
         warnOfFailingMerges(hazelcast);
         warnOfOpenAccess(hazelcast.getConfig());
         warnOfEndpoint(hazelcast);
-        TlsChecks.warnIfOpen(hazelcast);
     }
 
     private static void refuseUnfit(HazelcastInstance hazelcast) {

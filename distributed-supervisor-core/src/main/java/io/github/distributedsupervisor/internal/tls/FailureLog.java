@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
+import org.slf4j.event.Level;
 
 /** Logs failed handshakes. Peers try again and again, so each peer and cause gets one line in five minutes. */
 final class FailureLog {
@@ -25,9 +26,9 @@ final class FailureLog {
     }
 
     /** The peer is a host without a port if it has connected to this node, because that port changes each time. */
-    void tell(String node, String peer, TlsFailure failure) {
+    void tell(Level level, String node, String peer, TlsFailure failure) {
         if (isNews(peer + " " + failure.kind())) {
-            LOG.warn("node {} has no TLS connection with {}: {}", node, peer, failure.text());
+            LOG.atLevel(level).log("node {} has no TLS connection with {}: {}", node, peer, failure.text());
         }
     }
 

@@ -23,6 +23,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.event.Level;
 
 /** Puts a {@link TlsStream} between the socket and Hazelcast's handlers of each channel, and limits the handshakes. */
 final class TlsChannels {
@@ -36,8 +37,17 @@ final class TlsChannels {
     /** How long a refused connection stays open, so that the peer can read why. It also slows down the next attempt. */
     private static final int LINGER_MILLIS = 500;
 
-    /** Hears how the handshakes end that this node has begun. */
-    interface Outgoing {
+    /** Decides about peers without TLS, and hears how the handshakes end that this node has begun. */
+    interface Member {
+        /** Whether a connection that this node opens to the peer is plain. */
+        boolean isPlain(Address peer);
+
+        /** Whether greetings without TLS are no mistake now. They are refused all the same. */
+        boolean expectsPlain();
+
+        /** Whether the keys are generated. Any application on the machine may then try the port, and is no mistake. */
+        boolean hasProcessKey();
+
         void accepted(Address peer);
 
         /** Is called before the connection is closed. */
@@ -49,16 +59,16 @@ final class TlsChannels {
 
     private final String node;
     private final Supplier<SSLContext> contexts;
-    private final Outgoing outgoing;
+    private final Member member;
     private final ExecutionService timers;
     private final Executor slowSteps;
     private final FailureLog log = new FailureLog(System::nanoTime);
     private final Set<Link> incoming = new LinkedHashSet<>();
 
-    TlsChannels(String node, Supplier<SSLContext> contexts, ExecutionService executors, Outgoing outgoing) {
+    TlsChannels(String node, Supplier<SSLContext> contexts, ExecutionService executors, Member member) {
         this.node = node;
         this.contexts = contexts;
-        this.outgoing = outgoing;
+        this.member = member;
         this.timers = executors;
         // threads for nothing else, which end with the member
         this.slowSteps = executors.register("supervisor-tls", THREADS, MOST_STEPS, ExecutorType.CONCRETE);
@@ -66,7 +76,14 @@ final class TlsChannels {
 
     ChannelInitializer around(ChannelInitializer plain) {
         return channel -> {
-            Link link = new Link(channel);
+            Address target = channel.isClientMode()
+                    ? (Address) Objects.requireNonNull(channel.attributeMap().get(Address.class))
+                    : null;
+            if (target != null && member.isPlain(target)) {
+                plain.initChannel(channel);
+                return;
+            }
+            Link link = new Link(channel, target);
             channel.inboundPipeline().addLast(new Decrypt(link));
             plain.initChannel(channel);
             channel.outboundPipeline().addLast(new Encrypt(link));
@@ -101,11 +118,9 @@ final class TlsChannels {
         private volatile boolean established;
         private volatile @Nullable Future<?> timer;
 
-        Link(Channel channel) {
+        Link(Channel channel, @Nullable Address target) {
             this.channel = channel;
-            this.target = channel.isClientMode()
-                    ? (Address) Objects.requireNonNull(channel.attributeMap().get(Address.class))
-                    : null;
+            this.target = target;
             this.stream = new TlsStream(channel.isClientMode(), contexts, this::runIfOpen, this);
         }
 
@@ -141,7 +156,7 @@ final class TlsChannels {
             boolean first = tell(TlsFailure.of(why));
             close();
             if (first && target != null) {
-                outgoing.unanswered(target);
+                member.unanswered(target);
             }
         }
 
@@ -156,14 +171,31 @@ final class TlsChannels {
             established = true;
             release();
             if (decided.compareAndSet(false, true) && target != null) {
-                outgoing.accepted(target);
+                member.accepted(target);
             }
+        }
+
+        @Override
+        public boolean answersPlain() {
+            return member.expectsPlain() || !member.hasProcessKey();
         }
 
         @Override
         public void failed(TlsFailure failure) {
             refused(failure);
+            if (target == null && failure.kind() == Kind.PLAIN && !answersPlain()) {
+                endOutput();
+            }
             Future<?> unused = timers.schedule(this::close, LINGER_MILLIS, TimeUnit.MILLISECONDS);
+        }
+
+        /** Closing resets the connection, of which the other Hazelcast would warn at each of its searches. */
+        private void endOutput() {
+            try {
+                channel.socket().shutdownOutput();
+            } catch (IOException e) {
+                // the peer has gone
+            }
         }
 
         /**
@@ -182,15 +214,17 @@ final class TlsChannels {
 
         private void refused(TlsFailure failure) {
             if (tell(failure) && target != null) {
-                outgoing.refused(target, failure);
+                member.refused(target, failure);
             }
         }
 
         /** Only the first outcome of a handshake counts. */
         private boolean tell(TlsFailure failure) {
             boolean first = decided.compareAndSet(false, true);
-            if (first) {
-                log.tell(node, peer(), failure);
+            boolean expected = target == null && failure.kind() == Kind.PLAIN && member.expectsPlain();
+            if (first && !expected) {
+                Level level = target == null && member.hasProcessKey() ? Level.INFO : Level.WARN;
+                log.tell(level, node, peer(), member.hasProcessKey() ? failure.ofProcessKeys() : failure);
             }
             return first;
         }

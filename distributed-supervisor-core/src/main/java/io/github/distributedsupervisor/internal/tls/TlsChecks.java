@@ -1,70 +1,29 @@
 package io.github.distributedsupervisor.internal.tls;
 
 import com.hazelcast.config.Config;
-import com.hazelcast.config.EndpointConfig;
 import com.hazelcast.config.JoinConfig;
-import com.hazelcast.config.SSLConfig;
-import com.hazelcast.core.HazelcastInstance;
-import com.hazelcast.instance.EndpointQualifier;
 import io.github.distributedsupervisor.exception.MemberTlsException;
-import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.tls.TlsFailure.Kind;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import javax.net.ssl.SSLContext;
-import org.slf4j.Logger;
+import org.jspecify.annotations.Nullable;
 
-/** Finds out whether a member can be protected, whether its certificate can work, and whether it lacks protection. */
+/** Finds out whether a member can be protected, whether its certificate can work, and whether its ports are protected. */
 public final class TlsChecks {
-
-    /** The tests run on these. Another version may have ways into a member that bypass its channels. */
-    private static final List<String> VERSIONS = List.of("5.5", "5.7");
 
     /** A handshake takes three, and more with certificates that fill the buffer. */
     private static final int ROUNDS = 10;
 
-    private static final Logger LOG = LogText.logger(TlsChecks.class);
-    private static final String WARNED = TlsChecks.class.getName();
+    private static final int GREETING_MILLIS = 20_000;
 
     private TlsChecks() {}
 
-    /** Warns once for each member, however many supervisors it has. */
-    public static void warnIfOpen(HazelcastInstance hazelcast) {
-        Config config = hazelcast.getConfig();
-        InetSocketAddress address = hazelcast.getCluster().getLocalMember().getSocketAddress();
-        boolean loopback = !address.isUnresolved() && address.getAddress().isLoopbackAddress() && !bindsAny(config);
-        if (!loopback
-                && !TlsNode.protects(hazelcast)
-                && !hasCommercialTls(config)
-                && hazelcast.getUserContext().putIfAbsent(WARNED, true) == null) {
-            LOG.warn(
-                    "node {} listens beyond loopback without TLS, so whoever reaches its port can join, read every state"
-                            + " and call every child; set distributed-supervisor.cluster.ssl.bundle (without Spring: use"
-                            + " MemberTls), or keep the port in a private network",
-                    hazelcast.getCluster().getLocalMember().getAddress());
-        }
-    }
-
-    private static boolean bindsAny(Config config) {
-        String server = config.getProperty("hazelcast.socket.server.bind.any");
-        String any = server != null ? server : config.getProperty("hazelcast.socket.bind.any");
-        return any == null || Boolean.parseBoolean(any);
-    }
-
-    private static boolean hasCommercialTls(Config config) {
-        EndpointConfig members =
-                config.getAdvancedNetworkConfig().getEndpointConfigs().get(EndpointQualifier.MEMBER);
-        SSLConfig ssl = config.getAdvancedNetworkConfig().isEnabled() && members != null
-                ? members.getSSLConfig()
-                : config.getNetworkConfig().getSSLConfig();
-        return ssl != null && ssl.isEnabled();
-    }
-
-    public static void checkHazelcast(Config config) {
-        checkVersion(TlsNode.hazelcastVersion());
+    static void checkJoin(Config config) {
         JoinConfig join = config.getAdvancedNetworkConfig().isEnabled()
                 ? config.getAdvancedNetworkConfig().getJoin()
                 : config.getNetworkConfig().getJoin();
@@ -76,13 +35,30 @@ public final class TlsChecks {
         }
     }
 
-    static void checkVersion(String version) {
-        if (VERSIONS.stream().noneMatch(known -> version.startsWith(known + "."))) {
+    /**
+     * Greets a port of this member as a member without TLS would. That shows for any version of Hazelcast whether its
+     * connections pass the handlers of this library.
+     */
+    static void checkPort(InetSocketAddress port, String hazelcast) {
+        Optional<String> answer = Greeting.of(port, GREETING_MILLIS).map(Greeting::answer);
+        if (answer.isEmpty()) {
             throw new MemberTlsException(
-                    "This node cannot install TLS in Hazelcast " + version + ". Use the open-source edition in one of"
-                            + " the versions " + VERSIONS + ", or a newer release of this library.",
+                    "This node cannot test its TLS, because its own port " + port + " does not answer. Let the firewall"
+                            + " pass the connections of a machine to itself.",
                     null);
         }
+        if (!answer.get().equals(Greeting.TLS)) {
+            throw cannotInstall(hazelcast, null);
+        }
+    }
+
+    static MemberTlsException cannotInstall(String hazelcast, @Nullable Throwable cause) {
+        return new MemberTlsException(
+                "This node cannot install TLS in Hazelcast " + hazelcast
+                        + ". Use the open-source edition in version 5.5"
+                        + " or 5.7, or a newer release of this library. If something else protects the port, you can run"
+                        + " without TLS (distributed-supervisor.cluster.ssl.enabled=false).",
+                cause);
     }
 
     /** Lets the context shake hands with itself, in memory. */

@@ -29,9 +29,16 @@ record TlsFailure(Kind kind, String detail) {
         OWN_EXPIRED("the certificate of this node has expired or is not valid yet", "Renew it, and compare the clocks"),
         REFUSED("the peer has refused this node, and its log says why", SAME_AUTHORITY),
         CLOSED("the peer has closed the connection; it may not use TLS, or it has just ended", EVERYWHERE),
+        ENDED("the peer has closed the connection", "Unless it has just ended, check whether it is a node"),
         TOO_SLOW(
                 "the peer has not completed the handshake in time", "Check whether it is a node, and whether it hangs"),
         CROWDED("too many handshakes were open, and this was the oldest", "Let only nodes reach the port"),
+        UNKNOWN_KEY(
+                "this node has not read the key of the peer in its database",
+                "That is right for a stranger. If the peer is a node, give both the same database"),
+        OWN_KEY_UNKNOWN(
+                "the peer has not read the key of this node in its database",
+                "Check that it reaches its database, and that both have the same one"),
         OTHER("the handshake has failed", "All nodes need a key, its certificate, and TLS 1.3");
 
         private final String what;
@@ -69,6 +76,17 @@ record TlsFailure(Kind kind, String detail) {
             return new TlsFailure(Kind.REFUSED, detail);
         }
         return new TlsFailure(detail.contains("Empty client certificate") ? Kind.NO_CERTIFICATE : Kind.OTHER, detail);
+    }
+
+    /** The same failure between members with generated keys, to whom advice about certificates is useless. */
+    TlsFailure ofProcessKeys() {
+        return switch (kind) {
+            case PLAIN, NO_CERTIFICATE, UNTRUSTED ->
+                new TlsFailure(Kind.UNKNOWN_KEY, kind == Kind.PLAIN ? kind.what : detail);
+            case REFUSED -> of(Kind.OWN_KEY_UNKNOWN);
+            case CLOSED -> new TlsFailure(Kind.ENDED, detail);
+            default -> this;
+        };
     }
 
     /** What happened, and what to do. */

@@ -3,7 +3,7 @@ package io.github.distributedsupervisor.internal.tls;
 import com.hazelcast.cluster.Address;
 import com.hazelcast.config.Config;
 import com.hazelcast.core.HazelcastInstance;
-import com.hazelcast.instance.BuildInfo;
+import com.hazelcast.instance.AddressPicker;
 import com.hazelcast.instance.BuildInfoProvider;
 import com.hazelcast.instance.EndpointQualifier;
 import com.hazelcast.instance.impl.DefaultNodeContext;
@@ -16,14 +16,21 @@ import com.hazelcast.internal.cluster.Joiner;
 import com.hazelcast.internal.cluster.impl.JoinMessage;
 import com.hazelcast.internal.networking.ChannelInitializer;
 import com.hazelcast.internal.server.ServerContext;
+import com.hazelcast.spi.impl.executionservice.ExecutionService;
 import io.github.distributedsupervisor.exception.MemberTlsException;
+import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.tls.TlsFailure.Kind;
+import java.net.InetSocketAddress;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
 
 /**
  * Installs TLS in a new member, and decides whether a failed handshake ends its start.
@@ -32,44 +39,81 @@ import org.jspecify.annotations.Nullable;
  * starting gives up, and only for connections that it has opened itself: if it would found a second cluster, or if it
  * cannot reach a member of the cluster that it joins, because Hazelcast might then remove that member.
  */
-public final class TlsNode extends DefaultNodeExtension implements TlsChannels.Outgoing {
+public final class TlsNode extends DefaultNodeExtension implements TlsChannels.Member {
 
     private static final String MARK = TlsNode.class.getName();
 
+    /** A node without TLS removes a member to which it has no connection for a few seconds. */
+    private static final int CONNECT_MILLIS = 250;
+
+    private static final long NANOS_TO_READ = TimeUnit.SECONDS.toNanos(2);
+
+    private static final Logger LOG = LogText.logger(TlsNode.class);
+
     private final Supplier<SSLContext> contexts;
+    private final @Nullable Peers peers;
+    private final Supplier<AddressPicker> ports;
     private final boolean aloneIfRefused;
     private final Map<Address, TlsFailure> refusals = new ConcurrentHashMap<>();
+    private final Map<Address, Long> refusedSince = new ConcurrentHashMap<>();
 
     private volatile boolean installed;
+    private volatile boolean testing;
     private volatile boolean starting = true;
     private @Nullable MemberTlsException unreachableMember;
 
-    private TlsNode(Node node, Supplier<SSLContext> contexts, boolean aloneIfRefused) {
+    private TlsNode(
+            Node node,
+            Supplier<SSLContext> contexts,
+            boolean aloneIfRefused,
+            @Nullable Peers peers,
+            Supplier<AddressPicker> ports) {
         super(node);
         this.contexts = contexts;
         this.aloneIfRefused = aloneIfRefused;
+        this.peers = peers;
+        this.ports = ports;
     }
 
-    public static HazelcastInstance start(Config config, Supplier<SSLContext> contexts, boolean aloneIfRefused) {
-        return HazelcastInstanceFactory.newHazelcastInstance(
-                config, config.getInstanceName(), new DefaultNodeContext() {
-                    @Override
-                    public NodeExtension createNodeExtension(Node node) {
-                        return new TlsNode(node, contexts, aloneIfRefused);
-                    }
+    /**
+     * Starts a member.
+     *
+     * @param peers null unless the contexts come from a {@link ProcessKey}
+     */
+    public static HazelcastInstance start(
+            Config config, Supplier<SSLContext> contexts, boolean aloneIfRefused, @Nullable Peers peers) {
+        TlsChecks.checkJoin(config);
+        if (BuildInfoProvider.getBuildInfo().isEnterprise()) { // it has an extension of its own, which must stay
+            throw TlsChecks.cannotInstall("Enterprise " + hazelcastVersion(), null);
+        }
+        DefaultNodeContext context = new DefaultNodeContext() {
+            private @Nullable AddressPicker ports;
 
-                    /** Hazelcast calls this after it has created its server, and before it starts that. */
-                    @Override
-                    public Joiner createJoiner(Node node) {
-                        if (!(node.getNodeExtension() instanceof TlsNode tls && tls.installed)) {
-                            throw new MemberTlsException(
-                                    "Hazelcast " + hazelcastVersion() + " has not let node " + node.getThisAddress()
-                                            + " install TLS. Use an unchanged release of Hazelcast.",
-                                    null);
-                        }
-                        return super.createJoiner(node);
-                    }
-                });
+            @Override
+            public AddressPicker createAddressPicker(Node node) {
+                ports = super.createAddressPicker(node);
+                return ports;
+            }
+
+            @Override
+            public NodeExtension createNodeExtension(Node node) {
+                return new TlsNode(node, contexts, aloneIfRefused, peers, () -> Objects.requireNonNull(ports));
+            }
+
+            /** Hazelcast calls this after it has created its server, and before it starts that. */
+            @Override
+            public Joiner createJoiner(Node node) {
+                if (!(node.getNodeExtension() instanceof TlsNode tls && tls.installed)) {
+                    throw TlsChecks.cannotInstall(hazelcastVersion(), null);
+                }
+                return super.createJoiner(node);
+            }
+        };
+        try {
+            return HazelcastInstanceFactory.newHazelcastInstance(config, config.getInstanceName(), context);
+        } catch (LinkageError e) {
+            throw TlsChecks.cannotInstall(hazelcastVersion(), e);
+        }
     }
 
     /** Whether the member was started here. */
@@ -77,10 +121,8 @@ public final class TlsNode extends DefaultNodeExtension implements TlsChannels.O
         return hazelcast.getUserContext().containsKey(MARK);
     }
 
-    /** The commercial edition has an extension of its own, which this one must not replace. */
-    static String hazelcastVersion() {
-        BuildInfo build = BuildInfoProvider.getBuildInfo();
-        return (build.isEnterprise() ? "Enterprise " : "") + build.getVersion();
+    private static String hazelcastVersion() {
+        return BuildInfoProvider.getBuildInfo().getVersion();
     }
 
     @Override
@@ -88,13 +130,43 @@ public final class TlsNode extends DefaultNodeExtension implements TlsChannels.O
         Function<EndpointQualifier, ChannelInitializer> plain = super.createChannelInitializerFn(server);
         TlsChannels channels = new TlsChannels(
                 node.getThisAddress().toString(), contexts, node.getNodeEngine().getExecutionService(), this);
+        if (peers != null) {
+            ExecutionService timers = node.getNodeEngine().getExecutionService();
+            Future<?> unused = timers.scheduleWithRepetition(
+                    () -> peers.toConnect().forEach(this::connect), 0, CONNECT_MILLIS, TimeUnit.MILLISECONDS);
+        }
         installed = true;
         return endpoint -> channels.around(plain.apply(endpoint));
+    }
+
+    /** Does nothing if the connection exists or is being opened. */
+    private void connect(Address peer) {
+        try {
+            node.getServer().getConnectionManager(EndpointQualifier.MEMBER).getOrConnect(peer, true, 0);
+        } catch (RuntimeException e) {
+            LOG.debug("cannot connect to {}, which may also be an address of this node", peer, e);
+        }
+    }
+
+    @Override
+    public boolean isPlain(Address peer) {
+        return peers != null && peers.plain().contains(peer);
+    }
+
+    @Override
+    public boolean expectsPlain() {
+        return testing || (peers != null && !peers.plain().isEmpty());
+    }
+
+    @Override
+    public boolean hasProcessKey() {
+        return peers != null;
     }
 
     @Override
     public void accepted(Address peer) {
         refusals.remove(peer);
+        refusedSince.remove(peer);
     }
 
     @Override
@@ -111,9 +183,20 @@ public final class TlsNode extends DefaultNodeExtension implements TlsChannels.O
         }
         boolean needed =
                 joined ? cluster.getMember(peer) != null : !aloneIfRefused && peer.equals(cluster.getMasterAddress());
-        if (needed && failure.kind() != Kind.CLOSED) {
-            giveWayTo(peer, failure);
+        if (needed && lasts(peer, failure)) {
+            giveWayTo(peer, peers == null ? failure : failure.ofProcessKeys());
         }
+    }
+
+    /** The next read of the database tells a node a key that it lacks, also just after a pause. */
+    private boolean lasts(Address peer, TlsFailure failure) {
+        if (peers == null) {
+            return failure.kind() != Kind.CLOSED;
+        }
+        long now = System.nanoTime();
+        return starting
+                && failure.kind() == Kind.REFUSED
+                && now - refusedSince.computeIfAbsent(peer, first -> now) > NANOS_TO_READ;
     }
 
     /** A peer that is paused or still starts is waited for, as without TLS. Hazelcast has taken it for absent. */
@@ -154,8 +237,22 @@ public final class TlsNode extends DefaultNodeExtension implements TlsChannels.O
             }
             starting = false;
         }
+        if (node.isRunning()) {
+            testPorts();
+        }
         node.hazelcastInstance.getUserContext().put(MARK, true);
         super.afterStart();
+    }
+
+    private void testPorts() {
+        testing = true;
+        try {
+            for (Address port : ports.get().getBindAddressMap().values()) {
+                TlsChecks.checkPort(new InetSocketAddress(port.getHost(), port.getPort()), hazelcastVersion());
+            }
+        } finally {
+            testing = false;
+        }
     }
 
     private void requireNoRefusal() {

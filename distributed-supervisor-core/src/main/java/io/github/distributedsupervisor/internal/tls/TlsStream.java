@@ -30,12 +30,6 @@ final class TlsStream {
     /** Enough for the largest record that the JDK accepts. */
     static final int WIRE_BUFFER_BYTES = 68 * 1024;
 
-    /**
-     * The answer to a peer without TLS. Hazelcast logs these three bytes as the name of an unknown protocol. Without an
-     * answer, it may take the address for unused, and start a cluster of its own.
-     */
-    private static final String ANSWER_TO_PLAIN = "TLS";
-
     private static final byte ALERT_RECORD = 21;
     private static final byte HANDSHAKE_RECORD = 22;
     private static final int MOST_UNSENT_BYTES = 128 * 1024;
@@ -59,6 +53,14 @@ final class TlsStream {
 
         /** The handshake has failed. The stream still sends its alert, and discards what it gets. */
         void failed(TlsFailure failure);
+
+        /**
+         * Whether a peer without TLS is told {@link Greeting#TLS}. Without an answer, Hazelcast takes the address for
+         * unused, and may start a cluster of its own.
+         */
+        default boolean answersPlain() {
+            return true;
+        }
     }
 
     private final boolean client;
@@ -151,8 +153,8 @@ final class TlsStream {
     private void hear(byte first) {
         heard = true;
         if (first != HANDSHAKE_RECORD && first != ALERT_RECORD) {
-            if (!client) {
-                unsent = ByteBuffer.wrap(ANSWER_TO_PLAIN.getBytes(StandardCharsets.US_ASCII));
+            if (!client && listener.answersPlain()) {
+                unsent = ByteBuffer.wrap(Greeting.TLS.getBytes(StandardCharsets.US_ASCII));
             }
             fail(TlsFailure.of(Kind.PLAIN));
         } else if (engine == null) {

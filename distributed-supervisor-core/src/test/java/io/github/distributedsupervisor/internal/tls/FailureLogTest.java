@@ -6,6 +6,7 @@ import io.github.distributedsupervisor.LogLines;
 import io.github.distributedsupervisor.internal.tls.TlsFailure.Kind;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
+import org.slf4j.event.Level;
 
 class FailureLogTest {
 
@@ -15,14 +16,14 @@ class FailureLogTest {
         FailureLog log = new FailureLog(nanos::get);
         try (LogLines lines = new LogLines()) {
             for (int i = 0; i < 4 * FailureLog.MOST_LINES; i++) {
-                log.tell("logging-node", "peer-" + i / 2, TlsFailure.of(Kind.PLAIN));
+                log.tell(Level.WARN, "logging-node", "peer-" + i / 2, TlsFailure.of(Kind.PLAIN));
             }
             assertThat(lines.with("logging-node"))
                     .hasSize(FailureLog.MOST_LINES)
                     .doesNotHaveDuplicates();
 
             nanos.addAndGet(FailureLog.PERIOD_NANOS);
-            log.tell("logging-node", "peer-0", TlsFailure.of(Kind.PLAIN));
+            log.tell(Level.WARN, "logging-node", "peer-0", TlsFailure.of(Kind.PLAIN));
 
             assertThat(lines.with("peer-0:")).hasSize(2);
         }

@@ -5,14 +5,17 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.hazelcast.config.Config;
+import com.hazelcast.core.Hazelcast;
+import com.hazelcast.core.HazelcastInstance;
 import io.github.distributedsupervisor.TestCertificate;
+import io.github.distributedsupervisor.TestCluster;
 import io.github.distributedsupervisor.exception.MemberTlsException;
+import java.net.InetSocketAddress;
 import java.security.cert.CertificateException;
+import java.util.UUID;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLHandshakeException;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class TlsChecksTest {
 
@@ -46,12 +49,19 @@ class TlsChecksTest {
                 .hasMessageContaining(why);
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"5.6.0", "5.70.0", "6.0.0", "Enterprise 5.7.0"})
-    void refusesAnUnknownHazelcast(String version) {
-        assertThatThrownBy(() -> TlsChecks.checkVersion(version))
-                .isInstanceOf(MemberTlsException.class)
-                .hasMessageContaining(version);
+    @Test
+    void refusesAHazelcastWhosePortAnswersWithoutTls() {
+        HazelcastInstance plain = Hazelcast.newHazelcastInstance(
+                TestCluster.config(UUID.randomUUID().toString()));
+        try {
+            InetSocketAddress port = plain.getCluster().getLocalMember().getSocketAddress();
+
+            assertThatThrownBy(() -> TlsChecks.checkPort(port, "9.9.0"))
+                    .isInstanceOf(MemberTlsException.class)
+                    .hasMessageContaining("cannot install TLS in Hazelcast 9.9.0");
+        } finally {
+            plain.getLifecycleService().terminate();
+        }
     }
 
     @Test
@@ -64,8 +74,8 @@ class TlsChecksTest {
                 .getMulticastConfig()
                 .setEnabled(true);
 
-        assertThatThrownBy(() -> TlsChecks.checkHazelcast(multicast)).hasMessageContaining("multicast");
-        assertThatThrownBy(() -> TlsChecks.checkHazelcast(new Config())).hasMessageContaining("auto-detection");
+        assertThatThrownBy(() -> TlsChecks.checkJoin(multicast)).hasMessageContaining("multicast");
+        assertThatThrownBy(() -> TlsChecks.checkJoin(new Config())).hasMessageContaining("auto-detection");
     }
 
     @Test

@@ -120,7 +120,7 @@ final class NodeProbe implements ApplicationListener<ApplicationContextEvent> {
         }
         if (supervisors.stream().allMatch(each -> each.missesActiveNodes() && compatible > each.otherMembers())) {
             return Optional.of("this node has not joined the active nodes; check that their ports can be reached, and"
-                    + " that they trust its certificate");
+                    + " that distributed-supervisor.cluster.interface names the network that they share");
         }
         return Optional.empty();
     }

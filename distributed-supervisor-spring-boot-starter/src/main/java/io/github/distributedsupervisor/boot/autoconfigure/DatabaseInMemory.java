@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
+import io.github.distributedsupervisor.boot.internal.member.HazelcastConfigs;
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
 import io.github.distributedsupervisor.boot.internal.store.OnlyProcess;
@@ -60,8 +61,11 @@ final class DatabaseInMemory implements AutoCloseable {
 
     /** Such a node has probably lost its {@code spring.datasource.url} by mistake. */
     private boolean othersCanJoin() {
+        String address = cluster.networkInterface();
         return !beans.containsBean(SupervisorHazelcastAutoConfiguration.OWN_CONFIG)
-                || !StartSummary.isLoopbackOnly(cluster);
+                || (address == null
+                        ? cluster.kubernetes().serviceDns() != null
+                        : !HazelcastConfigs.isLoopback(address));
     }
 
     private boolean isOfSpringBoot() {

@@ -5,9 +5,11 @@ import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
 import io.github.distributedsupervisor.boot.internal.discovery.CompatibleMembers;
 import io.github.distributedsupervisor.boot.internal.discovery.DatabaseDiscovery;
+import io.github.distributedsupervisor.boot.internal.discovery.KnownPeers;
 import io.github.distributedsupervisor.boot.internal.discovery.MissingListeners;
 import io.github.distributedsupervisor.boot.internal.events.DurableListeners;
 import io.github.distributedsupervisor.boot.internal.member.JoinRefusal;
+import io.github.distributedsupervisor.boot.internal.member.MemberAddress;
 import io.github.distributedsupervisor.boot.internal.member.OldMembers;
 import io.github.distributedsupervisor.boot.internal.member.OwnMember;
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
@@ -16,6 +18,7 @@ import io.github.distributedsupervisor.boot.internal.settings.ProcessRole;
 import io.github.distributedsupervisor.boot.internal.settings.SetUp;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
 import io.github.distributedsupervisor.boot.internal.store.DatabaseKind;
+import io.github.distributedsupervisor.boot.internal.store.FirstConnection;
 import io.github.distributedsupervisor.boot.internal.store.HiddenChildren;
 import io.github.distributedsupervisor.boot.internal.store.JdbcClusterDatabase;
 import io.github.distributedsupervisor.boot.internal.store.JdbcMessageTable;
@@ -60,9 +63,13 @@ final class DatabaseMode implements CompatibleMembers, AutoCloseable {
     private final MissingListeners missingListeners;
     private final DatabaseInMemory inMemory;
     private final SingletonSupplier<@Nullable Path> locks;
+    private final SingletonSupplier<@Nullable KnownPeers> peers;
     private @Nullable DatabaseKind kind;
     private @Nullable StoreSchema schema;
     private boolean prepared;
+
+    /** Null unless nodes on other machines may use the database. */
+    private volatile @Nullable String sharedUrl;
 
     DatabaseMode(
             DataSource dataSource,
@@ -79,6 +86,7 @@ final class DatabaseMode implements CompatibleMembers, AutoCloseable {
         this.tables = new Tables(properties.store().table());
         this.locks = SingletonSupplier.of(
                 () -> LockDirectory.prepare(properties.cluster().lockDirectory()));
+        this.peers = SingletonSupplier.of(() -> properties.cluster().ssl().generatesKeys() ? new KnownPeers() : null);
         this.inMemory = new DatabaseInMemory(properties.cluster(), environment, beans);
         this.listenerNames = listenerNames;
         this.missingListeners = new MissingListeners(this::listenerRows, listenerNames);
@@ -86,8 +94,15 @@ final class DatabaseMode implements CompatibleMembers, AutoCloseable {
     }
 
     MemberTable members(String hazelcastName) {
+        KnownPeers known = peers.get();
         return new MemberTable(
-                database.statements(), tables, clusterName(), hazelcastName, properties.role(), listenerRows());
+                database.statements(),
+                tables,
+                clusterName(),
+                hazelcastName,
+                properties.role(),
+                listenerRows(),
+                known == null ? null : known.key());
     }
 
     private ListenerRows listenerRows() {
@@ -119,6 +134,9 @@ final class DatabaseMode implements CompatibleMembers, AutoCloseable {
         if (kind() == DatabaseKind.H2_IN_MEMORY) {
             inMemory.requireOnlyProcess(dataSource, clusterName(), locks.get());
         }
+        if (!kind().isForDevelopment() && !TestContexts.isTest(environment)) {
+            sharedUrl = FirstConnection.to(dataSource).url(); // a client joins later, when the pool may be exhausted
+        }
         schema().prepare();
         database.requireVisibleCommits();
         if (properties.cluster().name() == null) {
@@ -148,7 +166,7 @@ final class DatabaseMode implements CompatibleMembers, AutoCloseable {
 
     private HazelcastInstance newMember(Config config) {
         OwnMember own = beans.getBeanProvider(OwnMember.class).getIfAvailable();
-        return own == null ? Hazelcast.newHazelcastInstance(config) : own.create(config);
+        return own == null ? Hazelcast.newHazelcastInstance(config) : own.createAsker(config);
     }
 
     synchronized StoreSchema schema() {
@@ -200,10 +218,12 @@ final class DatabaseMode implements CompatibleMembers, AutoCloseable {
     }
 
     /** Creates the member so that it finds the others through the database. */
-    HazelcastInstance join(Config config, Supplier<HazelcastInstance> member) {
+    HazelcastInstance join(Config config, OwnMember member) {
         prepare();
+        MemberAddress.complete(config, properties.cluster(), sharedUrl);
         try {
-            return discovery.join(config, member, () -> JoinRefusal.last() != null);
+            return discovery.join(
+                    config, peers.get(), () -> member.create(config, peers.get()), () -> JoinRefusal.last() != null);
         } catch (DataAccessException | StoreBusyException e) {
             throw new InvalidSupervisorSetupException(
                     "This node cannot write its address into the table '" + tables.member() + "': "

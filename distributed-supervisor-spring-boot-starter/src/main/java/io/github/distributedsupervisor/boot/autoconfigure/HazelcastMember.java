@@ -7,6 +7,7 @@ import com.hazelcast.core.HazelcastInstance;
 import io.github.distributedsupervisor.boot.internal.diagnostics.UnfitHazelcastFailureAnalyzer;
 import io.github.distributedsupervisor.boot.internal.discovery.DatabaseDiscovery;
 import io.github.distributedsupervisor.boot.internal.member.HazelcastConfigs;
+import io.github.distributedsupervisor.boot.internal.member.MemberAddress;
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
 import io.github.distributedsupervisor.exception.UnfitHazelcastException.Reason;
 import io.github.distributedsupervisor.internal.support.LogText;
@@ -51,9 +52,8 @@ final class HazelcastMember {
 
     static String whyAlone(Config config) {
         if (DatabaseDiscovery.isUsedBy(config)) {
-            return isLoopbackOnly(config)
-                    ? "Others are looked for in the database. Those on other machines can join only if"
-                            + " distributed-supervisor.cluster.interface is set, for example to 'auto'."
+            return MemberAddress.isLoopbackOnly(config)
+                    ? "Others on this machine are looked for in the database."
                     : "Others are looked for in the database, and join when they start.";
         }
         JoinConfig join = config.getAdvancedNetworkConfig().isEnabled()
@@ -73,11 +73,6 @@ final class HazelcastMember {
                     + " distributed-supervisor.cluster.members, and set distributed-supervisor.cluster.interface.";
         }
         return "None of " + members + " answered. They need the same cluster name, and their ports must be reachable.";
-    }
-
-    private static boolean isLoopbackOnly(Config config) {
-        return config.getNetworkConfig().getInterfaces().getInterfaces().stream()
-                .allMatch(HazelcastConfigs::isLoopback);
     }
 
     static InvalidSupervisorSetupException clientRefused() {

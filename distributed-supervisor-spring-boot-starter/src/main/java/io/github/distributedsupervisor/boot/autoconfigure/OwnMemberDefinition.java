@@ -54,7 +54,7 @@ final class OwnMemberDefinition implements BeanDefinitionRegistryPostProcessor {
             return new JoiningClient(
                             config,
                             () -> mode.members(config.getClusterName()),
-                            () -> mode.join(config, () -> member.create(config)),
+                            () -> mode.join(config, member),
                             ((ConfigurableApplicationContext) context)::close)
                     .asHazelcast();
         }
@@ -63,6 +63,6 @@ final class OwnMemberDefinition implements BeanDefinitionRegistryPostProcessor {
         if (!context.getEnvironment().getProperty("spring.jpa.defer-datasource-initialization", Boolean.class, false)) {
             context.getBean(ChildStores.class);
         }
-        return mode.join(config, () -> member.create(config));
+        return mode.join(config, member);
     }
 }

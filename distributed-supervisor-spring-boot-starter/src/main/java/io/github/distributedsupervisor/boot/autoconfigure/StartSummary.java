@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
-import io.github.distributedsupervisor.boot.internal.member.HazelcastConfigs;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
 import io.github.distributedsupervisor.boot.internal.store.DatabaseKind;
 import io.github.distributedsupervisor.internal.support.LogText;
@@ -31,9 +30,8 @@ record StartSummary(List<String> guarantees, List<String> risks) {
      * Describes a set-up.
      *
      * @param database null unless the database decides
-     * @param ownMember whether the starter has configured the Hazelcast member, and so knows its network
      */
-    static StartSummary of(SupervisorProperties properties, @Nullable Database database, boolean ownMember) {
+    static StartSummary of(SupervisorProperties properties, @Nullable Database database) {
         StartSummary summary = new StartSummary(new ArrayList<>(), new ArrayList<>());
         if (database == null) {
             summary.addWithoutDatabase();
@@ -41,16 +39,7 @@ record StartSummary(List<String> guarantees, List<String> risks) {
             summary.addGuarantees(properties, database);
             summary.addRisks(database);
         }
-        if (ownMember) {
-            summary.addNetwork(properties.cluster(), database != null);
-        }
         return summary;
-    }
-
-    /** Whether the member that the starter configures listens only on this machine. */
-    static boolean isLoopbackOnly(SupervisorProperties.Cluster cluster) {
-        String address = cluster.networkInterface();
-        return address == null ? cluster.kubernetes().serviceDns() == null : HazelcastConfigs.isLoopback(address);
     }
 
     void log() {
@@ -94,16 +83,5 @@ record StartSummary(List<String> guarantees, List<String> risks) {
     private void addWithoutDatabase() {
         guarantees.add("Each child runs on at most one node, and only while a majority of the nodes reach each other.");
         guarantees.add("Saved states last until the last node stops.");
-    }
-
-    private void addNetwork(SupervisorProperties.Cluster cluster, boolean database) {
-        if (isLoopbackOnly(cluster)) {
-            risks.add("Nodes on other machines cannot reach this one. Set distributed-supervisor.cluster.interface=auto"
-                    + (database ? "." : ", and list their addresses in distributed-supervisor.cluster.members."));
-        }
-        if (cluster.ssl().bundle() == null) {
-            risks.add("Whoever reaches the Hazelcast port can join. Set distributed-supervisor.cluster.ssl.bundle"
-                    + " (docs/guide/production.md).");
-        }
     }
 }

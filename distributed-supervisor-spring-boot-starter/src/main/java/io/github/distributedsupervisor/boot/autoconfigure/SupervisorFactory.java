@@ -358,8 +358,7 @@ class SupervisorFactory {
                         .findFirst()
                         .orElse(null)
                 : null;
-        StartSummary.of(first, database, beanFactory.containsBean(SupervisorHazelcastAutoConfiguration.OWN_CONFIG))
-                .log();
+        StartSummary.of(first, database).log();
     }
 
     private ChildDeclarations declarations(String bean) {

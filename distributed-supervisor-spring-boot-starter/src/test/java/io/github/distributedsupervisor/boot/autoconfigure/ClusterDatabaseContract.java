@@ -223,12 +223,12 @@ abstract class ClusterDatabaseContract extends RowTableContract {
             Tables tables = new Tables("supervised_child");
             Statements statements = context.getBean(StoreDatabase.class).statements();
             ListenerRows none = new ListenerRows(statements, tables, new Owner(cluster, "default"), List.of());
-            MemberTable me = new MemberTable(statements, tables, cluster, "new", ProcessRole.NODE, none);
-            MemberTable older = new MemberTable(statements, tables, cluster, "new", ProcessRole.NODE, none);
-            MemberTable younger = new MemberTable(statements, tables, cluster, "new", ProcessRole.NODE, none);
+            MemberTable me = new MemberTable(statements, tables, cluster, "new", ProcessRole.NODE, none, null);
+            MemberTable older = new MemberTable(statements, tables, cluster, "new", ProcessRole.NODE, none, null);
+            MemberTable younger = new MemberTable(statements, tables, cluster, "new", ProcessRole.NODE, none, null);
             older.announce("older:1");
             younger.announce("younger:1");
-            new MemberTable(statements, tables, cluster, "old", ProcessRole.NODE, none).announce("other:1");
+            new MemberTable(statements, tables, cluster, "old", ProcessRole.NODE, none, null).announce("other:1");
             assertThat(me.others()).as("without its own row").isEmpty();
             assertThat(me.announce("me:1")).isFalse();
             age("older:1", "'50' SECOND");
@@ -259,8 +259,8 @@ abstract class ClusterDatabaseContract extends RowTableContract {
             Statements statements = context.getBean(StoreDatabase.class).statements();
             List<List<String>> names = List.of(List.of("mail", "letter"), List.of("audit"));
             ListenerRows rows = new ListenerRows(statements, tables, new Owner(cluster, cluster), names);
-            MemberTable killed = new MemberTable(statements, tables, cluster, "new", ProcessRole.NODE, rows);
-            MemberTable next = new MemberTable(statements, tables, cluster, "new", ProcessRole.NODE, rows);
+            MemberTable killed = new MemberTable(statements, tables, cluster, "new", ProcessRole.NODE, rows, null);
+            MemberTable next = new MemberTable(statements, tables, cluster, "new", ProcessRole.NODE, rows, null);
             Duration hour = Duration.ofHours(1);
 
             killed.announce("worker:1");

@@ -15,6 +15,7 @@ import io.github.distributedsupervisor.boot.internal.member.TlsProbe;
 import io.github.distributedsupervisor.boot.internal.settings.ClusterType;
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties.Cluster;
+import io.github.distributedsupervisor.exception.UnfitHazelcastException;
 import io.github.distributedsupervisor.operations.NodeRole.Kind;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
@@ -177,7 +178,7 @@ class ClusterTlsTest {
 
     @Test
     @Tag("slow")
-    void inTheDatabaseModeARefusedNodeAndAPlainOneAreStandbys() throws Exception {
+    void inTheDatabaseModeARefusedNodeAndOneWithoutTheBundleAreStandbys() throws Exception {
         ApplicationContextRunner node = node().withConfiguration(AutoConfigurations.of(
                         DataSourceAutoConfiguration.class, SupervisorStoreAutoConfiguration.class))
                 .withPropertyValues(TestDatabase.inMemory().mode(cluster));
@@ -252,15 +253,32 @@ class ClusterTlsTest {
     }
 
     @Test
-    void requiredTlsFailsTheStartWithTheCause() {
-        ApplicationContextRunner required =
-                node().withPropertyValues("distributed-supervisor.cluster.ssl.required=true");
+    void nodeWithoutADatabaseOpensNoPlainPortBeyondLoopback() {
+        for (String open : List.of("interface=10.0.0.7", "kubernetes.service-dns=localhost")) {
+            node().withPropertyValues("distributed-supervisor.cluster." + open, "distributed-supervisor.min-nodes=2")
+                    .withPropertyValues("distributed-supervisor.cluster.ssl.bundle=${NO_SUCH_BUNDLE:}")
+                    .run(context -> assertFailed(context, "would listen beyond loopback without TLS"));
+        }
+    }
 
-        required.run(context -> assertFailed(context, "bundle is not set."));
-        required.withPropertyValues("distributed-supervisor.cluster.ssl.bundle=${NO_SUCH_BUNDLE:}")
-                .run(context -> assertFailed(context, "NO_SUCH_BUNDLE"));
-        required.withPropertyValues("distributed-supervisor.cluster.ssl.bundel=members")
-                .run(context -> assertFailed(context, "ssl.bundel"));
+    @Test
+    void ownMemberBeyondLoopbackNeedsTheOptOut() {
+        ApplicationContextRunner own = node().withBean(
+                        "hazelcastInstance",
+                        HazelcastInstance.class,
+                        () -> {
+                            HazelcastInstance member = Hazelcast.newHazelcastInstance(config(Map.of("name", cluster)));
+                            // set after the start, so that the port stays on loopback
+                            member.getConfig().getProperties().setProperty("hazelcast.socket.server.bind.any", "true");
+                            return member;
+                        },
+                        definition -> definition.setDestroyMethodName("shutdown"));
+
+        own.run(context -> assertThat(context.getStartupFailure())
+                .hasRootCauseInstanceOf(UnfitHazelcastException.class)
+                .hasStackTraceContaining("beyond loopback without TLS"));
+        own.withPropertyValues("distributed-supervisor.cluster.ssl.enabled=false", BUNDLE)
+                .run(context -> awaitNodes(context, 1));
     }
 
     @Test

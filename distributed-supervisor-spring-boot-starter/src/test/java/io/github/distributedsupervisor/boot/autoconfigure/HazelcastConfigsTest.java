@@ -8,6 +8,7 @@ import com.hazelcast.config.Config;
 import com.hazelcast.config.JavaSerializationFilterConfig;
 import com.hazelcast.config.JoinConfig;
 import io.github.distributedsupervisor.boot.internal.member.HazelcastConfigs;
+import io.github.distributedsupervisor.boot.internal.member.MemberAddress;
 import io.github.distributedsupervisor.boot.internal.settings.ClusterType;
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties.Cluster;
@@ -33,7 +34,7 @@ class HazelcastConfigsTest {
                 "2m",
                 null,
                 new Cluster.Kubernetes(null),
-                new Cluster.Ssl(null, false, List.of()));
+                new Cluster.Ssl(true, null, List.of()));
     }
 
     private static Cluster bound(Map<String, String> properties) {
@@ -158,6 +159,7 @@ class HazelcastConfigsTest {
     @Test
     void databaseModeListsNoMembersAndNamesTheVersionOfHazelcast() {
         Config config = HazelcastConfigs.ownConfig(ClusterType.DATABASE, bound(Map.of()), "shop", null);
+        MemberAddress.complete(config, bound(Map.of()), null);
 
         assertThat(config.getClusterName()).matches("shop-hz5\\.\\d+");
         assertThat(config.getNetworkConfig().getJoin().getTcpIpConfig().isEnabled())

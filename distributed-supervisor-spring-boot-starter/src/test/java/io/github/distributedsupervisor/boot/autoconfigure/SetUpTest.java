@@ -75,12 +75,11 @@ class SetUpTest {
     }
 
     @Test
-    void completeSetUpForProductionHasNoRisk() {
-        SupervisorProperties complete = bind(environment("cluster.interface=auto cluster.ssl.bundle=members"));
+    void serverWithoutSettingsHasNoRisk() {
+        SupervisorProperties complete = bind(environment("cluster.name=shop"));
 
-        StartSummary onPostgres =
-                StartSummary.of(complete, new StartSummary.Database(DatabaseKind.POSTGRESQL, SHORT), true);
-        StartSummary onMysql = StartSummary.of(complete, new StartSummary.Database(DatabaseKind.MYSQL, SHORT), true);
+        StartSummary onPostgres = StartSummary.of(complete, new StartSummary.Database(DatabaseKind.POSTGRESQL, SHORT));
+        StartSummary onMysql = StartSummary.of(complete, new StartSummary.Database(DatabaseKind.MYSQL, SHORT));
 
         assertThat(onPostgres.risks()).isEmpty();
         assertThat(onPostgres.guarantees()).anyMatch(line -> line.contains("transactional children commit"));

@@ -10,6 +10,7 @@ import com.hazelcast.core.HazelcastInstance;
 import io.github.distributedsupervisor.ChildRef;
 import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.DistributedSupervisor;
+import io.github.distributedsupervisor.MemberTls;
 import io.github.distributedsupervisor.boot.Clusters;
 import io.github.distributedsupervisor.exception.ChildNotFoundException;
 import io.github.distributedsupervisor.exception.NodeUnavailableException;
@@ -58,6 +59,7 @@ class ClientTest {
     }
 
     private static int membersOf(ApplicationContext node) {
+        assertThat(MemberTls.protects(node.getBean(HazelcastInstance.class))).isTrue();
         return node.getBean(HazelcastInstance.class).getCluster().getMembers().size();
     }
 

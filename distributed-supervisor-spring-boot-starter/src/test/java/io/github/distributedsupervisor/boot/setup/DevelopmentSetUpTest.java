@@ -54,12 +54,12 @@ class DevelopmentSetUpTest {
                     .startsWith("~rows ");
             assertThat(output)
                     .contains("This set-up guarantees", "durable messages take effect once", "waits up to 25 s")
-                    .contains("H2 in memory loses all children", "cluster.interface=auto", "ssl.bundle")
+                    .contains("H2 in memory loses all children")
                     .contains("has joined the cluster '"
                             + jdbc.sql("select cluster_name from supervisor_group")
                                     .query(String.class)
                                     .single() + "'")
-                    .doesNotContain("records in memory", "has no effect");
+                    .doesNotContain("records in memory", "has no effect", "cluster.interface", "ssl.bundle");
         }
     }
 

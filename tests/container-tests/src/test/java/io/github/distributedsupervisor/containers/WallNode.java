@@ -40,6 +40,7 @@ final class WallNode extends GenericContainer<WallNode> {
         withEnv(discovery);
         withEnv("DISTRIBUTEDSUPERVISOR_NODENAME", name);
         withEnv("DISTRIBUTEDSUPERVISOR_CLUSTER_INTERFACE", network.address(number));
+        withEnv("DISTRIBUTEDSUPERVISOR_CLUSTER_SSL_ENABLED", "false"); // the network has only these containers
         withEnv("DISTRIBUTEDSUPERVISOR_CLUSTER_HEARTBEATTIMEOUT", "5s");
         withEnv("DISTRIBUTEDSUPERVISOR_MINNODES", "2"); // a headless service does not tell how many nodes to expect
         withEnv("LOGGING_LEVEL_COM_HAZELCAST", "info");

@@ -34,6 +34,11 @@ public final class UnfitHazelcastFailureAnalyzer extends AbstractFailureAnalyzer
             case UNKNOWN_SIZE ->
                 "Set distributed-supervisor.min-nodes to a number above half of the replicas. Or give the application a"
                         + " database, and let that decide with distributed-supervisor.cluster.type=database.";
+            case OPEN_PORT ->
+                "Remove your own Hazelcast configuration, and change the starter's with a HazelcastConfigCustomizer. With"
+                        + " a database, the nodes then use TLS without any setting; without one, set"
+                        + " distributed-supervisor.cluster.ssl.bundle. If something else protects the port, set"
+                        + " distributed-supervisor.cluster.ssl.enabled=false.";
             case NAME_IN_USE ->
                 "Give each supervisor a name of its own: distributed-supervisor.name, and the key below"
                         + " distributed-supervisor.supervisors.";

@@ -34,8 +34,8 @@ final class UnknownAddressFailureAnalyzer implements FailureAnalyzer {
                 return new FailureAnalysis(
                         PROPERTY + " is '" + address + "', but this machine has no such address. It has " + addresses()
                                 + ".",
-                        "Set the property to one of these addresses, or to a pattern such as 10.0.*.*. Remove it to use"
-                                + " this machine only.",
+                        "Set the property to one of these addresses, or to a pattern such as 10.0.*.*. With a database,"
+                                + " remove it to let the node choose.",
                         each);
             }
         }

@@ -5,6 +5,7 @@ import com.hazelcast.config.Config;
 import com.hazelcast.config.JoinConfig;
 import com.hazelcast.config.ListenerConfig;
 import com.hazelcast.core.HazelcastInstance;
+import com.hazelcast.core.HazelcastInstanceAware;
 import com.hazelcast.core.LifecycleEvent;
 import com.hazelcast.core.LifecycleListener;
 import io.github.distributedsupervisor.boot.internal.store.MemberTable;
@@ -61,30 +62,30 @@ public final class DatabaseDiscovery implements AutoCloseable {
 
     /**
      * Creates the member. If it cannot join the others, creates it once more without them; it merges later. A
-     * configuration to which a customizer has added another way to find members keeps that way.
+     * configuration to which a customizer has added another way to find members keeps that way, and uses the rows only
+     * for the keys.
      *
      * @param config the configuration, which is changed
+     * @param peers learns the keys of the others; null unless the member generates its key
      * @param member creates a member with this configuration
      * @param refused whether the cluster has refused the member because of its settings, which no merge would heal
      */
-    public HazelcastInstance join(Config config, Supplier<HazelcastInstance> member, BooleanSupplier refused) {
+    public HazelcastInstance join(
+            Config config, @Nullable KnownPeers peers, Supplier<HazelcastInstance> member, BooleanSupplier refused) {
         JoinConfig join = joinOf(config);
-        if (findsMembers(join)) {
+        boolean findsOtherwise = !isUsedBy(config) && findsMembers(join);
+        // a client tries again with the same configuration
+        config.getListenerConfigs()
+                .removeIf(each ->
+                        each.getImplementation() instanceof Merges || each.getImplementation() instanceof RowOnly);
+        config.addListenerConfig(new ListenerConfig(findsOtherwise ? new RowOnly(peers) : new Merges()));
+        if (findsOtherwise) {
             return member.get();
         }
         config.setProperty(ENABLED, "true");
-        config.addListenerConfig(new ListenerConfig(new Merges()));
-        join.getDiscoveryConfig().setDiscoveryServiceProvider(settings -> {
-            Address address = settings.getDiscoveryNode().getPrivateAddress();
-            Presence made = new Presence(
-                    tables.apply(config.getClusterName()),
-                    address,
-                    () -> search,
-                    missing,
-                    still -> stillMembers.accept(still));
-            presence = made;
-            return made;
-        });
+        join.getDiscoveryConfig()
+                .setDiscoveryServiceProvider(settings ->
+                        newPresence(config, settings.getDiscoveryNode().getPrivateAddress(), peers));
         try {
             return start(member, Presence.Search.NODES);
         } catch (IllegalStateException e) {
@@ -101,6 +102,18 @@ public final class DatabaseDiscovery implements AutoCloseable {
         }
         close();
         return start(member, Presence.Search.NOBODY);
+    }
+
+    private Presence newPresence(Config config, Address address, @Nullable KnownPeers peers) {
+        Presence made = new Presence(
+                tables.apply(config.getClusterName()),
+                address,
+                peers,
+                () -> search,
+                missing,
+                still -> stillMembers.accept(still));
+        presence = made;
+        return made;
     }
 
     private HazelcastInstance start(Supplier<HazelcastInstance> member, Presence.Search atStart) {
@@ -147,6 +160,34 @@ public final class DatabaseDiscovery implements AutoCloseable {
         Presence last = presence;
         if (last != null) {
             last.close();
+        }
+    }
+
+    /** Keeps the row of a member that has another discovery, which Hazelcast starts and ends in the place of this one. */
+    private final class RowOnly implements LifecycleListener, HazelcastInstanceAware {
+
+        private final @Nullable KnownPeers peers;
+        private volatile @Nullable Presence own;
+
+        RowOnly(@Nullable KnownPeers peers) {
+            this.peers = peers;
+        }
+
+        @Override
+        public void setHazelcastInstance(HazelcastInstance member) {
+            if (own == null) { // Hazelcast calls this twice
+                own = newPresence(
+                        member.getConfig(), member.getCluster().getLocalMember().getAddress(), peers);
+                own.start();
+            }
+        }
+
+        @Override
+        public void stateChanged(LifecycleEvent event) {
+            Presence last = own;
+            if (last != null && event.getState() == LifecycleEvent.LifecycleState.SHUTDOWN) {
+                last.destroy();
+            }
         }
     }
 

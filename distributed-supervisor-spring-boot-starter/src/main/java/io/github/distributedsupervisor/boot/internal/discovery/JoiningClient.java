@@ -154,7 +154,7 @@ public final class JoiningClient implements ClientMember {
         if (addresses.isEmpty()) {
             throw new NodeUnavailableException("this client of '" + config.getClusterName()
                     + "' cannot join the nodes of '" + LogText.of(nodes.get(0).hazelcastName())
-                    + "'. Give it their version of Hazelcast and their TLS settings");
+                    + "'. Give it their version of Hazelcast and their SSL bundle, if they have one");
         }
         String earlier = earlierAmong(nodes);
         if (earlier != null) { // it would treat the end of this client as the loss of a node

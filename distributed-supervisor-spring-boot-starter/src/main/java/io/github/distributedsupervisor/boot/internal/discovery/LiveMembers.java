@@ -17,10 +17,15 @@ final class LiveMembers {
     /** Each member renews its row within this time.  */
     static final Duration RENEWED_WITHIN = Duration.ofSeconds(7);
 
-    private static final Duration EXPIRES_AFTER = Duration.ofSeconds(20);
+    static final Duration EXPIRES_AFTER = Duration.ofSeconds(20);
 
     /** A member that runs renews its row each second. */
     private static final Duration FRESH_FOR = Duration.ofSeconds(2);
+
+    /** A member reads the rows between two renewals. */
+    private static final int TO_KNOW_A_KEY = 2;
+
+    private static final String LOOPBACK = "127.";
 
     private enum Status {
         UNPROVEN,
@@ -28,7 +33,7 @@ final class LiveMembers {
         NOT_RENEWED
     }
 
-    private record Seen(Row row, Status status) {}
+    private record Seen(Row row, Status status, int renewals) {}
 
     /** By process, youngest first. */
     private Map<String, Seen> seen = Map.of();
@@ -46,16 +51,17 @@ final class LiveMembers {
         List<String> notRenewed = new ArrayList<>();
         for (Row row : rows) {
             Seen before = seen.get(row.process());
-            Status status = before == null
-                    ? Status.UNPROVEN
-                    : row.seenAt().isAfter(before.row().seenAt()) ? Status.LIVE : before.status();
+            boolean renewed =
+                    before != null && row.seenAt().isAfter(before.row().seenAt());
+            Status status = before == null ? Status.UNPROVEN : renewed ? Status.LIVE : before.status();
+            int renewals = before == null ? 0 : Math.min(before.renewals() + (renewed ? 1 : 0), TO_KNOW_A_KEY);
             if (status == Status.UNPROVEN && !isYounger(row, RENEWED_WITHIN)) {
                 status = Status.NOT_RENEWED;
                 if (hasRead) {
                     notRenewed.add(row.address());
                 }
             }
-            now.put(row.process(), new Seen(row, status));
+            now.put(row.process(), new Seen(row, status, renewals));
         }
         seen = now;
         hasRead = true;
@@ -64,6 +70,14 @@ final class LiveMembers {
 
     boolean anyUnproven() {
         return seen.values().stream().anyMatch(each -> each.status() == Status.UNPROVEN);
+    }
+
+    /** Whether a member with a generated key may be running, and may not have read since this one first did. */
+    boolean anyUnaware() {
+        return seen.values().stream()
+                .anyMatch(each -> each.row().key() != null
+                        && each.renewals() < TO_KNOW_A_KEY
+                        && isYounger(each.row(), RENEWED_WITHIN));
     }
 
     /** The addresses to join, youngest first. */
@@ -84,10 +98,17 @@ final class LiveMembers {
         return live(RENEWED_WITHIN);
     }
 
-    /** The ids of the processes that are on time. Several can have the same address, each on its own machine. */
-    List<String> runningIds() {
+    /**
+     * The ids of the processes that are on time. Several can have the same address, each on its own machine.
+     *
+     * @param ownHost beyond loopback, this member cannot expect to join one on loopback. Otherwise it would wait for that
+     *     one for ever, and an update that gives the nodes their addresses would never end
+     */
+    List<String> runningIds(String ownHost) {
         return seen.values().stream()
                 .filter(each -> each.status() == Status.LIVE && isYounger(each.row(), RENEWED_WITHIN))
+                .filter(each ->
+                        ownHost.startsWith(LOOPBACK) || !each.row().address().startsWith(LOOPBACK))
                 .map(each -> each.row().process())
                 .toList();
     }

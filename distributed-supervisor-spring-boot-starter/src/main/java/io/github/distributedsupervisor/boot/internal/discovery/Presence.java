@@ -8,16 +8,20 @@ import io.github.distributedsupervisor.boot.internal.store.MemberTable;
 import io.github.distributedsupervisor.internal.group.StillRows;
 import io.github.distributedsupervisor.internal.store.StoreBusyException;
 import io.github.distributedsupervisor.internal.support.LogText;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
 import java.net.UnknownHostException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.springframework.dao.DataAccessException;
 
@@ -44,7 +48,12 @@ final class Presence implements DiscoveryService {
     }
 
     private final MemberTable table;
+    private final String host;
+    /** False if the others reach this member through a proxy. */
+    private final boolean hadAddress;
+
     private final String address;
+    private final @Nullable KnownPeers peers;
     private final Supplier<Search> search;
     private final MissingListeners missing;
     private final Consumer<Set<String>> stillMembers;
@@ -66,12 +75,16 @@ final class Presence implements DiscoveryService {
     Presence(
             MemberTable table,
             Address address,
+            @Nullable KnownPeers peers,
             Supplier<Search> search,
             MissingListeners missing,
             Consumer<Set<String>> stillMembers) {
         this.stillMembers = stillMembers;
         this.missing = missing;
         this.table = table;
+        this.peers = peers;
+        this.host = address.getHost();
+        this.hadAddress = isOfThisMachine(host);
         this.address = address.getHost() + ":" + address.getPort();
         this.search = search;
         thread.setDaemon(true);
@@ -98,13 +111,14 @@ final class Presence implements DiscoveryService {
         }
     }
 
-    /** Waits until each recent row was renewed, or is overdue. */
+    /** Waits until each recent row was renewed or is overdue, and until its process knows the key of this one. */
     private void awaitProofs() {
         long end = System.nanoTime() + LiveMembers.RENEWED_WITHIN.toNanos();
         while (true) {
             renew();
             read();
-            if (!members.anyUnproven() || System.nanoTime() - end > 0) {
+            if (!(members.anyUnproven() || members.anyUnaware() || clients.anyUnaware())
+                    || System.nanoTime() - end > 0) {
                 return;
             }
             LockSupport.parkNanos(READ_AT_START_NANOS);
@@ -155,6 +169,9 @@ final class Presence implements DiscoveryService {
             // the last read may have come just after a stall, and a partition must heal during an outage too
             withClients = searched(members.running(), clients.running());
             stillRows.interrupt();
+            if (peers != null) {
+                peers.miss();
+            }
             return Set.of();
         }
     }
@@ -179,7 +196,10 @@ final class Presence implements DiscoveryService {
                             .map(each -> each.replaceAll("\\p{Cntrl}", "?"))
                             .toList());
         }
-        running = members.runningIds();
+        running = members.runningIds(host);
+        if (peers != null) {
+            tell(peers, rows);
+        }
         others = nodesAt(members.joinable());
         withClients = searched(members.mergeable(), clients.mergeable());
         if (compared.containsAll(running) || missing.check()) {
@@ -188,22 +208,43 @@ final class Presence implements DiscoveryService {
         return rows;
     }
 
+    /** A laptop that changes its network loses the address in the rows of its nodes. They meet over loopback then. */
+    private void tell(KnownPeers known, List<MemberTable.Row> rows) {
+        List<String> all = Stream.concat(members.running().stream(), clients.running().stream())
+                .toList();
+        boolean moved = hadAddress && !all.isEmpty() && !isOfThisMachine(host);
+        known.see(rows, all, other -> moved && (other.equals(host) || isOfThisMachine(other)));
+    }
+
+    private static boolean isOfThisMachine(String host) {
+        try {
+            return NetworkInterface.getByInetAddress(InetAddress.getByName(host)) != null;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
     private static List<DiscoveryNode> searched(List<String> ofNodes, List<String> ofClients) {
         return nodesAt(Stream.concat(ofNodes.stream(), ofClients.stream()).toList());
     }
 
     private static List<DiscoveryNode> nodesAt(List<String> addresses) {
-        List<DiscoveryNode> found = new ArrayList<>();
-        for (String text : addresses) {
-            int colon = text.lastIndexOf(':');
-            try {
-                int port = Integer.parseInt(text.substring(colon + 1));
-                found.add(new SimpleDiscoveryNode(new Address(text.substring(0, colon), port)));
-            } catch (UnknownHostException | IllegalArgumentException | IndexOutOfBoundsException e) {
-                LOGGER.debug("Skipping the address '{}' of a member", text, e);
-            }
+        return addresses.stream()
+                .map(Presence::parse)
+                .filter(Objects::nonNull)
+                .<DiscoveryNode>map(SimpleDiscoveryNode::new)
+                .toList();
+    }
+
+    /** Returns null for a text that is no address. */
+    static @Nullable Address parse(String text) {
+        int colon = text.lastIndexOf(':');
+        try {
+            return new Address(text.substring(0, colon), Integer.parseInt(text.substring(colon + 1)));
+        } catch (UnknownHostException | IllegalArgumentException | IndexOutOfBoundsException e) {
+            LOGGER.debug("Skipping the address '{}' of a member", text, e);
+            return null;
         }
-        return List.copyOf(found);
     }
 
     @Override

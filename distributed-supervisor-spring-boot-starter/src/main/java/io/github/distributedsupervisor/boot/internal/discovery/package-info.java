@@ -15,7 +15,13 @@
  * paused process stops renewing too, but keeps its connections, and its removal would turn a short pause into a
  * failover and a merge. A wrong removal is safe, because the leases decide.
  *
- * <p>The name of the Hazelcast cluster includes Hazelcast's minor version and whether TLS is on, so nodes that cannot
+ * <p>The rows also decide who may connect. Each process generates a TLS key, and its id is the hash of that key, with the
+ * mark {@code /key}. A member accepts the keys that it has read ({@code KnownPeers}). It reads between two renewals of its
+ * row, so a starting node waits for two renewals of each such row. One key pair in the database would save that second, but
+ * each backup and read-only user would then hold the key to production. A member never accepts a plain connection. It opens
+ * one to each running node without the mark, and Hazelcast uses it in both directions.
+ *
+ * <p>The name of the Hazelcast cluster includes Hazelcast's minor version and whether there is an SSL bundle, so nodes that cannot
  * work together do not meet. An address that accepts connections but never answers would block the start. In that case
  * the node creates its member again without addresses, and merges with the others later.
  */

@@ -21,13 +21,16 @@ import org.springframework.boot.ssl.DefaultSslBundleRegistry;
 import org.springframework.boot.ssl.NoSuchSslBundleException;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.core.env.Environment;
+import org.springframework.util.StringUtils;
 
 /** Starts members with the SSL bundle that {@code cluster.ssl.bundle} names, and follows its reloads. */
 public final class ClusterTls {
 
     static final String SEE = "See docs/operations/security.md.";
 
-    private static final String PROPERTY = TlsSettings.BUNDLE;
+    private static final String PROPERTY = "distributed-supervisor.cluster.ssl.bundle";
+    static final String OPT_OUT =
+            "If something else protects the port, set distributed-supervisor.cluster.ssl.enabled=false.";
 
     /** Spring Boot's setting for its own check of certificates. */
     private static final String THRESHOLD = "management.health.ssl.certificate-validity-warning-threshold";
@@ -52,7 +55,7 @@ public final class ClusterTls {
         timer.scheduleWithFixedDelay(renewals::tick, 1, 1, TimeUnit.SECONDS);
     }
 
-    /** Returns null if TLS is off. */
+    /** Returns null without a bundle. */
     static @Nullable ClusterTls of(
             ClusterType type, Cluster cluster, ObjectProvider<SslBundles> provider, Environment environment) {
         String name = cluster.ssl().bundle();
@@ -79,15 +82,23 @@ public final class ClusterTls {
 
     /** Fails before any bean exists, so that the member of the application opens no plain port. */
     public static void requireOwnConfig(ConfigurableListableBeanFactory beans, Environment environment) {
-        if (TlsSettings.check(environment) && !beans.containsBeanDefinition(HazelcastConfigs.OWN_CONFIG)) {
+        Binder binder = Binder.get(environment);
+        boolean hasBundle =
+                StringUtils.hasText(binder.bind(PROPERTY, String.class).orElse(""))
+                        && binder.bind("distributed-supervisor.cluster.ssl.enabled", Boolean.class)
+                                .orElseGet(() -> true);
+        if (hasBundle && !beans.containsBeanDefinition(HazelcastConfigs.OWN_CONFIG)) {
             throw notInstalled();
         }
     }
 
-    /** Covers a member that comes from elsewhere although the configuration is the starter's. */
+    /** Applies the settings to a member that may come from elsewhere, although the configuration is the starter's. */
     public static void requireInstalled(Cluster cluster, HazelcastInstance member) {
         if (cluster.ssl().bundle() != null && !MemberTls.protects(member)) {
             throw notInstalled();
+        }
+        if (!cluster.ssl().enabled()) {
+            MemberTls.waive(member);
         }
     }
 

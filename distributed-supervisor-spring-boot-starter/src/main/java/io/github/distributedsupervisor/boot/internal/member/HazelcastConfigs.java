@@ -14,6 +14,7 @@ import io.github.distributedsupervisor.boot.internal.settings.SetUp;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties.Cluster;
 import io.github.distributedsupervisor.boot.internal.settings.TrainingRun;
 import io.github.distributedsupervisor.internal.support.LogText;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.springframework.core.env.Environment;
@@ -31,14 +32,13 @@ public final class HazelcastConfigs {
 
     private static final int PORTS = 10;
 
-    private static final String LOOPBACK = "127.0.0.1";
     private static final String NAME_WITHOUT_APPLICATION = "distributed-supervisor";
 
     private HazelcastConfigs() {}
 
     /**
-     * Creates the configuration of a member. It communicates only with members on this machine, unless the properties
-     * say otherwise.
+     * Creates the configuration of a member. In the database set-up, it may lack an address until {@link MemberAddress}
+     * knows where the database is.
      */
     public static Config ownConfig(
             ClusterType type, Cluster cluster, @Nullable String applicationName, @Nullable ClassLoader classLoader) {
@@ -52,23 +52,28 @@ public final class HazelcastConfigs {
         join.getMulticastConfig().setEnabled(false);
         String serviceDns = cluster.kubernetes().serviceDns();
         if (TrainingRun.isActive()) {
-            network.getInterfaces().setEnabled(true).addInterface(LOOPBACK);
+            network.getInterfaces().setEnabled(true).addInterface(MemberAddress.LOOPBACK);
         } else if (type == ClusterType.DATABASE) {
             DatabaseDiscovery.PROPERTIES.forEach((name, value) -> setIfUnset(config, name, value));
-            network.getInterfaces().setEnabled(true).addInterface(networkInterface(cluster));
+            network.getInterfaces().setEnabled(true);
+            if (cluster.networkInterface() != null && !MemberAddress.isAuto(cluster)) {
+                MemberAddress.complete(config, cluster, null);
+            }
         } else if (StringUtils.hasText(serviceDns)) {
             join.getKubernetesConfig()
                     .setEnabled(true)
                     .setProperty("service-dns", serviceDns)
                     .setProperty("service-port", Integer.toString(cluster.port()));
             if (StringUtils.hasText(cluster.networkInterface())) {
-                network.getInterfaces().setEnabled(true).addInterface(networkInterface(cluster));
+                network.getInterfaces().setEnabled(true);
+                MemberAddress.complete(config, cluster, null);
             }
         } else {
             refuseUnreachableMembers(cluster);
             join.getTcpIpConfig().setEnabled(true).setMembers(cluster.members());
             setIfUnset(config, "hazelcast.tcp.join.port.try.count", Integer.toString(portsToTry(cluster)));
-            network.getInterfaces().setEnabled(true).addInterface(networkInterface(cluster));
+            network.getInterfaces().setEnabled(true);
+            MemberAddress.complete(config, cluster, null);
         }
         setIfUnset(config, "hazelcast.max.no.heartbeat.seconds", Long.toString(heartbeatSeconds(cluster)));
         fixBehaviour(config);
@@ -119,11 +124,6 @@ public final class HazelcastConfigs {
         return Math.min(Math.max(1, seconds), Integer.MAX_VALUE); // Hazelcast calculates with its milliseconds
     }
 
-    private static String networkInterface(Cluster cluster) {
-        String given = cluster.networkInterface();
-        return StringUtils.hasText(given) ? PrivateAddress.resolve(given) : LOOPBACK;
-    }
-
     private static void fixBehaviour(Config config) {
         setIfUnset(config, "hazelcast.socket.bind.any", "false");
         setIfUnset(config, "hazelcast.phone.home.enabled", "false");
@@ -141,7 +141,7 @@ public final class HazelcastConfigs {
      * Sets a property, unless it is already set in the configuration or as a system property. Otherwise the new value
      * would override the system property.
      */
-    private static void setIfUnset(Config config, String property, String value) {
+    static void setIfUnset(Config config, String property, String value) {
         if (config.getProperty(property) == null) {
             config.setProperty(property, value);
         }
@@ -179,7 +179,7 @@ public final class HazelcastConfigs {
     }
 
     private static void refuseUnreachableMembers(Cluster cluster) {
-        String networkInterface = networkInterface(cluster);
+        String networkInterface = Objects.toString(cluster.networkInterface(), MemberAddress.LOOPBACK);
         if (!isLoopback(networkInterface)) {
             return;
         }

@@ -6,6 +6,7 @@ import com.hazelcast.config.NetworkConfig;
 import com.hazelcast.core.HazelcastInstance;
 import io.github.distributedsupervisor.RecommendedHazelcastSettings;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties.Cluster;
+import io.github.distributedsupervisor.internal.tls.Greeting;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
@@ -38,8 +39,8 @@ public final class OldMembers {
      * @param members creates a member with the TLS settings of this node
      */
     public static List<String> find(Cluster cluster, String name, Function<Config, HazelcastInstance> members) {
-        String answer = cluster.ssl().bundle() == null ? "HZC" : "TLS";
-        List<TlsProbe.Greeted> found = addresses(cluster)
+        String answer = cluster.ssl().bundle() == null ? Greeting.PLAIN : Greeting.TLS;
+        List<Greeting> found = addresses(cluster)
                 .map(TlsProbe::greet)
                 .flatMap(Optional::stream)
                 .filter(member -> member.answer().equals(answer))
@@ -59,7 +60,7 @@ public final class OldMembers {
         }
     }
 
-    private static String addressOf(TlsProbe.Greeted member) {
+    private static String addressOf(Greeting member) {
         String host = member.address().getAddress().getHostAddress();
         return (host.contains(":") ? "[" + host + "]" : host) + ":"
                 + member.address().getPort();

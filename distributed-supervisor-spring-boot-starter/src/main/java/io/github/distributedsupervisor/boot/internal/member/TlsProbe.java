@@ -2,14 +2,12 @@ package io.github.distributedsupervisor.boot.internal.member;
 
 import com.hazelcast.config.Config;
 import com.hazelcast.config.JoinConfig;
-import java.io.IOException;
+import io.github.distributedsupervisor.internal.tls.Greeting;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.UnknownHostException;
-import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -19,7 +17,6 @@ import java.util.stream.Stream;
 public final class TlsProbe {
 
     private static final int TIMEOUT_MILLIS = 1_000;
-    private static final byte[] GREETING_OF_A_MEMBER = "HZC".getBytes(StandardCharsets.US_ASCII);
 
     private TlsProbe() {}
 
@@ -55,21 +52,10 @@ public final class TlsProbe {
     }
 
     private static boolean usesTls(InetSocketAddress address) {
-        return greet(address).filter(peer -> peer.answer().equals("TLS")).isPresent();
+        return greet(address).filter(peer -> peer.answer().equals(Greeting.TLS)).isPresent();
     }
 
-    /** What has answered at an address, and the address of this machine from which it was reached. */
-    record Greeted(InetSocketAddress address, InetAddress from, String answer) {}
-
-    static Optional<Greeted> greet(InetSocketAddress address) {
-        try (Socket socket = new Socket()) {
-            socket.connect(address, TIMEOUT_MILLIS);
-            socket.setSoTimeout(TIMEOUT_MILLIS);
-            socket.getOutputStream().write(GREETING_OF_A_MEMBER);
-            String answer = new String(socket.getInputStream().readNBytes(3), StandardCharsets.US_ASCII);
-            return Optional.of(new Greeted(address, socket.getLocalAddress(), answer));
-        } catch (IOException e) {
-            return Optional.empty();
-        }
+    static Optional<Greeting> greet(InetSocketAddress address) {
+        return Greeting.of(address, TIMEOUT_MILLIS);
     }
 }

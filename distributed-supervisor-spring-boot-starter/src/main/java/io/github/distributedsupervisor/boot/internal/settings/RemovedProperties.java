@@ -9,6 +9,7 @@ public final class RemovedProperties {
     public static final List<String> NAMES = List.of(
             "apply-declarations",
             "cluster.records",
+            "cluster.ssl.required",
             "defaults",
             "expire-casts",
             "receipts-ignore",

@@ -402,9 +402,9 @@ public record SupervisorProperties(
      *     the other pods are asked on this port.
      * @param members Addresses of the members of a cluster in memory, with or without a port. Without a port, 'port' is used; on 127.0.0.1, the
      *     next nine ports are tried as well. By default, only members on this machine are found.
-     * @param networkInterface Address to bind to, such as 10.0.0.7 or 10.0.*.*, or 'auto' for the only private address
-     *     of this machine. The default is 127.0.0.1, which only this machine can reach, or any address if a Kubernetes
-     *     service is given.
+     * @param networkInterface Address to bind to, such as 10.0.0.7 or 10.0.*.*, or 'auto' for a private address of this
+     *     machine. With PostgreSQL or MySQL, the node chooses its address by default, and listens on all. Otherwise the
+     *     default is 127.0.0.1, or any address if a Kubernetes service is given.
      * @param heartbeatTimeout Time without heartbeats after which a member is considered dead, in whole seconds. It matters only for
      *     members that hang or cannot be reached, because the end of a process is noticed at once.
      * @param outageTolerance In the database set-up: time that children run on while no node reaches the database. A
@@ -453,19 +453,26 @@ public record SupervisorProperties(
         /**
          * Mutual TLS between the members.
          *
-         * @param bundle Name of an SSL bundle of Spring Boot, with a key and a trust store. If set, all connections
-         *     between members use TLS 1.3, and only nodes with a certificate that the bundle trusts can join.
-         * @param required Whether the application refuses to start without a bundle.
+         * @param enabled Whether the members must use TLS. In the database set-up, they generate their keys. Elsewhere, a
+         *     node beyond loopback needs a bundle. Turn it off only if something else protects the port.
+         * @param bundle Name of an SSL bundle of Spring Boot, with a key and a trust store. If set, only nodes with a
+         *     certificate that the bundle trusts can join.
          * @param allowedNames Subjects or alternative names, one of which the certificate of a member must have. By
          *     default, every certificate that the bundle trusts is accepted.
          */
         public record Ssl(
+                @DefaultValue("true") boolean enabled,
                 @Nullable String bundle,
-                @DefaultValue("false") boolean required,
                 @DefaultValue List<String> allowedNames) {
 
             public Ssl {
+                bundle = enabled ? bundle : null;
                 allowedNames = List.copyOf(allowedNames);
+            }
+
+            /** Whether the nodes of the database set-up generate their keys. */
+            public boolean generatesKeys() {
+                return enabled && bundle == null;
             }
         }
     }

@@ -27,9 +27,9 @@ public final class FirstConnection {
     private FirstConnection() {}
 
     /** What a database says about itself; empty where it says nothing. */
-    record Database(String product, String url) {}
+    public record Database(String product, String url) {}
 
-    static Database to(DataSource dataSource) {
+    public static Database to(DataSource dataSource) {
         for (int attempt = 1; ; attempt++) {
             try (Connection connection = dataSource.getConnection()) {
                 return new Database(

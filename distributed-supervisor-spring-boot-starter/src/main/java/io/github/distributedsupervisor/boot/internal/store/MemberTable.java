@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.TimeZone;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The rows of {@code supervisor_member}, as one member sees them. Ages are measured by the clock of the database. For one
@@ -29,6 +30,9 @@ public final class MemberTable {
     /** Follows the id of a process. Releases before 0.5.0 lack it, and nodes of 0.6.0 look for it. */
     private static final String READS_11 = "/11";
 
+    /** Follows that, if the id is the hash of a generated key. */
+    private static final String HAS_KEY = "/key";
+
     private final Statements.Runner runner;
     private final Dialect dialect;
     private final String table;
@@ -39,17 +43,22 @@ public final class MemberTable {
     private final String ownName;
     private final ListenerRows listeners;
 
-    /** Does not connect yet. */
+    /**
+     * Does not connect yet.
+     *
+     * @param key the hash of the generated key of this process, if it has one
+     */
     public MemberTable(
             Statements statements,
             Tables tables,
             String cluster,
             String hazelcastName,
             ProcessRole role,
-            ListenerRows listeners) {
+            ListenerRows listeners,
+            @Nullable String key) {
         this.listeners = listeners;
         String suffix = role == ProcessRole.CLIENT ? OF_CLIENT : "";
-        this.process = UUID.randomUUID() + READS_11 + suffix;
+        this.process = (key == null ? UUID.randomUUID() + READS_11 : key + READS_11 + HAS_KEY) + suffix;
         this.ownName = hazelcastName + suffix;
         this.runner = statements.of(Purpose.MEMBERSHIP, SECONDS);
         this.dialect = statements.dialect();
@@ -90,6 +99,11 @@ public final class MemberTable {
 
         public boolean isClient() {
             return process.endsWith(OF_CLIENT);
+        }
+
+        /** Returns the hash of the generated key of the process, if it has one. */
+        public @Nullable String key() {
+            return process.contains(HAS_KEY) ? process.substring(0, process.indexOf('/')) : null;
         }
     }
 

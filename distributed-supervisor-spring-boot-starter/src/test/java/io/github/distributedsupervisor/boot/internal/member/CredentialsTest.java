@@ -23,7 +23,6 @@ import org.springframework.boot.ssl.SslBundleKey;
 import org.springframework.boot.ssl.SslStoreBundle;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
-import org.springframework.mock.env.MockEnvironment;
 
 /** Keys, names, times and settings of TLS, with handshakes in memory. */
 @ExtendWith(OutputCaptureExtension.class)
@@ -169,37 +168,5 @@ class CredentialsTest {
                         .orElseThrow()
                         .subject())
                 .isEqualTo("CN=company");
-    }
-
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "distributed-supervisor.cluster.ssl.bundle",
-                "distributed-supervisor.cluster.ssl.bundel",
-                "distributed-supervisor.cluster.tls.bundle",
-                "distributed-supervisor.cluster.ssl-bundle",
-                "distributed-supervisor.ssl.bundle",
-                "distributed-supervisor.cluster.ssl.enabled",
-                "distributed-supervisor.cluster.ssl.allowed-names",
-                "spring.distributed-supervisor.cluster.ssl.bundle"
-            })
-    void startWithoutTlsNamesTheCause(String property, CapturedOutput output) {
-        assertThat(TlsSettings.check(new MockEnvironment()
-                        .withProperty(property, property.equals(TlsSettings.BUNDLE) ? " " : "members")))
-                .isFalse();
-        assertThat(output).contains("starts without TLS", property);
-    }
-
-    @Test
-    void nobodyIsWarnedWhoWantsNoTls(CapturedOutput output) {
-        TlsSettings.check(new MockEnvironment()
-                .withProperty("server.ssl.bundle", "web")
-                .withProperty("distributed-supervisor.cluster.name", "rooms")
-                .withProperty("distributed-supervisor.cluster.ssl.required", ""));
-        TlsSettings.check(new MockEnvironment()
-                .withProperty(TlsSettings.BUNDLE, "")
-                .withProperty("distributed-supervisor.cluster.ssl.required", "false"));
-
-        assertThat(output).doesNotContain("without TLS");
     }
 }

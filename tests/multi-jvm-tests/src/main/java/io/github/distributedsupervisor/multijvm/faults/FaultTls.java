@@ -17,7 +17,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
 /**
- * With {@code -Dfaults.tls=true}, each {@link FaultNode} uses TLS, with one key store as in docs/guide/production.md.
+ * With {@code -Dfaults.tls=true}, each {@link FaultNode} uses TLS, with one key store as in docs/operations/security.md.
  */
 final class FaultTls {
 
@@ -52,7 +52,7 @@ final class FaultTls {
     static HazelcastInstance newMember(Config config) throws IOException {
         String store = System.getProperty(STORE);
         if (store == null) {
-            return Hazelcast.newHazelcastInstance(config);
+            return MemberTls.waive(Hazelcast.newHazelcastInstance(config));
         }
         try {
             KeyStore keys = KeyStore.getInstance(new File(store), PASSWORD.toCharArray());

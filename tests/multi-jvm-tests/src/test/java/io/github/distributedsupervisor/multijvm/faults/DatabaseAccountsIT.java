@@ -137,7 +137,6 @@ class DatabaseAccountsIT {
                         "--server.address=" + network.address(replica),
                         "--management.endpoints.web.exposure.include=supervisor",
                         "--distributed-supervisor.node-name=replica-" + replica,
-                        "--distributed-supervisor.cluster.interface=auto",
                         "--distributed-supervisor.cluster.lock-directory="
                                 + logs.resolve("locks-" + replica).toAbsolutePath())
                 .redirectOutput(logOf(replica))

@@ -9,6 +9,7 @@ import io.github.distributedsupervisor.operations.NodeRole.Kind;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,8 +29,12 @@ final class DatabaseCluster implements AutoCloseable {
     private static final Duration POLL = Duration.ofMillis(200);
 
     /** The set-up that the last release recommends. */
-    private static final List<String> OF_LAST_RELEASE =
-            List.of("defaults=v0.6", "cluster.type=database", "cluster.name=shop", "store.initialize-schema=always");
+    private static final List<String> OF_LAST_RELEASE = List.of(
+            "defaults=v0.6",
+            "cluster.type=database",
+            "cluster.name=shop",
+            "cluster.interface=auto",
+            "store.initialize-schema=always");
 
     final FaultNetwork network;
     final FaultDatabase database;
@@ -118,7 +123,6 @@ final class DatabaseCluster implements AutoCloseable {
         for (int index : indexes) {
             List<String> settings = new ArrayList<>(setUp);
             settings.addAll(List.of(
-                    "cluster.interface=auto",
                     "cluster.outage-tolerance=" + tolerance.toSeconds() + "s",
                     "cluster.lock-directory=" + processes.directory().resolve("locks-" + index)));
             launch(index, settings);
@@ -130,6 +134,22 @@ final class DatabaseCluster implements AutoCloseable {
     void startWith(int index, String... settings) throws Exception {
         launch(index, List.of(settings));
         awaitReady(index);
+    }
+
+    /** Launches these nodes at once. Each has only the URL of its database, and a temporary folder of its own. */
+    void startWithoutSettings(String url, int... indexes) throws Exception {
+        for (int index : indexes) {
+            Path temporary = Files.createDirectories(processes.directory().resolve("tmp-" + index));
+            processes.launch(
+                    index,
+                    DatabaseNode.class,
+                    List.of(
+                            "-Dspring.datasource.url=" + url,
+                            "-Dspring.main.web-application-type=none",
+                            "-Djava.net.preferIPv4Stack=false",
+                            "-Djava.io.tmpdir=" + temporary));
+        }
+        awaitReady(indexes);
     }
 
     private void launch(int index, List<String> settings) throws IOException {

@@ -124,6 +124,7 @@ final class FaultCluster implements AutoCloseable {
         FaultNetwork network = scenario.network;
         List<String> command = new ArrayList<>(network == null ? List.of() : network.commandPrefix(index));
         command.add(NodeProcess.JAVA);
+        command.add("-Djava.net.preferIPv4Stack=true");
         command.addAll(jvmOptions);
         command.addAll(List.of(
                 "-Xms32m",
@@ -133,7 +134,6 @@ final class FaultCluster implements AutoCloseable {
                 "-XX:MarkSweepDeadRatio=0", // otherwise up to 5 % of the used heap is garbage after a collection
                 "-XX:TieredStopAtLevel=1",
                 "-XX:-UsePerfData",
-                "-Djava.net.preferIPv4Stack=true",
                 "-Dwitness.log=" + System.getProperty("witness.log", "INFO"),
                 "-Dwitness.hazelcast.log=" + System.getProperty("witness.hazelcast.log", "WARN")));
         command.addAll(FaultTls.arguments(directory));

@@ -33,6 +33,7 @@ final class FaultNetwork implements AutoCloseable {
     private @Nullable String databaseNamespace;
     private double loss;
     private boolean shaped;
+    private boolean oneMachine;
 
     private FaultNetwork(int size) {
         this.size = size;
@@ -112,7 +113,46 @@ final class FaultNetwork implements AutoCloseable {
 
     /** The prefix that runs a command in the namespace of a node, without another process in between. */
     List<String> commandPrefix(int node) {
-        return List.of("ip", "netns", "exec", namespace(node));
+        return List.of("ip", "netns", "exec", namespace(oneMachine ? 0 : node));
+    }
+
+    /** From now on, all nodes are launched in the namespace of the first. */
+    void useOneMachine() {
+        oneMachine = true;
+    }
+
+    void runOn(int node, String command) throws IOException, InterruptedException {
+        run("ip netns exec " + namespace(node) + " " + command);
+    }
+
+    /** Gives a node another network, which leads nowhere. */
+    void addInterface(int node, String name, String address) throws IOException, InterruptedException {
+        runOn(node, "ip link add " + name + " type veth peer name end-" + name);
+        runOn(node, "ip address add " + address + " dev " + name);
+        runOn(node, "ip link set " + name + " up");
+        runOn(node, "ip link set end-" + name + " up");
+    }
+
+    /** Lets a node reach the ports of PostgreSQL and MySQL on localhost, as a sidecar does. */
+    void proxyDatabase(int node) throws IOException, InterruptedException {
+        run("ip netns exec " + namespace(node) + " tee /proc/sys/net/ipv4/conf/all/route_localnet", "1");
+        for (int port : List.of(5432, 3306)) {
+            runOn(
+                    node,
+                    "iptables -w -t nat -A OUTPUT -d 127.0.0.1 -p tcp --dport " + port + " -j DNAT --to-destination "
+                            + DATABASE_ADDRESS);
+        }
+        runOn(node, "iptables -w -t nat -A POSTROUTING -o " + INTERFACE + " -j SNAT --to-source " + address(node));
+    }
+
+    /** Replaces the addresses of all nodes with those of IPv6, and returns the database's, as a URL has it. */
+    String useOnlyIpv6() throws IOException, InterruptedException {
+        for (int i = 0; i < size; i++) {
+            runOn(i, "ip -4 address flush dev " + INTERFACE);
+            runOn(i, "ip address add fd77::" + (i + 1) + "/64 dev " + INTERFACE + " nodad");
+        }
+        run("ip -n " + databaseNamespace + " address add fd77::fe/64 dev " + INTERFACE + " nodad");
+        return "[fd77::fe]";
     }
 
     private String namespace(int node) {

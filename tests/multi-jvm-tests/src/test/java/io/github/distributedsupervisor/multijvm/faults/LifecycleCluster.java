@@ -47,6 +47,7 @@ final class LifecycleCluster implements AutoCloseable {
                     index,
                     index,
                     "--distributed-supervisor.cluster.interface=" + network.address(index),
+                    "--distributed-supervisor.cluster.ssl.enabled=false",
                     "--distributed-supervisor.cluster.members=" + String.join(",", network.addresses()),
                     "--distributed-supervisor.cluster.lock-directory=" + directory.resolve("locks-" + index));
         }

@@ -19,10 +19,8 @@ final class ShopReplicas implements AutoCloseable {
     static final int ADDRESSES = 16;
 
     private static final int CLIENTS = 0;
-    private static final List<String> SETTINGS = List.of(
-            "--spring.application.name=shop",
-            "--distributed-supervisor.cluster.interface=auto",
-            "--server.tomcat.threads.max=20");
+    private static final List<String> SETTINGS =
+            List.of("--spring.application.name=shop", "--server.tomcat.threads.max=20");
 
     final NodeProcess clients;
 
