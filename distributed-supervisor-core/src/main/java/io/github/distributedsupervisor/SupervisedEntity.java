@@ -90,4 +90,13 @@ public @interface SupervisedEntity {
      * @return false by default
      */
     boolean fastFailover() default false;
+
+    /**
+     * Whether all tenants use the same entities of this type, such as exchange rates. Each call then runs for the tenant
+     * of its caller. Otherwise an entity belongs to the tenant that has created it, and refuses all others.
+     *
+     * @return false by default
+     * @since 0.7.0
+     */
+    boolean sharedByTenants() default false;
 }

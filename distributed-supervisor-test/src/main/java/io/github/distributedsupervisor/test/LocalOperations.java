@@ -16,6 +16,7 @@ import io.github.distributedsupervisor.internal.facade.StateForms;
 import io.github.distributedsupervisor.internal.facade.WrittenNames;
 import io.github.distributedsupervisor.internal.host.ChildDescriptions;
 import io.github.distributedsupervisor.internal.host.HostedChild;
+import io.github.distributedsupervisor.internal.messaging.Ownership;
 import io.github.distributedsupervisor.internal.outbox.DefaultMessages;
 import io.github.distributedsupervisor.internal.outbox.SentRows;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
@@ -58,6 +59,13 @@ record LocalOperations(LocalSupervisor supervisor, LocalNode node) implements Su
     /** Returns the stored name. */
     String resolve(String name) {
         return WrittenNames.resolve(name, other -> supervisor.whereis(other).isPresent());
+    }
+
+    /** Like {@link #resolve}, but throws an exception if the current thread works for another tenant than the child. */
+    String accessible(String name) {
+        String child = resolve(name);
+        new Ownership(node.types(), node.contexts()).requireAccess(child, () -> with(child, ProbedLife::record));
+        return child;
     }
 
     private <T> Optional<T> with(String name, Function<ProbedLife, T> function) {
@@ -343,12 +351,13 @@ record LocalOperations(LocalSupervisor supervisor, LocalNode node) implements Su
 
     @Override
     public Optional<SavedState> state(String name) {
-        return with(name, life -> forms().describe(life.record(), ChildDescriptions.statusOf(life.record())));
+        return with(
+                accessible(name), life -> forms().describe(life.record(), ChildDescriptions.statusOf(life.record())));
     }
 
     @Override
     public void replaceState(String name, String version, Object state) {
-        boolean found = change(name, life -> {
+        boolean found = change(accessible(name), life -> {
             life.replace(forms().replaced(life.record(), ChildDescriptions.statusOf(life.record()), version, state));
             return true;
         });
@@ -359,7 +368,7 @@ record LocalOperations(LocalSupervisor supervisor, LocalNode node) implements Su
 
     @Override
     public boolean purge(String name) {
-        String child = resolve(name);
+        String child = accessible(name);
         Purge.requireOtherThread(child);
         return node.threads.get(() -> {
             boolean found = eraseSent(child);

@@ -16,6 +16,7 @@ import io.github.distributedsupervisor.exception.ChildNotFoundException;
 import io.github.distributedsupervisor.exception.DifferentArgumentsException;
 import io.github.distributedsupervisor.internal.declarations.SameArguments;
 import io.github.distributedsupervisor.internal.host.ChildDescriptions;
+import io.github.distributedsupervisor.internal.messaging.Ownership;
 import io.github.distributedsupervisor.internal.node.NodePlan;
 import io.github.distributedsupervisor.internal.outbox.MessageSender;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
@@ -69,10 +70,11 @@ final class LocalSupervisor implements DistributedSupervisor {
 
     private boolean startIfMissing(String name, ChildSpec spec) {
         CurrentChild.requireNoTransaction(name, false);
+        String tenant = node.contexts().currentTenant(name);
         return node.threads.get(() -> {
             boolean missing = node.children().find(name).isEmpty();
             if (missing) {
-                node.children().start(node.types().stored(spec, name));
+                node.children().start(Ownership.createdBy(tenant, node.types().stored(spec, name), node.types()));
             }
             return missing;
         });
@@ -122,19 +124,25 @@ final class LocalSupervisor implements DistributedSupervisor {
 
     @Override
     public boolean terminateChild(String name) {
-        return change(operations().resolve(name), life -> true, ProbedLife::end);
+        return change(operations().accessible(name), life -> true, ProbedLife::end);
     }
 
     @Override
     public boolean terminateChild(ChildId id) {
-        return change(EntityName.stored(id.name()), life -> life.incarnation() == id.incarnation(), ProbedLife::end);
+        return change(
+                operations().accessible(EntityName.stored(id.name())),
+                life -> life.incarnation() == id.incarnation(),
+                ProbedLife::end);
     }
 
     @Override
     public ChildRef update(ChildSpec spec) {
         String name =
                 spec.name().orElseThrow(() -> new IllegalArgumentException("an update needs the name of its child"));
-        if (!change(name, life -> true, life -> life.update(node.types().stored(spec, name)))) {
+        if (!change(
+                operations().accessible(name),
+                life -> true,
+                life -> life.update(node.types().stored(spec, name)))) {
             throw new ChildNotFoundException("there is no child '" + name + "'");
         }
         return ref(name);

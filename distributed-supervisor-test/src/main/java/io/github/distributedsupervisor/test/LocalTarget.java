@@ -5,6 +5,7 @@ import io.github.distributedsupervisor.exception.CallCycleException;
 import io.github.distributedsupervisor.exception.ChildCallTimeoutException;
 import io.github.distributedsupervisor.exception.ChildNotFoundException;
 import io.github.distributedsupervisor.exception.OutcomeUnknownException;
+import io.github.distributedsupervisor.internal.messaging.Ownership;
 import io.github.distributedsupervisor.internal.protocol.Envelope;
 import io.github.distributedsupervisor.internal.protocol.Reply;
 import io.github.distributedsupervisor.internal.support.CurrentChild;
@@ -26,8 +27,12 @@ record LocalTarget(LocalNode node, String name, Duration timeout, boolean create
 
     @Override
     public ProbedLife life() {
+        return lifeFor(node.contexts().capture(name));
+    }
+
+    private ProbedLife lifeFor(Map<String, String> headers) {
         return node.threads
-                .get(() -> receiver().or(() -> node.children().ended(name))) // which has its receipts
+                .get(() -> receiver(headers).or(() -> node.children().ended(name))) // which has its receipts
                 .orElseThrow(() -> new ChildNotFoundException("there is no child '" + name
                         + "'. Each test begins without children from other tests or from the start of the application,"
                         + " and its context has the types "
@@ -39,8 +44,12 @@ record LocalTarget(LocalNode node, String name, Duration timeout, boolean create
         node.callers.check(name, kind, null, () -> String.valueOf(((Object[]) message)[0]));
     }
 
-    private Optional<ProbedLife> receiver() {
-        return node.children().receiver(name, creates);
+    private Optional<ProbedLife> receiver(Map<String, String> headers) {
+        String tenant = node.contexts().tenants().in(headers);
+        return node.children()
+                .find(name)
+                .or(() -> Optional.ofNullable(creates ? node.types().onDemand(name) : null)
+                        .map(spec -> node.children().start(Ownership.createdBy(tenant, spec, node.types()))));
     }
 
     @Override
@@ -51,7 +60,7 @@ record LocalTarget(LocalNode node, String name, Duration timeout, boolean create
         all.putAll(node.contexts().capture(name));
         try {
             return node.threads.get(() -> {
-                ProbedLife life = life();
+                ProbedLife life = lifeFor(all);
                 node.children().restores.beforeTurn(life);
                 CompletableFuture<@Nullable Object> answer = life.ask(kind, message, declared, all);
                 for (long left = timeout.dividedBy(STEP);
@@ -105,7 +114,7 @@ record LocalTarget(LocalNode node, String name, Duration timeout, boolean create
         requireNoTransaction(kind, message);
         Map<String, String> context = node.contexts().capture(name);
         return node.threads.get(() -> {
-            Optional<ProbedLife> found = receiver().filter(ProbedLife::takesMessages);
+            Optional<ProbedLife> found = receiver(context).filter(ProbedLife::takesMessages);
             found.ifPresent(node.children().restores::beforeTurn);
             found.ifPresent(life -> node.threads.tell(() -> life.deliver(kind, message, context, reply -> {})));
             return found.isPresent();

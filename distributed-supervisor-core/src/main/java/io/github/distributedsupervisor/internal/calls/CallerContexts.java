@@ -13,6 +13,7 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -37,6 +38,7 @@ public final class CallerContexts {
 
     private final List<CarriedContext> propagators;
     private final List<DerivedContext> derivations;
+    private final Tenants tenants;
     private final MessageCodec codec;
     private final SizeLimits limits;
 
@@ -51,6 +53,12 @@ public final class CallerContexts {
                 .filter(DerivedContext.class::isInstance)
                 .map(DerivedContext.class::cast)
                 .toList();
+        this.tenants = new Tenants(
+                propagators.stream()
+                        .filter(each -> each.role() == Role.TENANT)
+                        .findFirst()
+                        .orElse(null),
+                codec);
         this.codec = codec;
         this.limits = limits;
         this.derived = Map.of();
@@ -59,6 +67,7 @@ public final class CallerContexts {
     private CallerContexts(CallerContexts base, Map<String, Object> derived) {
         this.propagators = base.propagators;
         this.derivations = base.derivations;
+        this.tenants = base.tenants;
         this.codec = base.codec;
         this.limits = base.limits;
         this.derived = Map.copyOf(derived);
@@ -76,7 +85,31 @@ public final class CallerContexts {
         return values.isEmpty() ? this : new CallerContexts(this, values);
     }
 
-    /** Like {@link #restore}, for the values that are derived from the name of the child. */
+    public Tenants tenants() {
+        return tenants;
+    }
+
+    /** Whether the application has tenants, and this child has none of its own. */
+    public boolean takesTenantOfCaller() {
+        ContextPropagator tenant = tenants.context();
+        return tenant != null && !derived.containsKey(tenant.name());
+    }
+
+    /** The contexts of a child whose code all runs for this tenant. Runs user code. */
+    public CallerContexts ownedBy(String tenant) {
+        Map<String, Object> values = new HashMap<>(derived);
+        values.put(Objects.requireNonNull(tenants.context()).name(), tenants.valueOf(tenant));
+        return new CallerContexts(this, values);
+    }
+
+    /** The tenant of the current thread, as in a header; null when it has none. */
+    public @Nullable String currentTenant(String child) {
+        ContextPropagator tenant = tenants.context();
+        byte[] bytes = tenant == null ? null : capture(tenant, child);
+        return bytes == null ? null : Base64.getEncoder().encodeToString(bytes);
+    }
+
+    /** Like {@link #restore}, for the values that the child has of its own. */
     public Runnable enterDerived() {
         return derived.isEmpty() ? () -> {} : set(true, propagator -> derived.get(propagator.name()));
     }

@@ -4,6 +4,7 @@ import io.github.distributedsupervisor.exception.AnswerNotKeptException;
 import io.github.distributedsupervisor.exception.ChildUnavailableException;
 import io.github.distributedsupervisor.exception.MailboxFullException;
 import io.github.distributedsupervisor.exception.OnceUnsupportedException;
+import io.github.distributedsupervisor.exception.OtherTenantException;
 import io.github.distributedsupervisor.exception.OutcomeUnknownException;
 import io.github.distributedsupervisor.exception.RequestKeyException;
 import io.github.distributedsupervisor.exception.RetryLaterException;
@@ -19,7 +20,9 @@ public enum Rejection {
     INTERRUPTED,
     NOT_KEPT,
     /** No node can read the state of the child. This applies to all calls. */
-    UNREADABLE;
+    UNREADABLE,
+    /** The child is an entity of another tenant. This applies to all calls. */
+    OTHER_TENANT;
 
     /** No class has such a name. */
     public String type() {
@@ -52,6 +55,7 @@ public enum Rejection {
             case FULL -> new MailboxFullException(message);
             case KEY_MISSING, KEY_REUSED -> new RequestKeyException(message, this == KEY_REUSED);
             case INTERRUPTED -> new OutcomeUnknownException(message, null);
+            case OTHER_TENANT -> new OtherTenantException(message);
             case NOT_KEPT -> new AnswerNotKeptException(message);
             case UNREADABLE -> new ChildUnavailableException(message);
         };

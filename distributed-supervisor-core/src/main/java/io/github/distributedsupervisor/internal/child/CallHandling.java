@@ -5,6 +5,8 @@ import io.github.distributedsupervisor.exception.InvalidMessageException;
 import io.github.distributedsupervisor.exception.MessageTooLargeException;
 import io.github.distributedsupervisor.exception.RetryLaterException;
 import io.github.distributedsupervisor.internal.calls.ChildMethods;
+import io.github.distributedsupervisor.internal.calls.Rejection;
+import io.github.distributedsupervisor.internal.calls.Tenants;
 import io.github.distributedsupervisor.internal.calls.Thrown;
 import io.github.distributedsupervisor.internal.calls.UncallableException;
 import io.github.distributedsupervisor.internal.child.TurnRules.Caller;
@@ -40,8 +42,16 @@ final class CallHandling {
     private final TurnEnds ends;
     private final OnceCalls once;
     private final Invoker invoker;
+    private final EntityOwner owner;
 
-    CallHandling(InstanceParts parts, BackgroundWork background, TurnEnds ends, OnceCalls once, Invoker invoker) {
+    CallHandling(
+            InstanceParts parts,
+            BackgroundWork background,
+            TurnEnds ends,
+            OnceCalls once,
+            Invoker invoker,
+            EntityOwner owner) {
+        this.owner = owner;
         this.parts = parts;
         this.child = parts.child();
         this.services = parts.services();
@@ -152,6 +162,10 @@ final class CallHandling {
             try {
                 Object read = decoded();
                 leaveContext = child.contexts().restore(envelope.headers());
+                if (envelope.kind() != Envelope.Kind.STREAM_SIGNAL && !owner.admits(envelope.headers())) {
+                    delivery.reply(Reply.Failed.of(Rejection.OTHER_TENANT, Tenants.REFUSAL));
+                    return null;
+                }
                 return read;
             } catch (Throwable e) {
                 parts.ending().reportIfFatal(e);

@@ -45,6 +45,7 @@ final class ChildInstance {
     private final Reminders reminders;
     private final Waits waits;
     private final OnceCalls once;
+    private final EntityOwner tenant;
     private final CallHandling messages;
     private final RunHandling runs;
     private final ProcessContext context;
@@ -67,7 +68,8 @@ final class ChildInstance {
         this.turns = new Turns(parts, state, reminders, ends);
         this.background = new BackgroundWork(parts, turns, ends, reminders);
         this.once = new OnceCalls(parts, state, reminders);
-        this.messages = new CallHandling(parts, background, ends, once, invoker);
+        this.tenant = new EntityOwner(parts);
+        this.messages = new CallHandling(parts, background, ends, once, invoker, tenant);
         this.runs = new RunHandling(parts, timers, reminders, ends);
         this.waits = new Waits(parts.name(), ending);
         this.context = new ProcessContext(parts, timers, reminders, turns, background, waits);
@@ -76,7 +78,7 @@ final class ChildInstance {
     /** Creates the child and restores its state. Returns the exception, or null on success. */
     @Nullable
     Throwable create(byte @Nullable [] saved) {
-        return starting(() -> child.deriveContexts(parts.services().calls().contexts()), () -> {
+        return starting(() -> child.beginWith(tenant.contextsOfStart()), () -> {
             state.makeChild();
             CommitPolicy.Durable durable = new CommitPolicy.Durable(parts.owner());
             if (child.isDurable()) {
@@ -230,7 +232,7 @@ final class ChildInstance {
         if (inbox == null || next == null) {
             return false;
         }
-        MessageDelivery delivery = new MessageDelivery(parts, once, inbox, next);
+        MessageDelivery delivery = new MessageDelivery(parts, once, tenant, inbox, next);
         context.receives(delivery);
         turns.take(delivery);
         context.receives(null);

@@ -34,12 +34,16 @@ final class ChildObject {
         this.ending = ending;
     }
 
-    /** Derives the contexts that follow from the name, and gives them to this thread until the result is run. */
-    Runnable deriveContexts(CallerContexts ofNode) {
-        CallerContexts derived = ofNode.forChild(maker.type(), name);
+    /** Gives this thread the contexts of the child until the result is run. */
+    Runnable beginWith(CallerContexts derived) {
         Runnable leave = derived.enterStep();
         contexts = derived;
         return leave;
+    }
+
+    /** The next steps run with these contexts. */
+    void continueWith(CallerContexts derived) {
+        contexts = derived;
     }
 
     /** Gives this thread the derived contexts until the result is run. A failure is a crash, so no turn runs without them. */

@@ -4,6 +4,7 @@ import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.internal.calls.ChildMethods;
 import io.github.distributedsupervisor.internal.calls.MessageContent;
 import io.github.distributedsupervisor.internal.calls.Rejection;
+import io.github.distributedsupervisor.internal.calls.Tenants;
 import io.github.distributedsupervisor.internal.calls.UncallableException;
 import io.github.distributedsupervisor.internal.child.TurnRules.End;
 import io.github.distributedsupervisor.internal.child.TurnRules.WorkKind;
@@ -30,6 +31,7 @@ final class MessageDelivery implements Work {
     private final InstanceParts parts;
     private final ProcessServices services;
     private final OnceCalls once;
+    private final EntityOwner owner;
     private final MessageInbox inbox;
     private final StoredMessage message;
     private final int losses;
@@ -61,10 +63,11 @@ final class MessageDelivery implements Work {
     private @Nullable Runnable leaveContext;
     private MessageObserver.@Nullable Handling observer;
 
-    MessageDelivery(InstanceParts parts, OnceCalls once, MessageInbox inbox, StoredMessage message) {
+    MessageDelivery(InstanceParts parts, OnceCalls once, EntityOwner owner, MessageInbox inbox, StoredMessage message) {
         this.parts = parts;
         this.services = parts.services();
         this.once = once;
+        this.owner = owner;
         this.inbox = inbox;
         this.message = message;
         this.losses = inbox.lossesOf(message);
@@ -139,6 +142,10 @@ final class MessageDelivery implements Work {
         try {
             if (content != null) {
                 leaveContext = parts.child().contexts().restore(content.headers());
+                if (!owner.admits(content.headers())) {
+                    note(MessageFailure.refusal(message, RetryRules.ITS_RECEIVER + Tenants.REFUSAL));
+                    return Admission.SKIPPED;
+                }
                 OnceCalls.Verdict verdict = once.admitMessage(call, content.headers());
                 if (verdict instanceof OnceCalls.Answered answered) {
                     return withKnownKey(answered.reply());

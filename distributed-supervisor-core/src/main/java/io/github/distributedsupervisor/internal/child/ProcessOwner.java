@@ -95,6 +95,11 @@ public interface ProcessOwner {
         return 0;
     }
 
+    /** The tenant that an entity belongs to, after all changes that were given to {@link #save}; null for none. Any thread. */
+    default @Nullable String tenantOf(String name) {
+        return null;
+    }
+
     /** Whether the child has had no instance before this one. Any thread. */
     default boolean isFirst(String name, long incarnation) {
         return false;

@@ -33,7 +33,7 @@ record Wakings(
      * lost node claimed before the others. Answers with its node if it runs again soon, and NONE when there is no such
      * child.
      *
-     * @param known the spec of the child, if the sender knows the on-demand type; used when this node does not know it
+     * @param known the spec of the child, if the sender knows the on-demand type; used when this node does not know it. It names the tenant that creates an entity
      */
     void wake(String name, @Nullable StoredSpec known, Consumer<NodeReply> replyTo) {
         coordinator.read(name, replyTo, record -> {
@@ -61,7 +61,8 @@ record Wakings(
             } else if (known == null) {
                 replyTo.accept(NodeReply.NONE);
             } else {
-                StoredSpec spec = Objects.requireNonNullElse(types.onDemand(name), known);
+                StoredSpec spec = Objects.requireNonNullElse(types.onDemand(name), known)
+                        .ownedBy(known.notes().owner());
                 startOnDemand(spec, record, reply -> retryElsewhere(spec, reply, replyTo));
             }
         });

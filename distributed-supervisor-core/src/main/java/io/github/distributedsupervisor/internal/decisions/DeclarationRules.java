@@ -131,7 +131,8 @@ public record DeclarationRules(List<Declarations> nodes, boolean complete, BiPre
                     wanted.notes().chosenShutdown(),
                     current.notes().chosenIntensity(),
                     false,
-                    current.notes().expireMillis()));
+                    current.notes().expireMillis(),
+                    current.notes().owner()));
         }
         return current.notes().suspended() ? current.suspended(false) : null;
     }

@@ -133,7 +133,7 @@ public final class SpecChanges {
     }
 
     /**
-     * The wanted spec with what the child has acquired: its reminders, the times of unchanged schedules, a pause, and
+     * The wanted spec with what the child has acquired: its owner, its reminders, the times of unchanged schedules, a pause, and
      * the node that an operator has chosen.
      */
     public static StoredSpec merge(StoredSpec current, StoredSpec wanted, long now) {
@@ -145,7 +145,10 @@ public final class SpecChanges {
                         current.runs().stream().filter(PlannedRun::isReminder))
                 .toList();
         boolean samePin = Objects.equals(comparedPin(current, wanted), wanted.pin());
-        return wanted.withRuns(runs).paused(current.paused()).pinned(samePin ? current.pin() : wanted.pin());
+        return wanted.withRuns(runs)
+                .paused(current.paused())
+                .pinned(samePin ? current.pin() : wanted.pin())
+                .ownedBy(current.notes().owner());
     }
 
     private static PlannedRun continued(StoredSpec current, PlannedRun fresh) {

@@ -27,7 +27,7 @@ public final class DeclarationReplies {
     private DeclarationReplies() {}
 
     /** The number of the reply identifies its content. */
-    static NodeReply of(Declarations declarations) {
+    static NodeReply of(Declarations declarations, boolean hasTenants) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (DataOutputStream out = new DataOutputStream(bytes)) {
             write(declarations.children().values(), out);
@@ -36,7 +36,8 @@ public final class DeclarationReplies {
             for (String type : declarations.types()) {
                 out.writeUTF(type);
             }
-            out.writeBoolean(true); // nodes of 0.6.0 read here whether this node applies declarations
+            // Nodes of 0.6.0 apply templates only if all nodes say true here. They would erase the owners of entities.
+            out.writeBoolean(!hasTenants);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -12,6 +12,7 @@ import io.github.distributedsupervisor.exception.MailboxFullException;
 import io.github.distributedsupervisor.exception.UnknownChildTypeException;
 import io.github.distributedsupervisor.internal.declarations.SameArguments;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
+import io.github.distributedsupervisor.internal.messaging.Ownership;
 import io.github.distributedsupervisor.internal.protocol.NodeReply;
 import io.github.distributedsupervisor.internal.protocol.NodeRequest.ChildRequest;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
@@ -34,6 +35,7 @@ final class ChildStarter {
 
     private final CoordinatorClient coordinators;
     private final ChildTypes types;
+    private final Ownership ownership;
     private final Function<String, @Nullable StoredSpec> specIfHere;
     private final RecordLookup records;
     private final Function<String, ChildRef> refs;
@@ -48,6 +50,7 @@ final class ChildStarter {
     ChildStarter(
             CoordinatorClient coordinators,
             ChildTypes types,
+            Ownership ownership,
             RecordLookup records,
             Function<String, @Nullable StoredSpec> specIfHere,
             Function<String, ChildRef> refs,
@@ -55,6 +58,7 @@ final class ChildStarter {
             Duration timeout) {
         this.coordinators = coordinators;
         this.types = types;
+        this.ownership = ownership;
         this.specIfHere = specIfHere;
         this.records = records;
         this.refs = refs;
@@ -164,7 +168,7 @@ final class ChildStarter {
 
     private CompletableFuture<NodeReply> ask(ChildSpec spec, CoordinatorClient.Sender<ChildRequest.Start> remote) {
         String name = spec.name().orElseThrow();
-        StoredSpec stored = types.stored(spec, name);
+        StoredSpec stored = ownership.createdByCaller(types.stored(spec, name));
         int size = stored.arguments().length;
         if (!starting.reserve(size)) {
             throw new MailboxFullException(

@@ -17,6 +17,7 @@ import io.github.distributedsupervisor.internal.support.CurrentChild;
 import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.support.Time;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** Gives existing children another spec. Runs on the thread of the caller. */
@@ -38,6 +39,7 @@ record ChildUpdater(
             if (seen == null) {
                 return false;
             }
+            parts.ownership().requireAccess(spec.name(), () -> Optional.of(seen));
             StoredSpec wanted = rules.likened(spec, seen.spec());
             boolean restarts = SpecChanges.needsStop(seen.spec(), wanted);
             refuseIfPointless(wanted, rules, restarts);

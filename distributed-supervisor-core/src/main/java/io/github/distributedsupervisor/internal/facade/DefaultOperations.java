@@ -375,7 +375,7 @@ final class DefaultOperations implements SupervisorOperations, NodeCondition.Sou
 
     @Override
     public Optional<SavedState> state(String name) {
-        return new SavedStates(parts, descriptions).read(resolve(name));
+        return new SavedStates(parts, descriptions).read(accessible(name));
     }
 
     @Override
@@ -383,7 +383,7 @@ final class DefaultOperations implements SupervisorOperations, NodeCondition.Sou
         requireNode("replace the state of child '" + name + "'");
         new SavedStates(parts, descriptions)
                 .replace(
-                        resolve(name),
+                        accessible(name),
                         Objects.requireNonNull(version, "version"),
                         Objects.requireNonNull(state, "state"));
     }
@@ -391,7 +391,7 @@ final class DefaultOperations implements SupervisorOperations, NodeCondition.Sou
     @Override
     public boolean purge(String name) {
         requireNode("purge child '" + name + "'");
-        return new Purge(parts, this, terminate, resolve(name)).run();
+        return new Purge(parts, this, terminate, accessible(name)).run();
     }
 
     // ---- helpers
@@ -399,6 +399,13 @@ final class DefaultOperations implements SupervisorOperations, NodeCondition.Sou
     /** Returns the stored name for what the application has written. */
     String resolve(String name) {
         return WrittenNames.resolve(name, other -> record(other).isPresent());
+    }
+
+    /** Like {@link #resolve}, but throws an exception if the current thread works for another tenant than the child. */
+    private String accessible(String name) {
+        String child = resolve(name);
+        parts.ownership().requireAccess(child, () -> record(child));
+        return child;
     }
 
     private void requireNode(String action) {

@@ -31,6 +31,7 @@ import io.github.distributedsupervisor.internal.host.ChildTypes;
 import io.github.distributedsupervisor.internal.host.HostedChild;
 import io.github.distributedsupervisor.internal.messaging.Channels;
 import io.github.distributedsupervisor.internal.messaging.Messenger;
+import io.github.distributedsupervisor.internal.messaging.Ownership;
 import io.github.distributedsupervisor.internal.outbox.MessageSender;
 import io.github.distributedsupervisor.internal.protocol.NodeReply;
 import io.github.distributedsupervisor.internal.protocol.NodeRequest.ChildRequest;
@@ -102,6 +103,10 @@ public final class DefaultSupervisor implements DistributedSupervisor {
             return context.directory();
         }
 
+        Ownership ownership() {
+            return new Ownership(types, messenger.calls.contexts());
+        }
+
         RecordLookup records() {
             return context.lookup();
         }
@@ -116,6 +121,7 @@ public final class DefaultSupervisor implements DistributedSupervisor {
         this.starter = new ChildStarter(
                 coordinators,
                 parts.types(),
+                parts.ownership(),
                 parts.records(),
                 this::specIfHere,
                 this::ref,
@@ -218,9 +224,8 @@ public final class DefaultSupervisor implements DistributedSupervisor {
      * Asks the coordinator to start a child that is asleep or that starts with its first message. NONE means that there
      * is no such child.
      */
-    public CompletableFuture<NodeReply> wake(String child, boolean creates) {
-        return coordinators.ask(
-                new ChildRequest.Wake(child, creates ? parts.types().onDemand(child) : null), settings.startTimeout());
+    public CompletableFuture<NodeReply> wake(String child, @Nullable StoredSpec creates) {
+        return coordinators.ask(new ChildRequest.Wake(child, creates), settings.startTimeout());
     }
 
     @Override
@@ -275,6 +280,7 @@ public final class DefaultSupervisor implements DistributedSupervisor {
                     .confirmedRecord(child, until(deadline))
                     .filter(record -> incarnation == 0 || record.incarnation() == incarnation)
                     .orElse(null);
+            parts.ownership().requireAccess(child, () -> Optional.ofNullable(seen));
             reply = join(coordinators.ask(ChildRequest.Terminate.of(child, seen, incarnation), until(deadline)));
         } while (reply.status() == NodeReply.Status.TAKEN); // the child was started after its record was read
         return isDone(child, reply);

@@ -440,6 +440,12 @@ public class ChildHost implements ProcessOwner {
     }
 
     @Override
+    public @Nullable String tenantOf(String name) {
+        HostedChild child = find(name);
+        return child == null ? null : child.writer.plannedSpec().notes().owner();
+    }
+
+    @Override
     public boolean isFirst(String name, long incarnation) {
         HostedChild child = find(name);
         return child != null && child.firstIncarnation == incarnation;

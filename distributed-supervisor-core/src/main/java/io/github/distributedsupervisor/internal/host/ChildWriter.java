@@ -169,11 +169,11 @@ final class ChildWriter {
         return record;
     }
 
-    /** Only its spec, which has the reminders. Any thread. */
+    /** Only its spec, which has the reminders and the owner. Any thread. */
     synchronized StoredSpec plannedSpec() {
         StoredSpec planned = record.spec();
         for (ChildChange change : unwritten()) {
-            planned = withRuns(planned, change);
+            planned = applied(change, planned);
         }
         return planned;
     }
@@ -274,8 +274,10 @@ final class ChildWriter {
     private ChildRecord applied(ChildChange change, ChildRecord before) {
         byte[] state = change.savedState();
         ChildRecord after = state == null ? before : before.checkpointed(state);
-        if (change.changesRuns() || state == null) { // also an empty change makes a new revision
-            after = after.withSpec(withRuns(after.spec(), change));
+        if (change.changesRuns()
+                || change.owner() != null
+                || state == null) { // also an empty change makes a new revision
+            after = after.withSpec(applied(change, after.spec()));
         }
         if (change.terminates()) {
             return after.stopping(services.time().epochMillis());
@@ -283,7 +285,8 @@ final class ChildWriter {
         return change.endOfRun() != null && change.endOfRun().announced() ? BetweenRuns.begin(after) : after;
     }
 
-    private static StoredSpec withRuns(StoredSpec spec, ChildChange change) {
+    private static StoredSpec applied(ChildChange change, StoredSpec before) {
+        StoredSpec spec = change.owner() == null ? before : before.ownedBy(change.owner());
         ChildChange.EndOfRun end = change.endOfRun();
         return RunPlanner.remind(
                 end == null ? spec : RunPlanner.ended(spec, end.run(), end.past(), end.again()), change.reminders());

@@ -54,6 +54,9 @@ final class Channel {
     /** Whether the search may start a child. The oldest message decides. */
     private boolean creating;
 
+    /** The tenant of that message. */
+    private @Nullable String creator;
+
     /** The numbers of the open calls that take effect once; null before the first. */
     private @Nullable NavigableSet<Long> open;
 
@@ -207,6 +210,7 @@ final class Channel {
     private void search() {
         searching = true;
         creating = waiting.element().creates;
+        creator = waiting.element().tenant;
         arrived = 0;
         String hinted = hint;
         hint = null;
@@ -220,7 +224,7 @@ final class Channel {
 
     private CompletableFuture<Whereabouts.Found> find() {
         try {
-            return creating ? channels.whereabouts.find(name) : channels.whereabouts.findExisting(name);
+            return creating ? channels.whereabouts.find(name, creator) : channels.whereabouts.findExisting(name);
         } catch (RuntimeException e) {
             return CompletableFuture.failedFuture(
                     e); // too much load, or the node is shutting down: treat this like any failed search
@@ -237,7 +241,7 @@ final class Channel {
                 if (!found.exists() && found.remains() == null && found.answer() == null) {
                     waiting.stream().limit(Math.max(0, waiting.size() - newer)).forEach(Pending::foundNoReceipts);
                 }
-                for (int i = waiting.size() - newer; i > 0 && (creating || !waiting.element().creates); i--) {
+                for (int i = waiting.size() - newer; i > 0 && wasSearchedFor(waiting.element()); i--) {
                     unreachable.add(waiting.remove());
                 }
             } else if (found == null || found.node() == null) {
@@ -264,6 +268,11 @@ final class Channel {
         if (found != null && found.waitMillis() > 0) {
             refuseHopeless(found);
         }
+    }
+
+    /** What {@code onStart} has answered to one tenant does not hold for another. */
+    private boolean wasSearchedFor(Pending pending) {
+        return !pending.creates || (creating && Objects.equals(creator, pending.tenant));
     }
 
     private void pauseLonger() {

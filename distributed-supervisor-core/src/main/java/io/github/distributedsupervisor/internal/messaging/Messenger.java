@@ -332,6 +332,7 @@ public final class Messenger {
             transactions.check(name, pending.kind, api, pending.payload::signature);
             channels.whereabouts.requireAccess();
             pending.creates = creates;
+            pending.tenant = calls.contexts().tenants().in(pending.headers);
             channels.send(name, pending);
         } catch (RuntimeException e) {
             if (sending != null) {

@@ -44,6 +44,10 @@ final class Pending {
     /** Whether it may start a child of an on-demand type. Set before it is sent. */
     boolean creates = true;
 
+    /** Owns the entity that this message creates; null for a message without a tenant. Set before it is sent. */
+    @Nullable
+    String tenant;
+
     /** Which thread waits for the result. */
     enum Blocks {
         NOBODY,

@@ -12,6 +12,7 @@ import io.github.distributedsupervisor.internal.records.FastFailover;
 import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.RecordLookup;
 import io.github.distributedsupervisor.internal.records.RecordLookup.Search;
+import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.support.Timer;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
@@ -34,7 +35,7 @@ public final class RegistryWhereabouts implements Whereabouts {
     private final ChildTypes types;
     private final BooleanSupplier cutOff;
     private final Supplier<CompletableFuture<@Nullable Void>> leaseRound;
-    private final BiFunction<String, Boolean, CompletableFuture<NodeReply>> wake;
+    private final BiFunction<String, @Nullable StoredSpec, CompletableFuture<NodeReply>> wake;
     private final Timer timer;
 
     public RegistryWhereabouts(
@@ -44,7 +45,7 @@ public final class RegistryWhereabouts implements Whereabouts {
             ChildTypes types,
             BooleanSupplier cutOff,
             Supplier<CompletableFuture<@Nullable Void>> leaseRound,
-            BiFunction<String, Boolean, CompletableFuture<NodeReply>> wake,
+            BiFunction<String, @Nullable StoredSpec, CompletableFuture<NodeReply>> wake,
             Timer timer) {
         this.directory = directory;
         this.records = records;
@@ -83,15 +84,22 @@ public final class RegistryWhereabouts implements Whereabouts {
 
     @Override
     public CompletableFuture<Found> find(String name) {
-        return find(name, true);
+        return find(name, null);
+    }
+
+    @Override
+    public CompletableFuture<Found> find(String name, @Nullable String tenant) {
+        StoredSpec template = types.onDemand(name);
+        return search(name, template == null ? null : Ownership.createdBy(tenant, template, types));
     }
 
     @Override
     public CompletableFuture<Found> findExisting(String name) {
-        return find(name, false);
+        return search(name, null);
     }
 
-    private CompletableFuture<Found> find(String name, boolean creates) {
+    /** @param creates the child to start if there is none */
+    private CompletableFuture<Found> search(String name, @Nullable StoredSpec creates) {
         if (isHere(name)) {
             return CompletableFuture.completedFuture(Found.at(directory.self()));
         }
@@ -111,7 +119,8 @@ public final class RegistryWhereabouts implements Whereabouts {
         return shortage == null ? Found.ON_ITS_WAY : Found.delayed(shortage);
     }
 
-    private CompletableFuture<Found> interpret(String name, @Nullable ChildRecord record, boolean creates) {
+    private CompletableFuture<Found> interpret(
+            String name, @Nullable ChildRecord record, @Nullable StoredSpec creates) {
         if (record == null || !record.live()) {
             Search search =
                     record == null ? records.searchWithoutHint(directory.coordinatorOf(name) != null) : Search.NOWHERE;
@@ -119,9 +128,7 @@ public final class RegistryWhereabouts implements Whereabouts {
             if (shortage != null) {
                 return CompletableFuture.completedFuture(Found.delayed(shortage));
             }
-            return search != Search.NOWHERE || (creates && types.startsOnDemand(name))
-                    ? wake(name, creates)
-                    : ended(record);
+            return search != Search.NOWHERE || creates != null ? wake(name, creates) : ended(record);
         }
         if (record.phase() == Phase.PASSIVE) {
             return wake(name, creates);
@@ -142,7 +149,7 @@ public final class RegistryWhereabouts implements Whereabouts {
             return CompletableFuture.completedFuture(Found.ON_ITS_WAY);
         }
         return types.startsOnDemand(name) && name.startsWith(record.spec().type() + ":")
-                ? wake(name, true)
+                ? wake(name, types.onDemand(name))
                 : CompletableFuture.completedFuture(
                         Found.refused(
                                 "was stopped, because it is no longer declared. Its state is kept. Declare it again, or call supervisor.update(spec) to run it without a declaration"));
@@ -184,7 +191,7 @@ public final class RegistryWhereabouts implements Whereabouts {
                 + " @SupervisedChild(\"" + type + "\"), or terminate the child";
     }
 
-    private CompletableFuture<Found> wake(String name, boolean creates) {
+    private CompletableFuture<Found> wake(String name, @Nullable StoredSpec creates) {
         return wake.apply(name, creates).thenComposeAsync(reply -> interpret(name, reply), Runnable::run);
     }
 

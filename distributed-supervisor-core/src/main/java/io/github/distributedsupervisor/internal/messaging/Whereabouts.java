@@ -31,7 +31,12 @@ interface Whereabouts {
     /** Looks for the child in the records of the cluster. */
     CompletableFuture<Found> find(String name);
 
-    /** Like {@link #find}, but creates no child of an on-demand type. */
+    /** Like {@link #find(String)}, for a message of a tenant, which owns an entity that the search creates. */
+    default CompletableFuture<Found> find(String name, @Nullable String tenant) {
+        return find(name);
+    }
+
+    /** Like {@link #find(String)}, but creates no child of an on-demand type. */
     default CompletableFuture<Found> findExisting(String name) {
         return find(name);
     }

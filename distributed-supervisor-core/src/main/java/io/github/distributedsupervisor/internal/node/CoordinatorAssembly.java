@@ -57,12 +57,14 @@ public final class CoordinatorAssembly {
      * @param undrain handles a request of another node to let this one take children again
      * @param updates sends a request to the coordinator of its child
      * @param atEachSweep must not block
+     * @param hasTenants whether entities get owners
      */
     public record Surroundings(
             Consumer<Consumer<NodeReply>> drain,
             Consumer<Consumer<NodeReply>> undrain,
             Function<NodeRequest.ChildRequest.Update, CompletableFuture<NodeReply>> updates,
-            Runnable atEachSweep) {}
+            Runnable atEachSweep,
+            boolean hasTenants) {}
 
     /** Creates the coordinator and the lease of a node, and completes the links. The simulation runs these parts too. */
     public static NodeParts coordinate(
@@ -76,8 +78,8 @@ public final class CoordinatorAssembly {
         Authority guard = context.guard();
         Threads threads = context.threads();
         Time time = context.time();
-        DeclarationWatch declarations =
-                new DeclarationWatch(context, types, new SameArguments(types.codec()), surroundings.updates());
+        DeclarationWatch declarations = new DeclarationWatch(
+                context, types, new SameArguments(types.codec()), surroundings.updates(), surroundings.hasTenants());
         Optional<RecordConversion> conversion = types.codec() instanceof DefaultCodec codec
                 ? Optional.of(new RecordConversion(context, host, codec))
                 : Optional.empty();

@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param chosenIntensity the same for the restart limit, which then quarantines like any other
  * @param suspended whether the child must not start, because its declaration was removed
  * @param expireMillis how long the child must be idle before it is removed; 0 for never
+ * @param owner the tenant that an entity belongs to, as in the header of a message; null for none
  */
 public record SpecNotes(
         Origin origin,
@@ -33,9 +34,10 @@ public record SpecNotes(
         boolean chosenShutdown,
         boolean chosenIntensity,
         boolean suspended,
-        long expireMillis) {
+        long expireMillis,
+        @Nullable String owner) {
 
-    public static final SpecNotes NONE = new SpecNotes(Origin.UNKNOWN, null, false, false, false, 0);
+    public static final SpecNotes NONE = new SpecNotes(Origin.UNKNOWN, null, false, false, false, 0, null);
 
     private static final String MARK = ";";
     private static final String CHOSEN_SHUTDOWN = ";shutdown";
@@ -44,6 +46,7 @@ public record SpecNotes(
     private static final String PREFERRED = ";preferred=";
     private static final String REQUIRED = ";required=";
     private static final String EXPIRES = ";expires=";
+    private static final String OWNER = ";tenant=";
 
     /** Stored by name. */
     public enum Origin {
@@ -70,7 +73,8 @@ public record SpecNotes(
                         spec.hasOwnShutdown() && isDefault(spec.shutdown()),
                         RestartIntensity.DEFAULT.equals(intensity),
                         false,
-                        spec.expireAfter().map(Duration::toMillis).orElse(0L)));
+                        spec.expireAfter().map(Duration::toMillis).orElse(0L),
+                        null));
     }
 
     static boolean isDefault(Shutdown shutdown) {
@@ -99,7 +103,7 @@ public record SpecNotes(
 
     /** The answers with the notes that came after the first ones. A release that lacks a note takes it for an answer. */
     public Set<String> newerAmong(Set<String> answers) {
-        if (expireMillis == 0 && !chosenIntensity) {
+        if (expireMillis == 0 && !chosenIntensity && owner == null) {
             return answers;
         }
         Set<String> texts = new TreeSet<>(answers);
@@ -108,6 +112,9 @@ public record SpecNotes(
         }
         if (chosenIntensity) {
             texts.add(CHOSEN_INTENSITY);
+        }
+        if (owner != null) {
+            texts.add(OWNER + owner);
         }
         return texts;
     }
@@ -126,12 +133,16 @@ public record SpecNotes(
         }
         NodePin pin = null;
         long expireMillis = 0;
+        String owner = null;
         for (String text : read.answers()) {
             if (text.startsWith(PREFERRED) || text.startsWith(REQUIRED)) {
                 pin = new NodePin(text.substring(text.indexOf('=') + 1), text.startsWith(REQUIRED));
                 answers.remove(text);
             } else if (text.startsWith(EXPIRES)) {
                 expireMillis = Long.parseLong(text.substring(EXPIRES.length()));
+                answers.remove(text);
+            } else if (text.startsWith(OWNER)) {
+                owner = text.substring(OWNER.length());
                 answers.remove(text);
             }
         }
@@ -141,7 +152,8 @@ public record SpecNotes(
                 answers.remove(CHOSEN_SHUTDOWN),
                 answers.remove(CHOSEN_INTENSITY),
                 answers.remove(SUSPENDED),
-                expireMillis);
+                expireMillis,
+                owner);
         return read.with(Set.copyOf(answers), WireValues.shared(NONE, notes));
     }
 }

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -227,7 +228,8 @@ public record StoredSpec(
                 notes.chosenShutdown(),
                 notes.chosenIntensity(),
                 false,
-                notes.expireMillis()));
+                notes.expireMillis(),
+                notes.owner()));
     }
 
     /** A copy whose child must not start, or may start again. */
@@ -238,7 +240,22 @@ public record StoredSpec(
                 notes.chosenShutdown(),
                 notes.chosenIntensity(),
                 suspended,
-                notes.expireMillis()));
+                notes.expireMillis(),
+                notes.owner()));
+    }
+
+    /** A copy whose entity belongs to this tenant, or to none. */
+    public StoredSpec ownedBy(@Nullable String tenant) {
+        return Objects.equals(tenant, notes.owner())
+                ? this
+                : with(new SpecNotes(
+                        notes.origin(),
+                        notes.declaredPin(),
+                        notes.chosenShutdown(),
+                        notes.chosenIntensity(),
+                        notes.suspended(),
+                        notes.expireMillis(),
+                        tenant));
     }
 
     public StoredSpec with(SpecNotes newNotes) {

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param reminders when each is due in epoch millis, or null if it is cancelled; they apply after the end of the run
  * @param endOfRun null unless a schedule or reminder has run
  * @param terminates whether the child ends for good
+ * @param owner the tenant that the entity belongs to from now on; null when that stays as it is
  */
 @SuppressWarnings("ArrayRecordComponent") // changes are not compared, and a copy would cost too much
 public record ChildChange(
@@ -22,7 +23,8 @@ public record ChildChange(
         byte @Nullable [] receipts,
         Map<String, @Nullable Long> reminders,
         @Nullable EndOfRun endOfRun,
-        boolean terminates) {
+        boolean terminates,
+        @Nullable String owner) {
 
     public static final ChildChange NONE = ofState(null, null);
 
@@ -39,16 +41,20 @@ public record ChildChange(
             boolean announced) {}
 
     public static ChildChange ofState(byte @Nullable [] state, byte @Nullable [] receipts) {
-        return new ChildChange(state, receipts, Map.of(), null, false);
+        return new ChildChange(state, receipts, Map.of(), null, false, null);
     }
 
     public static ChildChange ofRuns(Map<String, @Nullable Long> reminders, @Nullable EndOfRun endOfRun) {
-        return new ChildChange(null, null, reminders, endOfRun, false);
+        return new ChildChange(null, null, reminders, endOfRun, false, null);
     }
 
     /** Ends the child. Its tombstone keeps the given receipts, or with null those that are saved already. */
     public static ChildChange ofTermination(byte @Nullable [] receipts) {
-        return new ChildChange(null, receipts, Map.of(), null, true);
+        return new ChildChange(null, receipts, Map.of(), null, true, null);
+    }
+
+    public static ChildChange ofOwner(String tenant) {
+        return new ChildChange(null, null, Map.of(), null, false, tenant);
     }
 
     public boolean changesRuns() {
@@ -56,7 +62,7 @@ public record ChildChange(
     }
 
     public boolean isEmpty() {
-        return !hasState() && !changesRuns() && !terminates;
+        return !hasState() && !changesRuns() && !terminates && owner == null;
     }
 
     private boolean hasState() {
@@ -68,7 +74,7 @@ public record ChildChange(
     }
 
     public ChildChange withoutState() {
-        return new ChildChange(null, null, reminders, endOfRun, terminates);
+        return new ChildChange(null, null, reminders, endOfRun, terminates, owner);
     }
 
     /** The state and the receipts as a record has them; null when neither changes. */
@@ -95,6 +101,7 @@ public record ChildChange(
                 withState.receipts,
                 all,
                 next.endOfRun != null ? next.endOfRun : endOfRun,
-                terminates || next.terminates);
+                terminates || next.terminates,
+                next.owner != null ? next.owner : owner);
     }
 }

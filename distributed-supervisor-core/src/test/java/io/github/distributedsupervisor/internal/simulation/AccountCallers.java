@@ -267,7 +267,7 @@ final class AccountCallers {
                 TYPES,
                 node.authority()::isCutOff,
                 node.host()::confirmation,
-                (name, creates) -> wake.apply(new ChildRequest.Wake(name, creates ? TYPES.onDemand(name) : null)),
+                (name, creates) -> wake.apply(new ChildRequest.Wake(name, creates)),
                 node.threads().timer());
     }
 

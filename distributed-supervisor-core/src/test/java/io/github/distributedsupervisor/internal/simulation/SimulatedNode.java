@@ -212,7 +212,8 @@ final class SimulatedNode {
                         reply -> {},
                         reply -> {},
                         update -> CompletableFuture.failedFuture(new AssertionError("there are no declarations")),
-                        messages::sweep));
+                        messages::sweep,
+                        false));
         messages.assemble(context, database);
     }
 

@@ -90,7 +90,7 @@ class DefaultContextTest {
         int draw(@RequestKey String key);
     }
 
-    @SupervisedEntity("counter")
+    @SupervisedEntity(value = "counter", sharedByTenants = true)
     static class CounterEntity extends EntityChild<Integer> implements Counter {
 
         CounterEntity() {

@@ -9,6 +9,7 @@ import io.github.distributedsupervisor.exception.ChildUnavailableException;
 import io.github.distributedsupervisor.exception.InvalidNameException;
 import io.github.distributedsupervisor.exception.MailboxFullException;
 import io.github.distributedsupervisor.exception.NodeUnavailableException;
+import io.github.distributedsupervisor.exception.OtherTenantException;
 import io.github.distributedsupervisor.exception.OutcomeUnknownException;
 import io.github.distributedsupervisor.exception.RequestKeyException;
 import io.github.distributedsupervisor.exception.RetryLaterException;
@@ -43,7 +44,7 @@ import org.springframework.web.bind.annotation.ResponseStatus;
  *   <caption>Cause</caption>
  *   <tr><th>Status <th>Cause
  *   <tr><td>400 <td>an invalid name or id, or a missing key
- *   <tr><td>404 <td>{@code ChildNotFoundException}, or a stream whose child was terminated before its first element
+ *   <tr><td>404 <td>{@code ChildNotFoundException}, {@code OtherTenantException}, or a stream whose child was terminated before its first element
  *   <tr><td>409 <td>{@code ChildAlreadyStartedException}
  *   <tr><td>410 <td>{@code AnswerNotKeptException}: the request was carried out, and must not be sent again
  *   <tr><td>422 <td>a key that was used for a different request
@@ -96,6 +97,7 @@ record CallProblem(ProblemDetail body, HttpHeaders headers) {
 
     private static CallProblem ofLibrary(Throwable failure) {
         if (failure instanceof ChildNotFoundException
+                || failure instanceof OtherTenantException
                 || (failure instanceof StreamEndedException ended
                         && ended.reason() == StreamEndedException.Reason.TERMINATED)) {
             return with(HttpStatus.NOT_FOUND, "There is nothing with this id.");

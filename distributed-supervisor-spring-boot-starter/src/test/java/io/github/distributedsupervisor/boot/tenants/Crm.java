@@ -1,0 +1,173 @@
+package io.github.distributedsupervisor.boot.tenants;
+
+import io.github.distributedsupervisor.Cast;
+import io.github.distributedsupervisor.ChildContext;
+import io.github.distributedsupervisor.Due;
+import io.github.distributedsupervisor.EntityChild;
+import io.github.distributedsupervisor.RequestKey;
+import io.github.distributedsupervisor.SupervisedEntity;
+import io.github.distributedsupervisor.boot.DistributedSupervisorCustomizer;
+import io.micrometer.context.ThreadLocalAccessor;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import reactor.core.publisher.Flux;
+
+/** An application with tenants, and without a setting for them. */
+@EnableAutoConfiguration
+@Configuration(proxyBeanMethods = false)
+class Crm {
+
+    private static final ThreadLocal<String> TENANT = new ThreadLocal<>();
+    private static final Map<String, List<String>> SEEN = new ConcurrentHashMap<>();
+
+    /** What the entities with this id have done, each with the tenant that it ran for. */
+    static List<String> seenBy(String id) {
+        return SEEN.computeIfAbsent(id, any -> new CopyOnWriteArrayList<>());
+    }
+
+    static <T> T as(String tenant, Supplier<T> work) {
+        TENANT.set(tenant);
+        try {
+            return work.get();
+        } finally {
+            TENANT.remove();
+        }
+    }
+
+    static void runAs(String tenant, Runnable work) {
+        as(tenant, () -> {
+            work.run();
+            return true;
+        });
+    }
+
+    static class Tenant implements ThreadLocalAccessor<String> {
+
+        @Override
+        public Object key() {
+            return "tenant";
+        }
+
+        @Override
+        public @Nullable String getValue() {
+            return TENANT.get();
+        }
+
+        @Override
+        public void setValue(String tenant) {
+            TENANT.set(tenant);
+        }
+
+        @Override
+        public void setValue() {
+            TENANT.remove();
+        }
+    }
+
+    interface Customer {
+        String email();
+
+        void change(String email);
+
+        @Cast
+        void changeLater(String email);
+
+        String confirm(@RequestKey String key);
+
+        String close(@RequestKey String key);
+
+        Flux<String> emails();
+
+        void remindIn(Duration delay);
+
+        @Nullable
+        String tenant();
+    }
+
+    @SupervisedEntity(value = "customer", passivateAfter = "${customers.sleep:2m}")
+    static class CustomerEntity extends EntityChild<String> implements Customer {
+
+        CustomerEntity() {
+            super("none");
+        }
+
+        @Override
+        public void onStart(ChildContext context) {
+            seenBy(id()).add("start for " + TENANT.get());
+        }
+
+        @Override
+        public void onSchedule(Due due) {
+            seenBy(id()).add("reminder for " + TENANT.get());
+        }
+
+        @Override
+        public String email() {
+            return state();
+        }
+
+        @Override
+        public void change(String email) {
+            setState(email);
+        }
+
+        @Override
+        public void changeLater(String email) {
+            setState(email);
+        }
+
+        @Override
+        public String confirm(String key) {
+            return state();
+        }
+
+        @Override
+        public String close(String key) {
+            context().terminate();
+            return state();
+        }
+
+        @Override
+        public Flux<String> emails() {
+            return Flux.just(state());
+        }
+
+        @Override
+        public void remindIn(Duration delay) {
+            context().remind("call back", delay);
+        }
+
+        @Override
+        public @Nullable String tenant() {
+            return TENANT.get();
+        }
+    }
+
+    @SupervisedEntity(value = "visitor", passivateAfter = "100ms", expireAfter = "1s")
+    static class Visitor extends CustomerEntity {}
+
+    @SupervisedEntity(value = "supplier", sharedByTenants = true)
+    static class SharedSupplier extends CustomerEntity {}
+
+    @SupervisedEntity("branch")
+    static class Branch extends CustomerEntity {}
+
+    @Bean
+    Tenant tenant() {
+        return new Tenant();
+    }
+
+    @Bean
+    DistributedSupervisorCustomizer tenantOfBranches() {
+        return builder -> builder.deriveContext(
+                "tenant", (type, id) -> type.equals("branch") ? id.substring(0, id.indexOf('/')) : null);
+    }
+}

@@ -1,0 +1,107 @@
+package io.github.distributedsupervisor.boot.tenants;
+
+import static io.github.distributedsupervisor.boot.tenants.Crm.as;
+import static io.github.distributedsupervisor.boot.tenants.Crm.runAs;
+import static io.github.distributedsupervisor.boot.tenants.Crm.seenBy;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.github.distributedsupervisor.ChildStatus;
+import io.github.distributedsupervisor.DistributedSupervisor;
+import io.github.distributedsupervisor.boot.applications.Applications;
+import io.github.distributedsupervisor.boot.tenants.Crm.Customer;
+import io.github.distributedsupervisor.exception.OtherTenantException;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CyclicBarrier;
+import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.springframework.context.ConfigurableApplicationContext;
+
+/** The owner of an entity is the same for all nodes and clients, and lasts as long as its row. */
+@Tag("slow")
+class TenantsInClusterTest {
+
+    @RegisterExtension
+    final Applications applications = new Applications();
+
+    private DistributedSupervisor start(String... properties) {
+        return applications.start(Crm.class, properties).getBean(DistributedSupervisor.class);
+    }
+
+    private static Customer customer(DistributedSupervisor supervisor, String id) {
+        return supervisor.entity("customer", id, Customer.class);
+    }
+
+    private static void assertOwnedByAcme(Customer customer) {
+        assertThatThrownBy(() -> as("beta", customer::email)).isInstanceOf(OtherTenantException.class);
+        assertThat(customer.tenant()).isEqualTo("acme");
+    }
+
+    @Test
+    void oneOfTwoTenantsCreatesAnEntityWhichKeepsItsOwnerWhenItMoves() throws Exception {
+        DistributedSupervisor first = start();
+        DistributedSupervisor second = start();
+        DistributedSupervisor client = start("distributed-supervisor.role=client");
+        await().until(() -> first.nodes().size() == 2);
+
+        for (int i = 0; i < 30; i++) {
+            String id = "contested-" + i;
+            CyclicBarrier together = new CyclicBarrier(2);
+            FutureTask<Boolean> acme = reach("acme", customer(first, id), together);
+            FutureTask<Boolean> beta =
+                    reach("beta", customer(List.of(first, second, client).get(i % 3), id), together);
+
+            assertThat(acme.get()).isNotEqualTo(beta.get());
+            assertThat(seenBy(id)).containsOnly(acme.get() ? "start for acme" : "start for beta");
+        }
+
+        runAs("acme", () -> customer(client, "moving").change("ann@acme.example"));
+        var host = Objects.requireNonNull(
+                first.whereis("customer:moving").orElseThrow().node());
+        var other = first.nodes().stream()
+                .filter(node -> !node.id().equals(host.id()))
+                .findAny();
+        first.operations().move("customer:moving", other.orElseThrow());
+        await().untilAsserted(() -> assertThat(seenBy("moving")).containsExactly("start for acme", "start for acme"));
+        List.of(first, second, client).forEach(each -> assertOwnedByAcme(customer(each, "moving")));
+        assertThatThrownBy(() -> as("beta", () -> client.terminateChild("customer:moving")))
+                .isInstanceOf(OtherTenantException.class);
+    }
+
+    private static FutureTask<Boolean> reach(String tenant, Customer customer, CyclicBarrier together) {
+        FutureTask<Boolean> reached = new FutureTask<>(() -> {
+            together.await();
+            try {
+                return as(tenant, customer::email).equals("none");
+            } catch (OtherTenantException e) {
+                return false;
+            }
+        });
+        new Thread(reached).start();
+        return reached;
+    }
+
+    @Test
+    void aRowWithoutAnOwnerGetsOneThatOutlastsSleepRestartsAndAChangedTemplate() {
+        try (ConfigurableApplicationContext without =
+                applications.start(Crm.class, "distributed-supervisor.propagate-except=tenant")) {
+            runAs(
+                    "acme",
+                    () -> customer(without.getBean(DistributedSupervisor.class), "old")
+                            .change("ann@acme.example"));
+        }
+        try (ConfigurableApplicationContext node = applications.start(Crm.class, "customers.sleep=100ms")) {
+            DistributedSupervisor supervisor = node.getBean(DistributedSupervisor.class);
+            assertThat(as("acme", customer(supervisor, "old")::email)).isEqualTo("ann@acme.example");
+            await().until(() -> supervisor.whereis("customer:old").orElseThrow().status() == ChildStatus.PASSIVE);
+        }
+        seenBy("old").clear();
+
+        assertOwnedByAcme(customer(start(), "old"));
+        assertThat(seenBy("old")).containsOnly("start for acme");
+    }
+}
