@@ -8,6 +8,6 @@ public interface ChildRule {
     /** One mistake in a class. Both parts are whole sentences. */
     record Slip(String problem, String remedy) {}
 
-    /** @param sleeps whether the children of this class are passivated */
+    /** Returns the slips of a class, whose children are passivated if {@code sleeps} is true. */
     List<Slip> slipsOf(Class<?> type, boolean sleeps);
 }
