@@ -53,9 +53,10 @@ final class MutableFields {
         if (!Modifier.isFinal(field.getModifiers())) {
             return true;
         }
-        return field.getGenericType() instanceof ParameterizedType generic && UnmodifiableFields.include(field)
-                ? hasMutableArgument(generic, seen)
-                : isMutable(field.getGenericType(), seen);
+        if (field.getGenericType() instanceof ParameterizedType generic && UnmodifiableFields.include(field)) {
+            return hasMutableArgument(generic, seen);
+        }
+        return isMutable(field.getGenericType(), seen);
     }
 
     /** Includes a container of handles, such as a meter for each outcome. */

@@ -21,6 +21,7 @@ class Shop {
                         "spring.datasource.username=postgres",
                         "spring.main.web-application-type=none",
                         "spring.datasource.hikari.pool-name=shop",
+                        "spring.jpa.open-in-view=false",
                         "spring.jpa.hibernate.ddl-auto=update",
                         "distributed-supervisor.call-timeout=60s")
                 .start();
