@@ -78,6 +78,13 @@ class UnfitHazelcastTest {
     }
 
     @Test
+    void refusesAMemberWhoseMergesCanFail() {
+        String property = "hazelcast.operation.fail.on.indeterminate.state";
+        hazelcast = Hazelcast.newHazelcastInstance(config.setProperty(property, "true"));
+        refused(Reason.FAILING_MERGES, property);
+    }
+
+    @Test
     void refusesALiteMember() {
         hazelcast = Hazelcast.newHazelcastInstance(config.setLiteMember(true));
         refused(Reason.LITE_MEMBER, "lite member");

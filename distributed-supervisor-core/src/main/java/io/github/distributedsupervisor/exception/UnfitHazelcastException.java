@@ -23,6 +23,8 @@ public final class UnfitHazelcastException extends IllegalStateException {
         NAME_IN_USE,
         /** It searches its members instead of listing them, and {@code min-nodes} has no number. */
         UNKNOWN_SIZE,
+        /** Its operations fail after a late backup, which would drop records when a split cluster merges. */
+        FAILING_MERGES,
         /** It listens beyond loopback without TLS, so anybody in the network could join. */
         OPEN_PORT
     }

@@ -23,7 +23,7 @@ final class HazelcastChecks {
     static void check(HazelcastInstance hazelcast) {
         refuseUnfit(hazelcast);
         OpenPort.refuse(hazelcast);
-        warnOfFailingMerges(hazelcast);
+        refuseFailingMerges(hazelcast);
         warnOfOpenAccess(hazelcast.getConfig());
         warnOfEndpoint(hazelcast);
     }
@@ -80,14 +80,15 @@ final class HazelcastChecks {
         }
     }
 
-    private static void warnOfFailingMerges(HazelcastInstance hazelcast) {
+    private static void refuseFailingMerges(HazelcastInstance hazelcast) {
         String value = hazelcast.getConfig().getProperty(FAIL_ON_INDETERMINATE);
         if (Boolean.parseBoolean(value == null ? System.getProperty(FAIL_ON_INDETERMINATE) : value)) {
-            LOG.warn(
-                    "{} is true on Hazelcast instance '{}'. One late backup then ends the merge after a network split, and"
-                            + " children of the smaller side can be lost. Remove the property; the supervisor does not need it",
-                    FAIL_ON_INDETERMINATE,
-                    hazelcast.getName());
+            throw new UnfitHazelcastException(
+                    Reason.FAILING_MERGES,
+                    FAIL_ON_INDETERMINATE + " is true on Hazelcast instance '" + hazelcast.getName()
+                            + "'. One late backup"
+                            + " would end the merge after a network split, and children of the smaller side could be lost."
+                            + " Remove the property; the supervisor does not need it");
         }
     }
 }

@@ -39,6 +39,7 @@ public final class UnfitHazelcastFailureAnalyzer extends AbstractFailureAnalyzer
                         + " a database, the nodes then use TLS without any setting; without one, set"
                         + " distributed-supervisor.cluster.ssl.bundle. If something else protects the port, set"
                         + " distributed-supervisor.cluster.ssl.enabled=false.";
+            case FAILING_MERGES -> "Remove that property from the Hazelcast configuration and the system properties.";
             case NAME_IN_USE ->
                 "Give each supervisor a name of its own: distributed-supervisor.name, and the key below"
                         + " distributed-supervisor.supervisors.";
