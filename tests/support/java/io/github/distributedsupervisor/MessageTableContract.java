@@ -158,6 +158,25 @@ public abstract class MessageTableContract extends MessageDeliveryContract {
     }
 
     @Test
+    void aSearchFindsBytesInAnyMessageAndEventsWithoutTheirMark() {
+        byte[] text = {0, 0, 0, (byte) 0xc4, 'a', '%'};
+        byte[] mark = {0, 0, 0, 1, '!'};
+        commit(new NewMessage("a:1", 50, true, new byte[] {(byte) 0xe2, 0, 0, 0, (byte) 0xc4, 'a', '%', (byte) 0xff}));
+        commit(new NewMessage("a:2", 10, false, new byte[] {0, 0, 0, (byte) 0xc4, 'A', 'b'}));
+        commit(new NewMessage("marked:events", 10, false, mark));
+        fail(send("old:events"), REFUSED);
+
+        List<StoredMessage> found = table().search(text, mark, 0, 9);
+
+        assertThat(found).extracting(StoredMessage::receiver).containsExactly("a:1", "old:events");
+        assertThat(ids(table().search(text, mark, 0, 1))).isEqualTo(ids(found).subList(0, 1));
+        assertThat(ids(table().search(text, mark, found.get(0).id(), 9)))
+                .isEqualTo(ids(found).subList(1, 2));
+        assertThat(table().deleteByIds(ids(found))).isEqualTo(2);
+        assertThat(table().search(text, mark, 0, 9)).isEmpty();
+    }
+
+    @Test
     void allMessagesOfAReceiverAreDeleted() {
         fail(send("a:1"), REFUSED);
         send("a:1");

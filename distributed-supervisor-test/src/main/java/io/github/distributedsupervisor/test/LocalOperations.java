@@ -388,7 +388,7 @@ record LocalOperations(LocalSupervisor supervisor, LocalNode node) implements Su
             Set<String> receivers =
                     sent.inTheWay().stream().map(StoredMessage::receiver).collect(Collectors.toSet());
             node.delivery().deliver(receivers::contains);
-            sent = new SentRows(node.table(), node.types(), child);
+            sent = sent.again();
         }
         if (!sent.inTheWay().isEmpty()) {
             throw sent.refusal();

@@ -84,17 +84,18 @@ public final class Purge {
     /** Deletes its events, once nothing else is in the way. */
     private void awaitWhatItHasSent() {
         MessageSender.Parts messages = parts.messages();
-        while (messages != null) {
-            SentRows sent = new SentRows(messages.table(), parts.types(), name);
-            String obstacle = sent.obstacle();
-            if (obstacle == null) {
-                found |= sent.deleteEvents();
-                return;
-            } else if (!sent.goSoon(messages.time().epochMillis())) {
+        if (messages == null) {
+            return;
+        }
+        SentRows sent = new SentRows(messages.table(), parts.types(), name);
+        for (String obstacle = sent.obstacle(); obstacle != null; obstacle = sent.obstacle()) {
+            if (!sent.goSoon(messages.time().epochMillis())) {
                 throw sent.refusal();
             }
             change.pause(obstacle);
+            sent = sent.again();
         }
+        found |= sent.deleteEvents();
     }
 
     /** A listener may have read an event before its deletion. Returns what is still running, or null. */

@@ -163,7 +163,7 @@ public record DefaultMessages(
 
     @Override
     public boolean discard(long id) {
-        return change(List.of(id), parts.table()::discard) > 0;
+        return change(List.of(id), parts.table()::deleteByIds) > 0;
     }
 
     @Override

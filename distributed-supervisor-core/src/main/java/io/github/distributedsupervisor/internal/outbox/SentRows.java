@@ -12,6 +12,7 @@ import io.github.distributedsupervisor.internal.transactions.MessageTable;
 import io.github.distributedsupervisor.internal.transactions.StoredMessage;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -27,14 +28,19 @@ public final class SentRows {
     private static final int MOST_NAMED = 10;
 
     private final MessageTable table;
+    private final ChildTypes types;
     private final String child;
     private final List<Long> events = new ArrayList<>();
     private final List<StoredMessage> messages = new ArrayList<>();
     private final List<StoredMessage> unknown = new ArrayList<>();
 
+    /** The listener whose event this thread is handling, if that has no publisher. */
+    private @Nullable String ownListener;
+
     /** Reads the table. Blocks. */
     public SentRows(MessageTable table, ChildTypes types, String child) {
         this.table = table;
+        this.types = types;
         this.child = child;
         List<StoredMessage> read;
         long after = 0;
@@ -48,18 +54,23 @@ public final class SentRows {
                             AT_ONCE)
                     : List.of());
             for (StoredMessage row : read) {
-                sort(row, types);
+                sort(row);
                 after = row.id();
             }
         } while (read.size() == AT_ONCE);
         // each old event of a listener that purges would otherwise wait for the others
-        unknown.stream()
-                .filter(SentRows::isCurrentEvent)
-                .findAny()
-                .ifPresent(current -> unknown.removeIf(row -> row.receiver().equals(current.receiver())));
+        unknown.removeIf(row -> row.receiver().equals(ownListener));
     }
 
-    private void sort(StoredMessage row, ChildTypes types) {
+    /** Reads the table again. Further events without a publisher do not count, because old nodes may save them without end. */
+    public SentRows again() {
+        SentRows now = new SentRows(table, types, child);
+        Set<Long> earlier = unknown.stream().map(StoredMessage::id).collect(Collectors.toSet());
+        now.unknown.removeIf(row -> !earlier.contains(row.id()));
+        return now;
+    }
+
+    private void sort(StoredMessage row) {
         if (row.receiver().equals(child) || CurrentChild.waiting().contains(row.receiver())) {
             return;
         }
@@ -68,17 +79,22 @@ public final class SentRows {
         if (child.equals(publisher) && !isCurrentEvent(row)) {
             events.add(row.id());
         } else if (child.equals(sender)) {
-            messages.add(row);
-        } else if (publisher == null && sender == null && mayBeEvent(row, types)) {
-            unknown.add(row);
+            messages.add(withoutContent(row));
+        } else if (publisher == null && sender == null && mayBeEvent(row)) {
+            unknown.add(withoutContent(row));
+            ownListener = isCurrentEvent(row) ? row.receiver() : ownListener;
         }
+    }
+
+    private static StoredMessage withoutContent(StoredMessage row) {
+        return new StoredMessage(row.id(), row.receiver(), row.dueSince(), new byte[0], row.failure());
     }
 
     private static boolean isCurrentEvent(StoredMessage row) {
         return MessageContent.keyOf(row).equals(CurrentEvent.id());
     }
 
-    private static boolean mayBeEvent(StoredMessage row, ChildTypes types) {
+    private boolean mayBeEvent(StoredMessage row) {
         String type = MessageTable.typeOf(row.receiver());
         return row.receiver().equals(type + ":" + DurableListener.ID)
                 && (!types.knows(type) || types.listenerOf(type) != null);
@@ -86,7 +102,7 @@ public final class SentRows {
 
     /** Returns whether there was an event. Blocks. */
     public boolean deleteEvents() {
-        Portions.split(events, AT_ONCE).forEach(ids -> DefaultMessages.ask(() -> table.discard(ids)));
+        Portions.split(events, AT_ONCE).forEach(ids -> DefaultMessages.ask(() -> table.deleteByIds(ids)));
         return !events.isEmpty();
     }
 

@@ -149,8 +149,11 @@ public interface MessageTable {
     /** Forgets the failures of messages. Returns how many had one. */
     int repeat(List<Long> ids);
 
-    /** Deletes messages, and returns how many there were. */
+    /** Deletes those of the messages that have failed, and returns their number. */
     int discard(List<Long> ids);
+
+    /** Deletes messages whether they have failed or not, and returns their number. */
+    int deleteByIds(List<Long> ids);
 
     /**
      * Searches the beginnings of all messages, and returns those with the lowest ids above an id.

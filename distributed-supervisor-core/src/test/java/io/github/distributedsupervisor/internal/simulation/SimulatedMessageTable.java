@@ -219,4 +219,9 @@ record SimulatedMessageTable(Simulation simulation, SimulatedMessages messages, 
     public List<StoredMessage> search(byte[] text, byte[] markOfEvents, long after, int limit) {
         throw new UnsupportedOperationException("there is no operator");
     }
+
+    @Override
+    public int deleteByIds(List<Long> ids) {
+        throw new UnsupportedOperationException("there is no operator");
+    }
 }

@@ -46,6 +46,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -204,6 +205,7 @@ abstract class OperationsContract {
     // ---- pages
 
     @Test
+    @Tag("slow")
     void pagesHaveEachEntityOnceWhileEntitiesWakeAndSleep() {
         List<String> ids = IntStream.range(0, crowd())
                 .mapToObj(number -> id + "/" + number)
@@ -456,11 +458,7 @@ abstract class OperationsContract {
         member(id).welcome(id);
         await().until(() -> !messages.failed("mail", null, 1).messages().isEmpty());
         long event = idOfMessageTo("mail:events");
-        byte[] content =
-                jdbc.queryForObject("select content from supervised_message where id = ?", byte[].class, event);
-        // a receiver does not get the publisher, so this writes the row of release 0.6.0
-        byte[] old = MessageContent.of(Objects.requireNonNull(content)).toBytes();
-        jdbc.update("update supervised_message set content = ? where id = ?", old, event);
+        forgetPublisher(event);
 
         assertThatThrownBy(() -> operations.purge(name))
                 .isInstanceOf(ChildUnavailableException.class)
@@ -469,6 +467,29 @@ abstract class OperationsContract {
 
         assertThat(messages.discard(event)).isTrue();
         assertThat(operations.purge(name)).isTrue();
+    }
+
+    /** A receiver does not get the publisher, so this writes the row of release 0.6.0. */
+    private void forgetPublisher(long event) throws IOException {
+        byte[] content =
+                jdbc.queryForObject("select content from supervised_message where id = ?", byte[].class, event);
+        byte[] old = MessageContent.of(Objects.requireNonNull(content)).toBytes();
+        jdbc.update("update supervised_message set content = ? where id = ?", old, event);
+    }
+
+    @Test
+    void aPurgeWaitsUntilAnEventWithoutItsPublisherIsDelivered() throws IOException {
+        messages.pause("mail");
+        member(id).welcome(id);
+        forgetPublisher(idOfMessageTo("mail:events"));
+
+        CompletableFuture<Boolean> purge = CompletableFuture.supplyAsync(() -> operations.purge(name));
+        await().during(Duration.ofMillis(300))
+                .until(() -> supervisor.whereis(name).isPresent());
+        messages.resume("mail");
+
+        assertThat(purge.join()).isTrue();
+        assertThat(Club.MAILS).contains(id);
     }
 
     // ---- failures
@@ -539,6 +560,7 @@ abstract class OperationsContract {
     }
 
     @Test
+    @Tag("slow")
     void aMessageToAnEntityWithAnUnreadableStateIsListedAndKeepsItsPlace() {
         drowsy(id);
         member(id).note("first");

@@ -392,6 +392,11 @@ public final class JdbcMessageTable implements MessageTable {
 
     @Override
     public int discard(List<Long> ids) {
+        return change(forms.deleteByIds(table) + FAILED, ids);
+    }
+
+    @Override
+    public int deleteByIds(List<Long> ids) {
         return change(forms.deleteByIds(table) + Owner.WHERE, ids);
     }
 

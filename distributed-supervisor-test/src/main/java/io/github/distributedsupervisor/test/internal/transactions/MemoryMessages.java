@@ -209,6 +209,11 @@ public record MemoryMessages(
     }
 
     @Override
+    public int deleteByIds(List<Long> ids) {
+        return (int) ids.stream().filter(rows.get()::delete).count();
+    }
+
+    @Override
     public boolean drop(StoredMessage message) {
         return !hasReceiver(message, child -> !child.removed()) && rows.get().drop(message);
     }

@@ -241,8 +241,7 @@ public final class MessageRows {
     }
 
     synchronized boolean discard(long id) {
-        delayed.remove(id);
-        return delete(id);
+        return hasFailed(id) && rows.remove(id) != null;
     }
 
     synchronized boolean deleteAll(String receiver) {
