@@ -93,6 +93,21 @@ class CallerContextsTest {
         assertThat(repeats(sentBy("ann", "1"), request(Map.of()))).isTrue();
     }
 
+    private CallerContexts ofTenant(Object tenant) {
+        return new CallerContexts(List.of(new Fixed("tenant", tenant, restored)), codec, SizeLimits.NONE);
+    }
+
+    @Test
+    void equalTenantsAreOneOwnerWhateverTheirBytes() {
+        String owner = ofTenant(List.of("acme", "east")).currentTenant("account:1");
+        String same = ofTenant(new ArrayList<>(List.of("acme", "east"))).currentTenant("account:1");
+        String other = ofTenant(List.of("acme", "west")).currentTenant("account:1");
+
+        assertThat(same).isNotEqualTo(owner);
+        assertThat(ofTenant("").tenants().admits(owner, same)).isTrue();
+        assertThat(ofTenant("").tenants().admits(owner, other)).isFalse();
+    }
+
     @Test
     void aMessageRunsWithoutAnOptionalValueThatThisNodeCannotRead() {
         Map<String, String> headers = new HashMap<>(nodeOf("ann", "1").capture("account:1"));

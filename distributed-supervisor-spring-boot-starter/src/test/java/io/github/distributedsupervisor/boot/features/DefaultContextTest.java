@@ -309,6 +309,20 @@ class DefaultContextTest {
     }
 
     @Test
+    void aPropertyNamesAnotherKeyForTheTenant() {
+        RUNNER.withPropertyValues("distributed-supervisor.tenant-key=region").run(context -> {
+            Counter regional = counterOf(context.getBean(DistributedSupervisor.class));
+            enter();
+            assertThat(regional.draw("key")).isOne();
+
+            TENANT.set("beta");
+            assertThat(regional.draw("key")).isOne();
+            REGION.set("south");
+            assertThatThrownBy(() -> regional.draw("key")).isInstanceOf(RequestKeyException.class);
+        });
+    }
+
+    @Test
     void aMisspeltExceptionFailsTheStart() {
         RUNNER.withPropertyValues("distributed-supervisor.propagate-except=regoin")
                 .run(context -> assertThat(context).getFailure().hasStackTraceContaining("contains 'regoin'"));
