@@ -13,6 +13,7 @@ import io.github.distributedsupervisor.boot.operations.Club.Member;
 import io.github.distributedsupervisor.exception.ChildUnavailableException;
 import io.github.distributedsupervisor.exception.InvalidNameException;
 import io.github.distributedsupervisor.internal.calls.MessageContent;
+import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.operations.ChildPage;
 import io.github.distributedsupervisor.operations.ChildQuery;
 import io.github.distributedsupervisor.operations.FailedMessage;
@@ -52,6 +53,8 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.logging.LogLevel;
+import org.springframework.boot.logging.LoggingSystem;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.annotation.Bean;
@@ -507,6 +510,7 @@ abstract class OperationsContract {
 
     @Test
     void aFailingReminderIsReportedLikeAFailingMessage(CapturedOutput log) {
+        LoggingSystem.get(getClass().getClassLoader()).setLogLevel(ChildHost.class.getName(), LogLevel.WARN);
         Club.BROKEN_REMINDERS.add(id);
         member(id).remindIn(Duration.ZERO);
 
