@@ -67,13 +67,16 @@ import org.springframework.core.annotation.AliasFor;
  * <p>The events of a renamed listener move when the last node with the old name has left. Until then, each name has its
  * own limits. Retries alternate with new events, and leave one slot to them.
  *
+ * <p>A process that has the method but no bean of its class, for example because of {@code @Profile}, saves its events if
+ * a node of the cluster has had such a bean within thirty days. The {@link #condition} is evaluated in that process.
+ *
  * <h2>What is refused</h2>
  *
  * <p>The application does not start if two listeners have the same name, or if a listener has {@code @Async}, returns a
  * value or is a method of a child. The start also fails for an event that extends {@code ApplicationEvent}, or declares
  * a JPA entity, a stream or a class whose package is not allowed. Publish a record with ids and values instead.
  * {@code publishEvent} refuses any other event that would arrive incomplete, and each event while the supervisor is
- * disabled.
+ * disabled or Spring still creates beans, as in a {@code @PostConstruct} method.
  *
  * <p>A test slice without {@code @AutoConfigureTestSupervisor} runs the method as an ordinary {@code @EventListener},
  * in which {@code DurableEvent.id()} throws an exception.

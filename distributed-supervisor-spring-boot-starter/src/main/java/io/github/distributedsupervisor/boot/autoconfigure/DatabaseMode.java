@@ -6,7 +6,6 @@ import com.hazelcast.core.HazelcastInstance;
 import io.github.distributedsupervisor.boot.internal.discovery.CompatibleMembers;
 import io.github.distributedsupervisor.boot.internal.discovery.DatabaseDiscovery;
 import io.github.distributedsupervisor.boot.internal.discovery.KnownPeers;
-import io.github.distributedsupervisor.boot.internal.discovery.MissingListeners;
 import io.github.distributedsupervisor.boot.internal.events.DurableListeners;
 import io.github.distributedsupervisor.boot.internal.member.JoinRefusal;
 import io.github.distributedsupervisor.boot.internal.member.MemberAddress;
@@ -22,7 +21,6 @@ import io.github.distributedsupervisor.boot.internal.store.FirstConnection;
 import io.github.distributedsupervisor.boot.internal.store.HiddenChildren;
 import io.github.distributedsupervisor.boot.internal.store.JdbcClusterDatabase;
 import io.github.distributedsupervisor.boot.internal.store.JdbcMessageTable;
-import io.github.distributedsupervisor.boot.internal.store.ListenerRows;
 import io.github.distributedsupervisor.boot.internal.store.LockDirectory;
 import io.github.distributedsupervisor.boot.internal.store.MemberTable;
 import io.github.distributedsupervisor.boot.internal.store.OldData;
@@ -39,7 +37,6 @@ import io.github.distributedsupervisor.internal.store.StoreBusyException;
 import io.github.distributedsupervisor.internal.transactions.MessageTable;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -59,8 +56,6 @@ final class DatabaseMode implements CompatibleMembers, AutoCloseable {
     private final Tables tables;
     private final DatabaseDiscovery discovery;
     private final StoreDatabase database;
-    private final Supplier<List<List<String>>> listenerNames;
-    private final MissingListeners missingListeners;
     private final DatabaseInMemory inMemory;
     private final SingletonSupplier<@Nullable Path> locks;
     private final SingletonSupplier<@Nullable KnownPeers> peers;
@@ -76,8 +71,7 @@ final class DatabaseMode implements CompatibleMembers, AutoCloseable {
             StoreDatabase database,
             SupervisorProperties properties,
             Environment environment,
-            ConfigurableListableBeanFactory beans,
-            Supplier<List<List<String>>> listenerNames) {
+            ConfigurableListableBeanFactory beans) {
         this.dataSource = dataSource;
         this.database = database;
         this.properties = properties;
@@ -88,9 +82,7 @@ final class DatabaseMode implements CompatibleMembers, AutoCloseable {
                 () -> LockDirectory.prepare(properties.cluster().lockDirectory()));
         this.peers = SingletonSupplier.of(() -> properties.cluster().ssl().generatesKeys() ? new KnownPeers() : null);
         this.inMemory = new DatabaseInMemory(properties.cluster(), environment, beans);
-        this.listenerNames = listenerNames;
-        this.missingListeners = new MissingListeners(this::listenerRows, listenerNames);
-        this.discovery = new DatabaseDiscovery(this::members, missingListeners);
+        this.discovery = new DatabaseDiscovery(this::members);
     }
 
     MemberTable members(String hazelcastName) {
@@ -101,13 +93,7 @@ final class DatabaseMode implements CompatibleMembers, AutoCloseable {
                 clusterName(),
                 hazelcastName,
                 properties.role(),
-                listenerRows(),
                 known == null ? null : known.key());
-    }
-
-    private ListenerRows listenerRows() {
-        List<List<String>> hosted = properties.role() == ProcessRole.CLIENT ? List.of() : listenerNames.get();
-        return new ListenerRows(database.statements(), tables, new Owner(clusterName(), properties.name()), hosted);
     }
 
     StartSummary.Database found() {
@@ -185,9 +171,6 @@ final class DatabaseMode implements CompatibleMembers, AutoCloseable {
     /** Returns the stores of the supervisors. Their key is the name of the cluster, whatever Hazelcast's name is. */
     ChildStores stores(TransactionalMethods methods) {
         prepare();
-        if (properties.role() == ProcessRole.CLIENT) {
-            missingListeners.watch();
-        }
         Path folder = locks.get();
         TablePlace ofTables = new TablePlace(database.statements(), tables);
         return supervisor -> {
@@ -247,7 +230,6 @@ final class DatabaseMode implements CompatibleMembers, AutoCloseable {
 
     @Override
     public void close() {
-        missingListeners.close();
         discovery.close();
         inMemory.close();
     }

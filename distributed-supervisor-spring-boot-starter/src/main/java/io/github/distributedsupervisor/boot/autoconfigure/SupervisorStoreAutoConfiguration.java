@@ -7,15 +7,18 @@ import io.github.distributedsupervisor.boot.internal.pool.PoolProblem;
 import io.github.distributedsupervisor.boot.internal.pool.SilentConnections;
 import io.github.distributedsupervisor.boot.internal.settings.ClusterType;
 import io.github.distributedsupervisor.boot.internal.settings.GivenProperties;
+import io.github.distributedsupervisor.boot.internal.settings.ProcessRole;
 import io.github.distributedsupervisor.boot.internal.settings.SetUp;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
+import io.github.distributedsupervisor.boot.internal.store.ListenerClasses;
+import io.github.distributedsupervisor.boot.internal.store.Owner;
 import io.github.distributedsupervisor.boot.internal.store.Sessions;
 import io.github.distributedsupervisor.boot.internal.store.StoreDatabase;
+import io.github.distributedsupervisor.boot.internal.store.Tables;
 import io.github.distributedsupervisor.boot.internal.transactions.TransactionManagers;
 import io.github.distributedsupervisor.boot.internal.transactions.TransactionalMethods;
 import io.github.distributedsupervisor.internal.transactions.RowsOfTest;
 import io.github.distributedsupervisor.internal.transactions.StoreTables;
-import java.util.List;
 import javax.sql.DataSource;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
@@ -76,16 +79,8 @@ class SupervisorStoreAutoConfiguration {
             StoreDatabase database,
             SupervisorProperties properties,
             Environment environment,
-            ConfigurableListableBeanFactory beanFactory,
-            ObjectProvider<DurableListeners> provider) {
-        DurableListeners listeners = provider.getIfAvailable();
-        return new DatabaseMode(
-                dataSource,
-                database,
-                properties,
-                environment,
-                beanFactory,
-                listeners == null ? List::of : listeners::names);
+            ConfigurableListableBeanFactory beanFactory) {
+        return new DatabaseMode(dataSource, database, properties, environment, beanFactory);
     }
 
     @Bean
@@ -107,6 +102,12 @@ class SupervisorStoreAutoConfiguration {
         return new SilentConnections(problem);
     }
 
+    /** Takes the connections, so that it is closed before them. */
+    @Bean
+    ListenerExchange supervisorListenerExchange(StoreDatabase database) {
+        return new ListenerExchange();
+    }
+
     @Bean
     @DependsOnDatabaseInitialization
     ChildStores childStores(
@@ -114,6 +115,8 @@ class SupervisorStoreAutoConfiguration {
             DatabaseMode databaseMode,
             TransactionalMethods methods,
             SilentConnections silent,
+            ListenerExchange exchange,
+            SupervisorProperties properties,
             ConfigurableListableBeanFactory beanFactory) {
         if (!setUp.opensDatabase()) {
             return supervisor -> {
@@ -121,7 +124,16 @@ class SupervisorStoreAutoConfiguration {
             };
         }
         ChildStores stores = databaseMode.stores(methods);
-        beanFactory.getBeanProvider(DurableListeners.class).ifAvailable(databaseMode::requireTableOf);
+        beanFactory.getBeanProvider(DurableListeners.class).ifAvailable(listeners -> {
+            databaseMode.requireTableOf(listeners);
+            exchange.begin(
+                    new ListenerClasses(
+                            database.statements(),
+                            new Tables(properties.store().table()),
+                            new Owner(databaseMode.clusterName(), properties.name())),
+                    listeners,
+                    properties.role() != ProcessRole.CLIENT);
+        });
         DataSource ofRequests = beanFactory.getBeanProvider(DataSource.class).getIfUnique(() -> dataSource);
         silent.watch(new Sessions(database.statements()), dataSource, ofRequests);
         return stores;

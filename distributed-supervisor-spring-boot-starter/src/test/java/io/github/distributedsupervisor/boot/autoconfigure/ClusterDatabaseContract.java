@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.github.distributedsupervisor.boot.internal.settings.ProcessRole;
-import io.github.distributedsupervisor.boot.internal.store.ListenerRows;
+import io.github.distributedsupervisor.boot.internal.store.ListenerClasses;
 import io.github.distributedsupervisor.boot.internal.store.MemberTable;
 import io.github.distributedsupervisor.boot.internal.store.Owner;
 import io.github.distributedsupervisor.boot.internal.store.Statements;
@@ -21,7 +21,6 @@ import io.github.distributedsupervisor.internal.store.RowTable.Version;
 import io.github.distributedsupervisor.internal.transactions.StoredChild;
 import java.sql.Connection;
 import java.sql.Statement;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -222,13 +221,12 @@ abstract class ClusterDatabaseContract extends RowTableContract {
         runner().run(context -> {
             Tables tables = new Tables("supervised_child");
             Statements statements = context.getBean(StoreDatabase.class).statements();
-            ListenerRows none = new ListenerRows(statements, tables, new Owner(cluster, "default"), List.of());
-            MemberTable me = new MemberTable(statements, tables, cluster, "new", ProcessRole.NODE, none, null);
-            MemberTable older = new MemberTable(statements, tables, cluster, "new", ProcessRole.NODE, none, null);
-            MemberTable younger = new MemberTable(statements, tables, cluster, "new", ProcessRole.NODE, none, null);
+            MemberTable me = new MemberTable(statements, tables, cluster, "new", ProcessRole.NODE, null);
+            MemberTable older = new MemberTable(statements, tables, cluster, "new", ProcessRole.NODE, null);
+            MemberTable younger = new MemberTable(statements, tables, cluster, "new", ProcessRole.NODE, null);
             older.announce("older:1");
             younger.announce("younger:1");
-            new MemberTable(statements, tables, cluster, "old", ProcessRole.NODE, none, null).announce("other:1");
+            new MemberTable(statements, tables, cluster, "old", ProcessRole.NODE, null).announce("other:1");
             assertThat(me.others()).as("without its own row").isEmpty();
             assertThat(me.announce("me:1")).isFalse();
             age("older:1", "'50' SECOND");
@@ -253,38 +251,29 @@ abstract class ClusterDatabaseContract extends RowTableContract {
     }
 
     @Test
-    void listenersCountWhileTheirNodeRunsAndAreDeletedWithIt() {
+    void classesOfListenersCountForThirtyDays() {
         runner().run(context -> {
             Tables tables = new Tables("supervised_child");
             Statements statements = context.getBean(StoreDatabase.class).statements();
-            List<List<String>> names = List.of(List.of("mail", "letter"), List.of("audit"));
-            ListenerRows rows = new ListenerRows(statements, tables, new Owner(cluster, cluster), names);
-            MemberTable killed = new MemberTable(statements, tables, cluster, "new", ProcessRole.NODE, rows, null);
-            MemberTable next = new MemberTable(statements, tables, cluster, "new", ProcessRole.NODE, rows, null);
-            Duration hour = Duration.ofHours(1);
+            ListenerClasses classes = new ListenerClasses(statements, tables, new Owner(cluster, cluster));
 
-            killed.announce("worker:1");
-            database().sql().update("DELETE FROM supervisor_member WHERE address = 'worker:1'");
-            killed.announce("worker:1");
-            next.removeOutdated("worker:2");
-            assertThat(rows.seenWithin(hour))
-                    .extracting(ListenerRows.Listener::names)
-                    .containsExactlyInAnyOrderElementsOf(names);
-            assertThat(new ListenerRows(statements, tables, new Owner("other", cluster), names).seenWithin(hour))
+            classes.renew(List.of("shop.Letters", "shop.Mails", "shop.Faxes"));
+            age("shop.Letters", "'29' DAY");
+            age("shop.Mails", "'29' DAY");
+            age("shop.Faxes", "'31' DAY");
+            assertThat(classes.read()).containsExactlyInAnyOrder("shop.Letters", "shop.Mails");
+            assertThat(new ListenerClasses(statements, tables, new Owner("other", cluster)).read())
                     .isEmpty();
 
-            age("worker:1", "'2' HOUR");
-            assertThat(rows.seenWithin(hour)).isEmpty();
-
-            next.removeOutdated("worker:1");
-            next.announce("worker:1");
-            next.withdraw();
+            classes.renew(List.of("shop.Mails"));
+            assertThat(classes.read()).containsExactly("shop.Mails", "shop.Letters");
             assertThat(database()
                             .sql()
                             .queryForList(
-                                    "SELECT address FROM supervisor_member WHERE cluster_name = ?",
-                                    "~listeners " + cluster))
-                    .isEmpty();
+                                    "SELECT address FROM supervisor_member WHERE hazelcast_name = ?",
+                                    String.class,
+                                    cluster))
+                    .hasSize(2);
         });
     }
 

@@ -10,6 +10,8 @@ import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.EntityChild;
 import io.github.distributedsupervisor.SupervisedEntity;
 import io.github.distributedsupervisor.boot.DurableEventListener;
+import io.github.distributedsupervisor.boot.internal.events.DurableListeners;
+import jakarta.annotation.PostConstruct;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -24,12 +26,14 @@ import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
+import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.test.annotation.DirtiesContext;
 
 /** Code that runs while beans and entities are created, in an application with lazy beans and a new database. */
@@ -49,10 +53,14 @@ class EarlyWorkTest {
     @Import(Welcome.class)
     static class Application {
 
+        /** No durable listener takes these events. */
         @Bean
         @Lazy(false)
         InitializingBean seed(ApplicationEventPublisher events) {
-            return () -> events.publishEvent(new Joined("too early"));
+            return () -> {
+                events.publishEvent(new Joined("system"));
+                events.publishEvent("another event");
+            };
         }
 
         @Bean
@@ -71,7 +79,7 @@ class EarlyWorkTest {
             return users;
         }
 
-        @DurableEventListener("welcome")
+        @DurableEventListener(value = "welcome", condition = "#event.user() != 'system'")
         void on(Joined event) {
             users.add(event.user());
         }
@@ -114,10 +122,31 @@ class EarlyWorkTest {
     DistributedSupervisor supervisor;
 
     @Test
-    void anEventFromTheCreationOfABeanIsReported(@Autowired Welcome welcome, CapturedOutput log) {
+    void anEventFromARunnerArrives(@Autowired Welcome welcome) {
         await().until(welcome::users, List.of("in time")::equals);
+    }
 
-        assertThat(log).containsOnlyOnce("The durable listener 'welcome' does not get a");
+    static class Seed {
+        @Autowired
+        ApplicationEventPublisher events;
+
+        @PostConstruct
+        void seed() {
+            events.publishEvent(new Joined("too early"));
+        }
+    }
+
+    @Test
+    void anEventFromTheCreationOfABeanIsRefusedWhereItIsPublished() {
+        new ApplicationContextRunner()
+                .withInitializer(context -> ((GenericApplicationContext) context)
+                        .registerBean(DurableListeners.class, () -> new DurableListeners(context.getBeanFactory())))
+                .withUserConfiguration(Seed.class, Welcome.class)
+                .run(context -> assertThat(context)
+                        .getFailure()
+                        .hasStackTraceContaining("Seed.seed")
+                        .rootCause()
+                        .hasMessageContainingAll("Welcome.on would miss a", "Joined", "@PostConstruct"));
     }
 
     @Test

@@ -2,10 +2,17 @@ package io.github.distributedsupervisor.boot.tiers;
 
 import static io.github.distributedsupervisor.boot.Clusters.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.github.distributedsupervisor.FormerName;
+import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.boot.Clusters;
 import io.github.distributedsupervisor.boot.DurableEventListener;
+import io.github.distributedsupervisor.boot.internal.store.ListenerClasses;
+import io.github.distributedsupervisor.boot.internal.store.Owner;
+import io.github.distributedsupervisor.boot.internal.store.StoreDatabase;
+import io.github.distributedsupervisor.boot.internal.store.Tables;
+import io.github.distributedsupervisor.operations.MessageBacklog;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -15,25 +22,27 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.builder.SpringApplicationBuilder;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Profile;
+import org.springframework.context.event.EventListener;
+import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.stereotype.Component;
+import org.springframework.transaction.support.TransactionTemplate;
 
 /** Processes with different beans share a cluster. */
 @Tag("slow")
-@ExtendWith(OutputCaptureExtension.class)
 class TiersTest {
 
-    private static final String LACKS = "lacks the durable listener";
-
-    private final List<String> database = Clusters.h2();
+    private final List<String> database = Clusters.hasServer() ? Clusters.server() : Clusters.h2();
     private final String cluster = UUID.randomUUID().toString();
     private final Deque<ConfigurableApplicationContext> started = new ArrayDeque<>();
 
@@ -51,7 +60,22 @@ class TiersTest {
         }
     }
 
-    /** The recipe of {@code docs/operations/clients.md}. */
+    @Profile("worker")
+    @Component
+    static class OrderMails {
+        private final Mailer mailer;
+
+        OrderMails(Mailer mailer) {
+            this.mailer = mailer;
+        }
+
+        @DurableEventListener("confirmation-mail")
+        void send(OrderPlaced event) {
+            mailer.send(event);
+        }
+    }
+
+    /** The same listener without a profile, so that each tier has its bean. */
     @Component
     static class Confirmations {
         private final ObjectProvider<Mailer> mailer;
@@ -66,21 +90,46 @@ class TiersTest {
         }
     }
 
-    static class Renamed {
-        @FormerName("confirmation-mail")
-        @DurableEventListener("order-mail")
-        void send(OrderPlaced event) {}
-    }
-
-    @Profile("worker")
     static class Invoices {
-        @DurableEventListener("invoice")
-        void write(OrderPlaced event) {}
+        final List<Integer> written = new CopyOnWriteArrayList<>();
+
+        @DurableEventListener(value = "invoice", condition = "#event.number() > @limits.smallest()")
+        void write(OrderPlaced event) {
+            written.add(event.number());
+        }
     }
 
-    static class Statistics {
-        @DurableEventListener("statistics")
+    record Limits(int smallest) {}
+
+    static class Billing {
+        @Bean
+        @ConditionalOnBooleanProperty("invoices")
+        Invoices invoices() {
+            return new Invoices();
+        }
+
+        @Bean
+        Limits limits() {
+            return new Limits(2);
+        }
+    }
+
+    @Profile("laptop")
+    static class Preview {
+        @DurableEventListener("preview")
+        void show(OrderPlaced event) {}
+    }
+
+    /** Stands for the old version of a class whose listener is durable on the workers. */
+    static class Unconverted {
+        @EventListener
         void count(OrderPlaced event) {}
+    }
+
+    static class Seed {
+        Seed(ApplicationEventPublisher events) {
+            events.publishEvent(new OrderPlaced(0));
+        }
     }
 
     @AfterEach
@@ -89,12 +138,14 @@ class TiersTest {
     }
 
     private ConfigurableApplicationContext start(String profile, String role, Class<?>... beans) {
-        started.push(new SpringApplicationBuilder(Application.class, Mailer.class)
+        started.push(new SpringApplicationBuilder(Application.class)
                 .sources(beans)
+                .sources(Mailer.class, OrderMails.class, Billing.class, Preview.class)
                 .profiles(profile)
                 .web(WebApplicationType.NONE)
                 .properties(database.toArray(String[]::new))
                 .properties(
+                        "invoices=" + profile.equals("worker"),
                         "distributed-supervisor.role=" + role,
                         "distributed-supervisor.cluster.name=" + cluster,
                         "distributed-supervisor.cluster.port=24860",
@@ -103,33 +154,63 @@ class TiersTest {
         return started.getFirst();
     }
 
-    private static long count(CapturedOutput log, String text) {
-        return log.getAll().lines().filter(line -> line.contains(text)).count();
-    }
-
-    @Test
-    void aWebTierOfClientsSavesTheEventsThatTheWorkersHandle(CapturedOutput log) {
-        Mailer mailer = start("worker", "node", Confirmations.class).getBean(Mailer.class);
-        ConfigurableApplicationContext web = start("web", "client", Confirmations.class);
+    private static List<OrderPlaced> publishFive(ConfigurableApplicationContext web) {
         List<OrderPlaced> events =
-                IntStream.range(0, 20).mapToObj(OrderPlaced::new).toList();
-
+                IntStream.range(0, 5).mapToObj(OrderPlaced::new).toList();
         events.forEach(web::publishEvent);
+        return events;
+    }
 
-        await().untilAsserted(() -> assertThat(mailer.sent).containsExactlyInAnyOrderElementsOf(events));
-        assertThat(log).doesNotContain(LACKS);
+    private static void awaitMails(ConfigurableApplicationContext worker, List<OrderPlaced> events) {
+        await().until(() -> worker.getBean(DistributedSupervisor.class)
+                .operations()
+                .messages()
+                .backlog()
+                .equals(MessageBacklog.NONE));
+        assertThat(worker.getBean(Mailer.class).sent).containsExactlyInAnyOrderElementsOf(events);
+        assertThat(worker.getBean(Invoices.class).written).containsExactlyInAnyOrder(3, 4);
+    }
 
-        start("web", "client");
-        assertThat(log).as("a command warns before it runs").containsOnlyOnce(LACKS + " 'confirmation-mail'");
+    private List<String> waiting(ConfigurableApplicationContext process) {
+        return process.getBean(JdbcTemplate.class)
+                .queryForList("SELECT receiver FROM supervised_message WHERE cluster_name = ?", String.class, cluster);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"node", "client"})
+    void aWebTierSavesTheEventsForTheWorkersAlsoWhileTheyAreDown(String role) {
+        ConfigurableApplicationContext web = start("web", role);
+        ConfigurableApplicationContext worker = start("worker", "node");
+        awaitMails(worker, publishFive(web));
+
+        worker.close();
+        web.close();
+        ConfigurableApplicationContext next = start("web", role);
+        next.getBean(TransactionTemplate.class).executeWithoutResult(status -> {
+            next.publishEvent(new OrderPlaced(99));
+            status.setRollbackOnly();
+        });
+        List<OrderPlaced> events = publishFive(next);
+        await().during(Duration.ofSeconds(3)).until(() -> waiting(next).size() == 7);
+
+        awaitMails(start("worker", "node"), events);
     }
 
     @Test
-    void eachProcessWarnsOnceOfAListenerThatItLacksButNotOfARenamedOne(CapturedOutput log) {
-        start("web", "client", Invoices.class, Confirmations.class, Statistics.class);
-        start("web", "node", Invoices.class, Confirmations.class, Statistics.class);
-        start("worker", "node", Invoices.class, Renamed.class);
+    void savesOnceForEachListenerThatBothTheClusterAndTheOwnClassesHave() {
+        ConfigurableApplicationContext worker = start("worker", "node");
+        new ListenerClasses(
+                        worker.getBean(StoreDatabase.class).statements(),
+                        new Tables("supervised_child"),
+                        new Owner(cluster, "default"))
+                .renew(List.of(Unconverted.class.getName(), "com.example.OnlyInTheNextVersion"));
+        worker.close();
 
-        await().until(() -> count(log, LACKS + " 'invoice'") >= 2 && count(log, LACKS + " 'statistics'") >= 1);
-        assertThat(count(log, LACKS)).isEqualTo(3);
+        ConfigurableApplicationContext web = start("web", "client", Confirmations.class, Unconverted.class);
+        web.publishEvent(new OrderPlaced(3));
+
+        assertThat(waiting(web)).containsExactlyInAnyOrder("confirmation-mail:events", "invoice:events");
+        assertThatThrownBy(() -> start("web", "client", Seed.class))
+                .hasStackTraceContaining("OrderMails.send would miss a");
     }
 }

@@ -43,14 +43,12 @@ public final class DatabaseDiscovery implements AutoCloseable {
     private static final String ENABLED = "hazelcast.discovery.enabled";
 
     private final Function<String, MemberTable> tables;
-    private final MissingListeners missing;
     private volatile @Nullable Presence presence;
     private volatile Presence.Search search = Presence.Search.NODES;
     private volatile Consumer<Set<String>> stillMembers = addresses -> {};
 
     /** Takes a function that opens the table for the name of a Hazelcast cluster. */
-    public DatabaseDiscovery(Function<String, MemberTable> tables, MissingListeners missing) {
-        this.missing = missing;
+    public DatabaseDiscovery(Function<String, MemberTable> tables) {
         this.tables = tables;
     }
 
@@ -110,7 +108,6 @@ public final class DatabaseDiscovery implements AutoCloseable {
                 address,
                 peers,
                 () -> search,
-                missing,
                 still -> stillMembers.accept(still));
         presence = made;
         return made;

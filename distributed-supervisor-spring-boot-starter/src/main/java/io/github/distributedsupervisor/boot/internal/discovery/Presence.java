@@ -55,7 +55,6 @@ final class Presence implements DiscoveryService {
     private final String address;
     private final @Nullable KnownPeers peers;
     private final Supplier<Search> search;
-    private final MissingListeners missing;
     private final Consumer<Set<String>> stillMembers;
     private final StillRows stillRows = new StillRows();
     private final Thread thread = new Thread(this::keep, "distributed-supervisor-discovery");
@@ -69,18 +68,13 @@ final class Presence implements DiscoveryService {
     private final LiveMembers clients = new LiveMembers();
     private volatile List<String> running = List.of();
 
-    /** The running nodes whose listeners have been compared with those of this process. */
-    private List<String> compared = List.of();
-
     Presence(
             MemberTable table,
             Address address,
             @Nullable KnownPeers peers,
             Supplier<Search> search,
-            MissingListeners missing,
             Consumer<Set<String>> stillMembers) {
         this.stillMembers = stillMembers;
-        this.missing = missing;
         this.table = table;
         this.peers = peers;
         this.host = address.getHost();
@@ -202,9 +196,6 @@ final class Presence implements DiscoveryService {
         }
         others = nodesAt(members.joinable());
         withClients = searched(members.mergeable(), clients.mergeable());
-        if (compared.containsAll(running) || missing.check()) {
-            compared = running;
-        }
         return rows;
     }
 

@@ -27,6 +27,7 @@ import org.springframework.aop.support.AopUtils;
 import org.springframework.boot.convert.DurationStyle;
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.event.EventListener;
+import org.springframework.core.MethodIntrospector;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.MergedAnnotation;
 import org.springframework.core.annotation.MergedAnnotations;
@@ -50,6 +51,19 @@ public record BeanListener(
             Function.class,
             Supplier.class,
             Consumer.class);
+
+    /** Returns none if the methods of the class name a missing class, because Spring then ignores them too. */
+    static List<BeanListener> allOf(String beanName, Class<?> type, Supplier<Object> instance) {
+        MethodIntrospector.MetadataLookup<DurableEventListener> lookup =
+                method -> AnnotatedElementUtils.findMergedAnnotation(method, DurableEventListener.class);
+        try {
+            return MethodIntrospector.selectMethods(type, lookup).entrySet().stream()
+                    .map(each -> new BeanListener(beanName, type, each.getKey(), each.getValue(), instance))
+                    .toList();
+        } catch (IllegalStateException | LinkageError e) {
+            return List.of();
+        }
+    }
 
     @Override
     public List<String> names() {

@@ -20,19 +20,19 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
 import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.aop.support.AopUtils;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.PayloadApplicationEvent;
-import org.springframework.context.event.ApplicationListenerMethodAdapter;
 import org.springframework.context.event.EventListenerFactory;
-import org.springframework.core.MethodIntrospector;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.AnnotationUtils;
@@ -41,7 +41,10 @@ import org.springframework.util.function.SingletonSupplier;
 
 /** Gives the supervisor a type of children for each durable listener, and gives Spring a listener that saves its events. */
 public final class DurableListeners
-        implements EventListenerFactory, Ordered, ApplicationListener<PayloadApplicationEvent<?>> {
+        implements EventListenerFactory,
+                Ordered,
+                ApplicationListener<PayloadApplicationEvent<?>>,
+                SmartInitializingSingleton {
 
     private static final Logger LOGGER = LogText.logger(DurableListeners.class);
 
@@ -52,10 +55,16 @@ public final class DurableListeners
     /** Spring registers annotated listeners only when all singletons exist. */
     private volatile boolean registered;
 
-    private final Set<Class<?>> earlyEvents = ConcurrentHashMap.newKeySet();
+    private final ListenersElsewhere elsewhere;
+
+    /** The events from before the supervisor exists, when the listeners of other nodes are not known yet. */
+    private final List<ApplicationEvent> earlyEvents = new CopyOnWriteArrayList<>();
+
+    private final Supplier<List<ApplicationListener<ApplicationEvent>>> refusals = SingletonSupplier.of(this::refusals);
 
     public DurableListeners(ConfigurableListableBeanFactory beanFactory) {
         this.beanFactory = beanFactory;
+        this.elsewhere = new ListenersElsewhere(beanFactory, this::saveForOtherNodes);
     }
 
     public List<BeanListener> all() {
@@ -71,10 +80,7 @@ public final class DurableListeners
                     && !type.getName().startsWith("org.springframework.boot.")
                     && !ScopedProxyUtils.isScopedTarget(name)
                     && AnnotationUtils.isCandidateClass(type, DurableEventListener.class)) {
-                Supplier<Object> bean = SingletonSupplier.of(() -> prepare(name));
-                methodsOf(type)
-                        .forEach((method, annotation) ->
-                                found.add(new BeanListener(name, type, method, annotation, bean)));
+                found.addAll(BeanListener.allOf(name, type, SingletonSupplier.of(() -> prepare(name))));
             }
         }
         for (BeanListener listener : found) {
@@ -92,17 +98,6 @@ public final class DurableListeners
         Class<?> type = beanFactory.getType(name, false);
         type = type != null && Proxy.isProxyClass(type) ? AutoProxyUtils.determineTargetClass(beanFactory, name) : type;
         return type == null ? null : ClassUtils.getUserClass(type);
-    }
-
-    private static Map<Method, DurableEventListener> methodsOf(Class<?> type) {
-        try {
-            MethodIntrospector.MetadataLookup<DurableEventListener> lookup =
-                    method -> AnnotatedElementUtils.findMergedAnnotation(method, DurableEventListener.class);
-            return MethodIntrospector.selectMethods(type, lookup);
-        } catch (IllegalStateException | LinkageError e) {
-            LOGGER.debug("The methods of {} name a missing class, so Spring ignores them too", type, e);
-            return Map.of();
-        }
     }
 
     private Object prepare(String name) {
@@ -145,6 +140,8 @@ public final class DurableListeners
     }
 
     public void publishTo(DistributedSupervisor first) {
+        earlyEvents.forEach(elsewhere::offer);
+        earlyEvents.clear();
         supervisor = first;
     }
 
@@ -165,26 +162,50 @@ public final class DurableListeners
         }
     }
 
-    /** Returns the names of each listener, the current one first. */
-    public List<List<String>> names() {
-        return all().stream().map(BeanListener::names).toList();
+    /** Saves events also for the listeners in these classes, if this process has the classes but no beans of them. */
+    public void learn(List<String> classNames) {
+        elsewhere.learn(classNames, all());
     }
 
     @Override
     public void onApplicationEvent(PayloadApplicationEvent<?> event) {
         if (!registered) {
-            earlyEvents.add(event.getPayload().getClass());
+            refusals.get().forEach(refusal -> refusal.onApplicationEvent(event));
+        }
+        if (registered || supervisor != null) {
+            elsewhere.offer(event);
+        } else {
+            earlyEvents.add(event);
         }
     }
 
-    private void warnOfEarlyEvents(String listener, Class<?> parameter) {
-        earlyEvents.stream()
-                .filter(parameter::isAssignableFrom)
-                .forEach(event -> LOGGER.warn(
-                        "The durable listener '{}' does not get a {}, because it was published while Spring was still creating"
-                                + " beans, as in a @PostConstruct method. Publish it from an ApplicationRunner.",
-                        listener,
-                        event.getName()));
+    @Override
+    public void afterSingletonsInstantiated() {
+        registered = true; // also without a listener of its own
+        earlyEvents.clear();
+    }
+
+    private List<ApplicationListener<ApplicationEvent>> refusals() {
+        return all().stream()
+                .map(listener -> EventSelection.unregistered(listener, beanFactory, event -> {
+                    throw tooEarly(listener, event);
+                }))
+                .toList();
+    }
+
+    private static InvalidSupervisorSetupException tooEarly(BeanListener listener, Object event) {
+        return listener.refusal(
+                "would miss a " + event.getClass().getName() + ", because it is published while Spring still creates"
+                        + " beans, as in a @PostConstruct method",
+                "Publish it from an ApplicationRunner, or from a listener for ApplicationReadyEvent.");
+    }
+
+    private void saveForOtherNodes(BeanListener listener, Object event) {
+        if (supervisor == null && !registered) {
+            throw tooEarly(listener, event);
+        }
+        String name = listener.annotation().value();
+        publisher(name).publish(name, listener.method(), event);
     }
 
     @Override
@@ -216,19 +237,8 @@ public final class DurableListeners
                     "Let its @Bean method return " + type.getName() + ".");
         }
         registered = true;
-        warnOfEarlyEvents(name, method.getParameterTypes()[0]);
-        return new ApplicationListenerMethodAdapter(beanName, type, method) {
-            @Override
-            public boolean supportsAsyncExecution() {
-                return false; // only the thread of the publisher has its transaction
-            }
-
-            @Override
-            protected @Nullable Object doInvoke(@Nullable Object... arguments) {
-                publisher(name).publish(name, method, Objects.requireNonNull(arguments[0]));
-                return null;
-            }
-        };
+        return new EventSelection(
+                beanName, type, method, event -> publisher(name).publish(name, method, event));
     }
 
     private DurableListener.Publisher publisher(String listener) {

@@ -41,7 +41,6 @@ public final class MemberTable {
     private final String hazelcastName;
     private final String process;
     private final String ownName;
-    private final ListenerRows listeners;
 
     /**
      * Does not connect yet.
@@ -54,9 +53,7 @@ public final class MemberTable {
             String cluster,
             String hazelcastName,
             ProcessRole role,
-            ListenerRows listeners,
             @Nullable String key) {
-        this.listeners = listeners;
         String suffix = role == ProcessRole.CLIENT ? OF_CLIENT : "";
         this.process = (key == null ? UUID.randomUUID() + READS_11 : key + READS_11 + HAS_KEY) + suffix;
         this.ownName = hazelcastName + suffix;
@@ -73,13 +70,10 @@ public final class MemberTable {
         if (runner.touch("UPDATE " + table + " SET seen_at = " + now + OWN, cluster, process)) {
             return true;
         }
-        listeners.withdraw(process); // they may have outlived the row
-        List<List<String>> rows = new ArrayList<>(listeners.rowsOf(process));
-        rows.add(List.of(cluster, process, ownName, address));
         String sql = "INSERT INTO " + table + " (cluster_name, process_id, hazelcast_name, address, seen_at)"
-                + " VALUES " + Sql.repeated("(?, ?, ?, ?, " + now + ")", rows.size())
+                + " VALUES (?, ?, ?, ?, " + now + ")"
                 + dialect.unlessPresent("cluster_name, process_id");
-        runner.write(sql, rows);
+        runner.write(sql, cluster, process, ownName, address);
         return false;
     }
 
@@ -91,7 +85,6 @@ public final class MemberTable {
         String sql = "DELETE FROM " + table + OF_CLUSTER + " AND process_id <> ? AND (address = ? OR seen_at < " + now
                 + " - INTERVAL '1' DAY)";
         runner.touch(sql, cluster, process, address);
-        listeners.removeOrphans();
     }
 
     /** The row of a member, and its age by the clock of the database. */
@@ -150,6 +143,5 @@ public final class MemberTable {
     /** Deletes the row of this member. */
     public void withdraw() {
         runner.touch("DELETE FROM " + table + OWN, cluster, process);
-        listeners.withdraw(process);
     }
 }
