@@ -191,7 +191,10 @@ class ProbesTest {
     @Tag("slow")
     @Test
     void nodeStaysReadyWithoutItsDatabaseAndLiveInItsShutdown() {
-        ConfigurableApplicationContext node = start(WithEntity.class, "distributed-supervisor.lease=1s");
+        ConfigurableApplicationContext node = start(
+                WithEntity.class,
+                "distributed-supervisor.lease=1s",
+                "distributed-supervisor.cluster.outage-tolerance=3s");
         ApplicationAvailability availability = availability(node);
         JdbcTemplate sql = node.getBean(JdbcTemplate.class);
 
