@@ -77,7 +77,11 @@ public final class CurrentChild {
         if (current.transaction == InTransaction.OPEN) {
             throw new IllegalStateException(describe(current.name) + " must not send anything to child '" + receiver
                     + "' from its transaction, because a rollback could not take that back. Send a durable"
-                    + " message, with " + (current.listener ? "supervisor" : "context.supervisor()") + ".messages()");
+                    + " message, with "
+                    + (current.listener
+                            ? "supervisor.messages()"
+                            : "context.supervisor().messages(). A job that calls a worker, or only reads, can instead"
+                                    + " have @OncePerCluster(transactional = false)"));
         }
         if (current.transaction == InTransaction.ENDED && waits) {
             throw new IllegalStateException(describe(current.name) + " must not wait for child '" + receiver

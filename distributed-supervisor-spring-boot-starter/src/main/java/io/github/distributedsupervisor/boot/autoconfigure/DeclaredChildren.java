@@ -24,6 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
@@ -94,9 +95,9 @@ final class DeclaredChildren {
         }
     }
 
-    /** Lets a job that seems renamed wait until it has stopped under its old name. */
-    DeclaredChildren holdingRenamedJobs() {
-        renamedJobs = new RenamedJobs(supervisor, declarations.specs());
+    /** Lets a job that may be renamed wait until it has stopped under its old name. */
+    DeclaredChildren holdingRenamedJobs(Predicate<String> isOfOtherTier) {
+        renamedJobs = new RenamedJobs(supervisor, declarations.specs(), isOfOtherTier);
         return this;
     }
 

@@ -12,11 +12,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 
 /**
- * Notices a new job that may be a renamed one, while other nodes still run it under its old name. Used by one thread.
+ * Holds back a new job while other nodes run one that this version of the application lacks, because that may be its old
+ * name. Used by one thread.
  */
 final class RenamedJobs {
 
@@ -28,11 +30,13 @@ final class RenamedJobs {
 
     private final DistributedSupervisor supervisor;
     private final Set<String> ownTypes;
+    private final Predicate<String> isOfOtherTier;
     private final Map<String, Wait> waits = new HashMap<>();
 
     private record Wait(List<String> oldNames, long sinceNanos) {}
 
-    RenamedJobs(DistributedSupervisor supervisor, Collection<ChildSpec> declared) {
+    RenamedJobs(DistributedSupervisor supervisor, Collection<ChildSpec> declared, Predicate<String> isOfOtherTier) {
+        this.isOfOtherTier = isOfOtherTier;
         this.supervisor = supervisor;
         this.ownTypes = declared.stream().map(ChildSpec::type).collect(Collectors.toSet());
     }
@@ -55,23 +59,14 @@ final class RenamedJobs {
     }
 
     private Wait firstLook(String name) {
-        List<String> foreign =
-                supervisor.nodes().stream().allMatch(SupervisorNode::local) || mayRun(name) ? List.of() : foreignJobs();
         List<String> oldNames =
-                foreign.stream().filter(other -> areAlike(name, other)).toList();
+                supervisor.nodes().stream().allMatch(SupervisorNode::local) || mayRun(name) ? List.of() : foreignJobs();
         if (!oldNames.isEmpty()) {
-            LOGGER.warn(
-                    "The job '{}' looks like a new name for {}, and waits until no node runs that, at most {} minutes. Give a job a fixed name to keep its schedule: @OncePerCluster(\"{}\"). If it is another job, give it a name without a dot.",
+            LOGGER.info(
+                    "The new job '{}' may be a new name for one of {}, and waits until no node runs them, at most {} minutes",
                     name,
                     oldNames,
-                    LONGEST_WAIT.toMinutes(),
-                    oldNames.get(0));
-        } else if (!foreign.isEmpty()) {
-            LOGGER.warn(
-                    "The job '{}' is new, and other nodes run {}, which this node does not have. If it was renamed, it runs under both names until those nodes have stopped. Give it a fixed name: @OncePerCluster(\"{}\").",
-                    name,
-                    foreign,
-                    foreign.get(0));
+                    LONGEST_WAIT.toMinutes());
         }
         return new Wait(oldNames, System.nanoTime());
     }
@@ -80,7 +75,7 @@ final class RenamedJobs {
         return supervisor.operations().overview().children().byType().keySet().stream()
                 .filter(type -> type.startsWith(TYPE) && !ownTypes.contains(type))
                 .map(type -> type.substring(TYPE.length()))
-                .filter(this::mayRun)
+                .filter(job -> mayRun(job) && !isOfOtherTier.test(job))
                 .sorted()
                 .toList();
     }
@@ -90,11 +85,5 @@ final class RenamedJobs {
                 .whereis(job)
                 .filter(child -> child.status() != ChildStatus.WAITING && child.status() != ChildStatus.QUARANTINED)
                 .isPresent();
-    }
-
-    /** Whether two names of the form {@code bean.method} have the bean or the method in common. */
-    static boolean areAlike(String one, String other) {
-        int dot = one.lastIndexOf('.');
-        return dot > 0 && (other.startsWith(one.substring(0, dot + 1)) || other.endsWith(one.substring(dot)));
     }
 }

@@ -244,7 +244,7 @@ class SupervisorFactory {
                 .getBeansOfType(DistributedSupervisor.class)
                 .forEach((bean, supervisor) -> running.add(new RunningSupervisor(
                         supervisor,
-                        new DeclaredChildren(supervisor, declarations(bean)).holdingRenamedJobs(),
+                        new DeclaredChildren(supervisor, declarations(bean)).holdingRenamedJobs(this::isJobOfOtherTier),
                         propertiesOf(bean).drainTimeout())));
         if (ofTest != null) {
             running.forEach(each -> each.declaredChildren().declare());
@@ -384,6 +384,10 @@ class SupervisorFactory {
                 .bind(prefix + ".children[" + index + "].shutdown-timeout", String.class)
                 .map(StringUtils::hasText)
                 .orElseGet(() -> false);
+    }
+
+    private boolean isJobOfOtherTier(String job) {
+        return oncePerCluster().stream().anyMatch(once -> once.isInactive(job));
     }
 
     private ObjectProvider<OncePerClusterChildren> oncePerCluster() {

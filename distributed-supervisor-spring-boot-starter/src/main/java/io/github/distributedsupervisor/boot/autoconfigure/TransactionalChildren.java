@@ -14,6 +14,7 @@ import io.github.distributedsupervisor.boot.internal.transactions.TransactionMan
 import io.github.distributedsupervisor.boot.internal.transactions.TransactionalMethods;
 import io.github.distributedsupervisor.internal.transactions.ChildClass;
 import io.github.distributedsupervisor.internal.transactions.RowsOfTest;
+import java.lang.reflect.Method;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
@@ -59,9 +60,8 @@ final class TransactionalChildren {
         }
         beanFactory
                 .getBeanProvider(OncePerClusterChildren.class)
-                .ifAvailable(once -> once.forEachTransactional(
-                        (type, method) -> methods.apply(type.getName() + "." + method.getName() + IS_TRANSACTIONAL)
-                                .checkJob(type, method)));
+                .ifAvailable(once -> once.forEachTransactional((type, method) -> checkJob(
+                        methods.apply(type.getName() + "." + method.getName() + IS_TRANSACTIONAL), type, method)));
         beanFactory.getBeanProvider(DurableListeners.class).stream()
                 .flatMap(listeners -> listeners.all().stream())
                 .forEach(listener -> {
@@ -70,6 +70,17 @@ final class TransactionalChildren {
                             .checkListener(listener.beanClass(), listener.method());
                     listener.bean(); // its proxy must not change while it is used
                 });
+    }
+
+    private static void checkJob(TransactionalMethods methods, Class<?> type, Method method) {
+        try {
+            methods.checkJob(type, method);
+        } catch (InvalidSupervisorSetupException e) {
+            throw new InvalidSupervisorSetupException(
+                    String.valueOf(e.getMessage()),
+                    e.action() + " If the job may run again after its commit, you can instead write"
+                            + " @OncePerCluster(transactional = false).");
+        }
     }
 
     private static TransactionalMethods withoutTable(

@@ -32,6 +32,14 @@ public interface OncePerClusterChildren {
     void forEachTransactional(BiConsumer<Class<?>, Method> action);
 
     /**
+     * Tells a job of another tier from one that this version of the application lacks. The first call reads class files.
+     *
+     * @param job the name of a job that this node does not run
+     * @return whether the application's classes have it
+     */
+    boolean isInactive(String job);
+
+    /**
      * Returns the names of the lifecycle beans and broker listeners, which run all the time.
      *
      * @return their names in the cluster

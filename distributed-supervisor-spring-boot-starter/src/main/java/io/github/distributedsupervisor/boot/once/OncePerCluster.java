@@ -50,13 +50,15 @@ import java.lang.annotation.Target;
  *       Different methods therefore run at the same time, even if Spring's scheduler has one thread. Only a scheduler
  *       that is neither Spring's nor based on an executor of the JDK runs them on its own threads.
  *   <li>A cron expression without a zone uses that of the scheduler's clock.
- *   <li>{@code ScheduledTask.cancel()} only logs a warning; call {@code SupervisorOperations.pauseSchedules} instead.
+ *   <li>{@code ScheduledTask.cancel()} throws an exception unless the context closes; call {@code SupervisorOperations.pauseSchedules} instead.
+ *   <li>The bean must not be a prototype, and a method that returns nothing must not have an {@code @Async} that is woven
+ *       with AspectJ.
  *   <li>Each run writes to the cluster. A run of more than 30 s logs a warning.
  *   <li>With {@code distributed-supervisor.enabled: false}, each node runs everything.
  * </ul>
  *
  * <p>A changed schedule applies as soon as a node with it has the job. With {@code fixedRate}, a run on demand starts
- * the period again. {@code /actuator/scheduledtasks} knows only the last run on its own node. A transactional job
+ * the period again. {@code /actuator/scheduledtasks} knows only the last run on its own node. A {@linkplain #transactional transactional} job
  * cannot have {@code @Async}, and does not run while the database is down. In a network partition, the losing side
  * interrupts a running method after 5 s. The beans of a paused process work for a moment when it continues, so use
  * {@code ScheduledRun.incarnation()} as a fencing token where necessary.
@@ -140,11 +142,27 @@ public @interface OncePerCluster {
 
     /**
      * For a scheduled method with {@code @Transactional}: whether its SQL commits together with the end of its run, and so
-     * once for each due time. After a conflict or an outage, the run is repeated. This needs a database.
+     * once for each due time. After a conflict or an outage, the run is repeated. Such a method sends durable messages to
+     * children instead of calling them, and its transaction may be idle for five minutes or for its {@code timeout}.
      *
-     * @return false by default
+     * <p>Turn it off for a method that has {@code @Async}, calls workers or writes to another database. If its node dies
+     * just after the commit, the run is then repeated. The same holds in the memory set-up, and for a method whose
+     * transactions are those of the services that it calls.
+     *
+     * @return true by default
      */
-    boolean transactional() default false;
+    boolean transactional() default true;
+
+    /**
+     * For a scheduled method without a period, such as {@code @Scheduled(initialDelay = 0)}: confirms that it runs once in
+     * the life of the cluster, and not at each start. After an exception it is retried, with delays that grow to a minute,
+     * until it succeeds. To run it once more, give the job another name. In the memory set-up, the life of the cluster
+     * ends when its last node stops.
+     *
+     * @return false by default, with which such a method fails the start
+     * @since 0.7.0
+     */
+    boolean onceEver() default false;
 
     /**
      * For a lifecycle bean: whether it counts as a crash when {@code isRunning()} has been false for one to two seconds.

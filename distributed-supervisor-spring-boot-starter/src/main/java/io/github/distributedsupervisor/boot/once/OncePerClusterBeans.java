@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.springframework.aop.framework.AopProxyUtils;
@@ -46,6 +47,7 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 import org.springframework.util.StringUtils;
 import org.springframework.util.StringValueResolver;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Finds the methods and beans with {@link OncePerCluster}, and declares a child for each. Each child has its own type,
@@ -68,11 +70,17 @@ final class OncePerClusterBeans implements OncePerClusterChildren {
     private final Set<String> fastFailover = new HashSet<>();
     private final List<ListenerMethod> listeners = new ArrayList<>();
 
+    /** The methods that have a child on this node. */
+    private final Set<Method> active = new HashSet<>();
+
+    private final Supplier<InactiveJobs> inactive;
+
     /** @param origin describes the method or bean in error messages */
     private record Found(String origin, ChildFactory factory, Shutdown shutdown, boolean scheduled) {}
 
     OncePerClusterBeans(ConfigurableListableBeanFactory beanFactory) {
         this.beanFactory = beanFactory;
+        this.inactive = SingletonSupplier.of(() -> new InactiveJobs(beanFactory, active));
         for (String defined : beanFactory.getBeanNamesForType(Object.class, true, false)) {
             Class<?> type = classOf(defined);
             // the type of a scoped proxy may not be known yet, so its target stands for it
@@ -193,26 +201,29 @@ final class OncePerClusterBeans implements OncePerClusterChildren {
                 && method.getReturnType() == void.class
                 && (AnnotatedElementUtils.hasAnnotation(method, Async.class)
                         || AnnotatedElementUtils.hasAnnotation(method.getDeclaringClass(), Async.class))) {
-            LOG.warn(
-                    "The runs of {} can overlap, because @Async is woven with AspectJ and the end of a run cannot be"
-                            + " seen. Remove @Async, or let the method return a CompletableFuture.",
-                    origin);
+            throw new InvalidOncePerClusterException(
+                    "The runs of " + origin
+                            + " could overlap, because @Async is woven with AspectJ and the end of a run cannot be seen.",
+                    "Remove @Async, because a job has a thread of its own anyway. Or let the method return a CompletableFuture.");
         }
-        if (beanFactory.isPrototype(bean)) {
-            LOG.warn(
-                    "Each run of {} creates a new object, because the bean is a prototype. The objects that the"
-                            + " application creates do not run the method. To run it for each of them, let a singleton"
-                            + " have the job and call them.",
-                    origin);
+        if (isPrototype(bean) || isPrototype(ScopedProxyUtils.getTargetBeanName(bean))) {
+            throw new InvalidOncePerClusterException(
+                    StringUtils.capitalize(origin) + " has @OncePerCluster, but its bean is a prototype. The objects"
+                            + " that the application creates would not run the method.",
+                    "Move the job to a singleton bean, which can call these objects.");
         }
         methods.add(method);
-        List<Schedule> schedules = schedules(bean, method, scheduled, origin);
+        boolean inTransaction = annotation.transactional() && JobTransactions.commitsWithRun(beanFactory, type, method);
+        List<Schedule> schedules =
+                schedules(new ScheduledMethod(beanFactory, bean, method, inTransaction), scheduled, origin);
+        requireOnceEver(annotation, schedules, origin);
         if (!beanFactory.containsBean(ScheduledMethodProcessor.BEAN_NAME)) {
             LOG.warn("This node does not run {}, because scheduling is off; @EnableScheduling switches it on", origin);
         } else if (!schedules.isEmpty()) {
             jobs.add(schedules);
+            active.add(method);
             beansWithJobs.add(bean);
-            if (annotation.transactional()) {
+            if (inTransaction) {
                 transactional.add(Map.entry(type, method));
             }
             add(
@@ -220,11 +231,32 @@ final class OncePerClusterBeans implements OncePerClusterChildren {
                     bean + "." + method.getName(),
                     new Found(
                             origin,
-                            arguments -> annotation.transactional()
+                            arguments -> inTransaction
                                     ? new ScheduledTransaction(schedules, jobs, type, method)
                                     : new ScheduledJob(schedules, jobs),
                             Shutdown.timeout(Shutdown.DEFAULT_TIMEOUT),
                             true));
+        }
+    }
+
+    private boolean isPrototype(String bean) {
+        return beanFactory.containsBean(bean) && beanFactory.isPrototype(bean);
+    }
+
+    /** Spring runs a task without a period at each start, but the schedule of a job outlasts deployments. */
+    private static void requireOnceEver(OncePerCluster annotation, List<Schedule> schedules, String origin) {
+        boolean runsOnce = schedules.stream().anyMatch(Schedule::runsOnce);
+        if (runsOnce && !annotation.onceEver()) {
+            throw new InvalidOncePerClusterException(
+                    StringUtils.capitalize(origin) + " has a schedule without a period. It would run once in the life"
+                            + " of the cluster, and not at each start.",
+                    "If that is intended, write @OncePerCluster(onceEver = true). To run it at the start of each node,"
+                            + " remove @OncePerCluster. Otherwise give it a period or a cron expression.");
+        }
+        if (!runsOnce && annotation.onceEver() && !schedules.isEmpty()) {
+            throw new InvalidOncePerClusterException(
+                    StringUtils.capitalize(origin) + " has onceEver, but its schedule repeats.",
+                    "Leave only initialDelay in its @Scheduled, or remove onceEver.");
         }
     }
 
@@ -240,6 +272,7 @@ final class OncePerClusterBeans implements OncePerClusterChildren {
         ListenerMethod listener = new ListenerMethod(beanFactory, bean, method);
         LifecyclePermit permit = new LifecyclePermit(name);
         listeners.add(listener);
+        active.add(method);
         lifecycles.put(name + "#" + listeners.size(), permit); // the method may be overloaded
         add(
                 annotation,
@@ -271,9 +304,8 @@ final class OncePerClusterBeans implements OncePerClusterChildren {
         listeners.forEach(ListenerMethod::requireListeners);
     }
 
-    private List<Schedule> schedules(String bean, Method method, Set<Scheduled> scheduled, String origin) {
+    private List<Schedule> schedules(Runnable call, Set<Scheduled> scheduled, String origin) {
         StringValueResolver placeholders = Placeholders.explaining(beanFactory);
-        Runnable call = new ScheduledMethod(beanFactory, bean, method);
         try {
             return scheduled.stream()
                     .flatMap(each -> Schedule.of(each, placeholders, call).stream())
@@ -286,28 +318,17 @@ final class OncePerClusterBeans implements OncePerClusterChildren {
     }
 
     private void add(OncePerCluster annotation, String defaultName, Found found) {
-        if (annotation.transactional() && !found.scheduled()) {
+        if (annotation.onceEver() && !found.scheduled()) {
             throw new InvalidOncePerClusterException(
-                    StringUtils.capitalize(found.origin())
-                            + " has transactional = true, but is not a @Scheduled method.",
-                    "Remove transactional, which lets the SQL of a run commit with the end of that run.");
+                    StringUtils.capitalize(found.origin()) + " has onceEver, but is not a @Scheduled method.",
+                    "Remove onceEver. For work that is done once, use a method with @Scheduled(initialDelay = 0).");
         }
         if (annotation.fastFailover() && !found.scheduled()) {
             throw new InvalidOncePerClusterException(
                     StringUtils.capitalize(found.origin()) + " has fastFailover, but is not a @Scheduled method.",
                     "Remove fastFailover. What runs all the time must stop before it starts on another node.");
         }
-        String name;
-        try {
-            String given = Placeholders.explaining(beanFactory).resolveStringValue(annotation.value());
-            name = StringUtils.hasText(given) ? given : defaultName;
-            ChildSpec.of(TYPE).name(name); // checks it
-        } catch (IllegalArgumentException e) {
-            throw new InvalidOncePerClusterException(
-                    StringUtils.capitalize(found.origin()) + " cannot have its name in the cluster: " + e.getMessage()
-                            + ".",
-                    "Name it, @OncePerCluster(\"...\"), or set the property that its name uses.");
-        }
+        String name = nameOf(annotation, defaultName, found.origin());
         if (annotation.fastFailover()) {
             fastFailover.add(name);
         }
@@ -317,6 +338,19 @@ final class OncePerClusterBeans implements OncePerClusterChildren {
                     StringUtils.capitalize(earlier.origin()) + " and " + found.origin()
                             + " have the same name in the cluster, '" + name + "'.",
                     "Give each a name of its own: @OncePerCluster(\"...\").");
+        }
+    }
+
+    private String nameOf(OncePerCluster annotation, String defaultName, String origin) {
+        try {
+            String given = Placeholders.explaining(beanFactory).resolveStringValue(annotation.value());
+            String name = StringUtils.hasText(given) ? given : defaultName;
+            ChildSpec.of(TYPE).name(name); // checks it
+            return name;
+        } catch (IllegalArgumentException e) {
+            throw new InvalidOncePerClusterException(
+                    StringUtils.capitalize(origin) + " cannot have its name in the cluster: " + e.getMessage() + ".",
+                    "Name it, @OncePerCluster(\"...\"), or set the property that its name uses.");
         }
     }
 
@@ -342,6 +376,15 @@ final class OncePerClusterBeans implements OncePerClusterChildren {
     @Override
     public void forEachTransactional(BiConsumer<Class<?>, Method> action) {
         transactional.forEach(each -> action.accept(each.getKey(), each.getValue()));
+    }
+
+    boolean isTransactional(Method method) {
+        return transactional.stream().anyMatch(each -> each.getValue().equals(method));
+    }
+
+    @Override
+    public boolean isInactive(String job) {
+        return inactive.get().has(job);
     }
 
     @Override

@@ -45,7 +45,6 @@ final class Schedule {
         this.scheduled = scheduled;
         this.text = textOf(scheduled.getTask(), annotation.zone());
         this.scheduler = annotation.scheduler();
-        IgnoredCancel.watch(scheduled);
     }
 
     /**
@@ -104,6 +103,12 @@ final class Schedule {
 
     Duration initialDelay() {
         return scheduled.getTask() instanceof DelayedTask delayed ? delayed.getInitialDelayDuration() : Duration.ZERO;
+    }
+
+    /** Whether it has a first run and no second one, because it has no period or one that never ends. */
+    boolean runsOnce() {
+        Instant first = scheduled.getTask() instanceof CronTask ? null : next(PastRun.none(Instant.EPOCH));
+        return first != null && next(new PastRun(first, first, first)) == null;
     }
 
     /** Whether a planned time is still to come, and is not the next time of this cron expression in its zone. */

@@ -9,6 +9,8 @@ import io.github.distributedsupervisor.exception.ChildInvocationException;
 import io.github.distributedsupervisor.exception.RetryLaterException;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.transactions.JobContext;
+import io.github.distributedsupervisor.internal.transactions.NotCommittedException;
+import io.github.distributedsupervisor.internal.transactions.UnknownCommitException;
 import io.github.distributedsupervisor.internal.transactions.WorkInterruptedException;
 import java.lang.reflect.UndeclaredThrowableException;
 import java.time.Duration;
@@ -26,7 +28,7 @@ import org.springframework.core.NestedExceptionUtils;
 /**
  * The child that runs a scheduled method. Each schedule is a reminder that sets itself again after each run. So the
  * cluster knows when the next run is due, and repeats an unfinished run with the same {@code scheduledFor}. An
- * exception of the method is logged, and the next run is at its normal time.
+ * exception of the method is logged, and the next run is at its normal time. The only run of a schedule is retried.
  */
 @SupervisedChild(answers = RuntimeException.class)
 class ScheduledJob implements Child, Stateful<String> {
@@ -117,13 +119,6 @@ class ScheduledJob implements Child, Stateful<String> {
                 context().remind(name, first);
                 firstRuns.planned(name, first, schedule.initialDelay());
                 context().checkpoint(); // also an empty state, so that a stop has nothing left to save
-            } else if (due.equals(NEVER)) {
-                LOG.warn(
-                        "The job '{}' has no further run for its schedule '{}'. A schedule outlasts deployments, so a"
-                                + " one-time task runs only once in the life of the cluster. To run it at each start,"
-                                + " remove @OncePerCluster.",
-                        context().name(),
-                        name);
             }
         });
         if (!removed.isEmpty()) {
@@ -175,12 +170,29 @@ class ScheduledJob implements Child, Stateful<String> {
         } catch (RunPutOffException e) {
             putOff = true;
         } catch (RuntimeException e) {
-            throw outcomeOf(e);
+            throw retriedIfOnly(schedule, outcomeOf(e));
         } catch (Error e) {
-            throw new IllegalStateException(e); // as an answer, which does not crash the child
+            throw retriedIfOnly(schedule, new IllegalStateException(e)); // as an answer, which does not crash the child
         } finally {
             planOnce(putOff);
         }
+    }
+
+    /** No later run would make up for the only one of a schedule. */
+    private static Exception retriedIfOnly(Schedule schedule, Exception outcome) {
+        boolean isRetried = outcome instanceof RetryLaterException
+                || outcome instanceof InterruptedException
+                || outcome instanceof NotCommittedException
+                || outcome instanceof UnknownCommitException;
+        return schedule.runsOnce() && !isRetried
+                ? new RetryLaterException("its only run has failed: " + outcome, outcome)
+                : outcome;
+    }
+
+    /** Whether the current run is the only one of its schedule, and so is retried after any exception. */
+    final boolean isInOnlyRun() {
+        Running run = running;
+        return run != null && run.schedule().runsOnce();
     }
 
     /** Returns the exception that tells the supervisor whether to retry a failed run. Clears the interrupt flag. */

@@ -10,7 +10,6 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.KotlinDetector;
 import org.springframework.core.ReactiveAdapter;
 import org.springframework.core.ReactiveAdapterRegistry;
-import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.scheduling.support.DefaultScheduledTaskObservationConvention;
 import org.springframework.scheduling.support.ScheduledTaskObservationContext;
 import org.springframework.scheduling.support.ScheduledTaskObservationDocumentation;
@@ -31,12 +30,12 @@ final class ScheduledMethod implements Runnable {
     private final Method method;
     private final boolean transactional;
 
-    ScheduledMethod(ConfigurableListableBeanFactory beanFactory, String beanName, Method method) {
+    ScheduledMethod(
+            ConfigurableListableBeanFactory beanFactory, String beanName, Method method, boolean transactional) {
         this.beanFactory = beanFactory;
         this.beanName = beanName;
         this.method = method;
-        OncePerCluster once = AnnotatedElementUtils.findMergedAnnotation(method, OncePerCluster.class);
-        this.transactional = once != null && once.transactional();
+        this.transactional = transactional;
     }
 
     @Override

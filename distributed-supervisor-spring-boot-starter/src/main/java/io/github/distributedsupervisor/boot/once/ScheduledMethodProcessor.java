@@ -17,8 +17,8 @@ import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.beans.factory.support.BeanDefinitionRegistryPostProcessor;
 import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.event.ApplicationContextEvent;
-import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
@@ -37,7 +37,9 @@ final class ScheduledMethodProcessor extends ScheduledAnnotationBeanPostProcesso
     private @Nullable ApplicationContext context;
 
     private final Map<Class<?>, Set<String>> jobsByClass = new ConcurrentHashMap<>();
-    private volatile boolean applicationRuns;
+
+    /** A start that fails destroys the beans without closing the context. */
+    private volatile boolean started;
 
     @Override
     public void setBeanFactory(BeanFactory newBeanFactory) {
@@ -55,7 +57,7 @@ final class ScheduledMethodProcessor extends ScheduledAnnotationBeanPostProcesso
     public void onApplicationEvent(ApplicationContextEvent event) {
         super.onApplicationEvent(event);
         if (event.getApplicationContext() == context) {
-            applicationRuns = !(event instanceof ContextClosedEvent);
+            started = true;
             event.getApplicationContext().getBean(JobLifecycle.class).handle(event);
         }
     }
@@ -71,7 +73,7 @@ final class ScheduledMethodProcessor extends ScheduledAnnotationBeanPostProcesso
                     .add(type.getName() + "." + method.getName());
             AsyncJobInterceptor.addTo(bean);
             InterruptedRunAdvisor.addTo(bean);
-            if (once.transactional()) {
+            if (beans().isTransactional(method)) {
                 TurnInterceptor.addTo(bean);
             }
         } else {
@@ -82,12 +84,18 @@ final class ScheduledMethodProcessor extends ScheduledAnnotationBeanPostProcesso
     /** Applications call this method to cancel the tasks of a bean. Spring calls it at the end of a bean's scope. */
     @Override
     public void postProcessBeforeDestruction(Object bean, String beanName) {
-        super.postProcessBeforeDestruction(bean, beanName);
-        if (applicationRuns && !ScopedProxyUtils.isScopedTarget(beanName)) {
-            jobsByClass
-                    .getOrDefault(AopProxyUtils.ultimateTargetClass(bean), Set.of())
-                    .forEach(IgnoredCancel::warn);
+        if (started && !isClosing() && !ScopedProxyUtils.isScopedTarget(beanName)) {
+            Set<String> jobs = jobsByClass.getOrDefault(AopProxyUtils.ultimateTargetClass(bean), Set.of());
+            if (!jobs.isEmpty()) {
+                throw RefusedCancel.refusal(String.join(", ", jobs));
+            }
         }
+        super.postProcessBeforeDestruction(bean, beanName);
+    }
+
+    /** True before the first listener of the application hears of it. */
+    private boolean isClosing() {
+        return context instanceof ConfigurableApplicationContext own && own.isClosed();
     }
 
     /**
@@ -97,7 +105,10 @@ final class ScheduledMethodProcessor extends ScheduledAnnotationBeanPostProcesso
     @Override
     public Set<ScheduledTask> getScheduledTasks() {
         Set<ScheduledTask> tasks = new LinkedHashSet<>(super.getScheduledTasks());
-        tasks.addAll(beans().jobs().scheduledTasks());
+        for (ScheduledTask job : beans().jobs().scheduledTasks()) {
+            RefusedCancel.watch(job, this::isClosing);
+            tasks.add(job);
+        }
         return tasks;
     }
 

@@ -29,9 +29,9 @@ final class ScheduledTransaction extends ScheduledJob implements TransactionalJo
     }
 
     @Override
-    public boolean wasInterrupted(Throwable failure) {
+    public boolean isRepeatedAfter(Throwable failure) {
         JobRun run = JobRun.current();
-        return Thread.currentThread().isInterrupted() || (run != null && run.isRepeatedAfter(failure));
+        return isInOnlyRun() || Thread.currentThread().isInterrupted() || (run != null && run.isRepeatedAfter(failure));
     }
 
     @Override

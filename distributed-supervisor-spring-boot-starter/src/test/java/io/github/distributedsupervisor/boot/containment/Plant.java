@@ -289,7 +289,7 @@ class Plant {
     static class Jobs {
 
         @Scheduled(initialDelay = 2, fixedDelay = 2, timeUnit = TimeUnit.DAYS)
-        @OncePerCluster("plain-job")
+        @OncePerCluster(value = "plain-job", transactional = false)
         @Transactional
         int plain() throws Exception {
             run("plain-job");
@@ -297,7 +297,7 @@ class Plant {
         }
 
         @Scheduled(initialDelay = 2, fixedDelay = 2, timeUnit = TimeUnit.DAYS)
-        @OncePerCluster(value = "transactional-job", transactional = true)
+        @OncePerCluster("transactional-job")
         @Transactional
         void transactional() throws Exception {
             run("transactional-job");

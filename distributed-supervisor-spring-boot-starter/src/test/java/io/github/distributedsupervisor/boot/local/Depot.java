@@ -90,7 +90,7 @@ class Depot {
         }
 
         @Scheduled(fixedRate = 1_000)
-        @OncePerCluster(value = "refill", transactional = true)
+        @OncePerCluster("refill")
         @Transactional
         void refill() {
             add(100);

@@ -205,7 +205,7 @@ class AsyncJobTest {
 
         @Async
         @Scheduled(initialDelay = 3_600_000)
-        @OncePerCluster("job")
+        @OncePerCluster(value = "job", onceEver = true)
         public void run() {
             await().until(() -> goOn.getCount() == 0);
             SEEN.add("ended");
@@ -233,7 +233,7 @@ class AsyncJobTest {
     static class Endless {
         @Async
         @Scheduled(initialDelay = 0)
-        @OncePerCluster("job")
+        @OncePerCluster(value = "job", onceEver = true)
         public void run() throws InterruptedException {
             SEEN.add("begun for "
                     + ScheduledRun.current().map(ScheduledRun::scheduledFor).orElse(Instant.EPOCH));

@@ -46,8 +46,10 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
-import org.springframework.context.annotation.Scope;
+import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.context.event.EventListener;
+import org.springframework.core.Ordered;
+import org.springframework.core.annotation.Order;
 import org.springframework.core.task.TaskDecorator;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.resilience.annotation.EnableResilientMethods;
@@ -74,7 +76,6 @@ import org.springframework.transaction.annotation.EnableTransactionManagement;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.ErrorHandler;
-import org.springframework.util.StringUtils;
 import org.springframework.validation.annotation.Validated;
 import org.springframework.validation.beanvalidation.MethodValidationPostProcessor;
 
@@ -187,19 +188,20 @@ class JobFeaturesTest {
     }
 
     @Test
-    void springsWaysToCancelATaskNameTheWayToStopAJob(CapturedOutput log) {
+    void springsWaysToCancelATaskAreRefusedWithTheWayToStopAJob() {
         ConfigurableApplicationContext context = applications.start(Failing.class);
         var tasks = context.getBean(ScheduledAnnotationBeanPostProcessor.class);
-        String warning = Failing.class.getName() + ".fail goes on running although it was cancelled";
+        String method = Failing.class.getName() + ".fail";
 
-        tasks.getScheduledTasks().forEach(ScheduledTask::cancel);
-        assertThat(log).containsOnlyOnce(warning);
+        assertThatThrownBy(() -> tasks.getScheduledTasks().forEach(ScheduledTask::cancel))
+                .isInstanceOf(UnsupportedOperationException.class)
+                .hasMessageContainingAll(method, "pauseSchedules");
+        assertThatThrownBy(() -> tasks.postProcessBeforeDestruction(context.getBean(Failing.class), "failing"))
+                .isInstanceOf(UnsupportedOperationException.class)
+                .hasMessageContainingAll(method, "pauseSchedules");
 
-        tasks.postProcessBeforeDestruction(context.getBean(Failing.class), "failing");
-        assertThat(StringUtils.countOccurrencesOf(log.getAll(), warning)).isEqualTo(2);
-
-        await().until(() ->
-                context.getBean(DistributedSupervisor.class).operations().pauseSchedules("failing"));
+        assertThat(context.getBean(DistributedSupervisor.class).operations().pauseSchedules("failing"))
+                .isTrue();
     }
 
     /** Starts after the supervisor, and before the context is refreshed and jobs may plan their schedules. */
@@ -265,29 +267,23 @@ class JobFeaturesTest {
     }
 
     @Test
-    void theEndOfTheApplicationIsNoCancellation(CapturedOutput log) {
+    void tasksMayBeCancelledWhenTheApplicationEnds(CapturedOutput log) {
         applications.start(Mixed.class).close();
 
-        assertThat(log).doesNotContain("although it was cancelled", "is a prototype");
+        assertThat(SEEN).contains("cancelled");
+        assertThat(log).doesNotContain("cannot be cancelled");
     }
 
     static class Mixed extends Failing {
         @Scheduled(fixedDelayString = "1d")
         void onEachNode() {}
-    }
 
-    @Test
-    void aJobOfAPrototypeIsReported(CapturedOutput log) {
-        applications.start(PerTenant.class);
-
-        assertThat(log).contains("the method fail of the bean 'tenantJob' creates a new object");
-    }
-
-    static class PerTenant {
-        @Bean
-        @Scope("prototype")
-        Failing tenantJob() {
-            return new Failing();
+        @EventListener
+        @Order(Ordered.HIGHEST_PRECEDENCE)
+        void cancel(ContextClosedEvent event) {
+            var tasks = event.getApplicationContext().getBean(ScheduledAnnotationBeanPostProcessor.class);
+            tasks.getScheduledTasks().forEach(ScheduledTask::cancel);
+            SEEN.add("cancelled");
         }
     }
 
@@ -410,7 +406,7 @@ class JobFeaturesTest {
         private final AtomicInteger quick = new AtomicInteger();
 
         @Scheduled(initialDelay = 0)
-        @OncePerCluster("slow")
+        @OncePerCluster(value = "slow", onceEver = true)
         void slow() {
             int before = quick.get();
             await().until(() -> quick.get() > before + 1);
@@ -481,9 +477,9 @@ class JobFeaturesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void transactionalOpensATransaction(boolean supervised) {
-        applications.start(supervised, InTransaction.class);
+    @CsvSource({"false, database", "true, database", "true, network"})
+    void transactionalOpensATransaction(boolean supervised, String type) {
+        applications.start(supervised, InTransaction.class, "distributed-supervisor.cluster.type=" + type);
 
         awaitFirst("transaction: true");
     }
@@ -591,7 +587,7 @@ class JobFeaturesTest {
 
     static class RetriedJob {
         @Scheduled(initialDelay = 0)
-        @OncePerCluster("retried")
+        @OncePerCluster(value = "retried", onceEver = true)
         @Retryable(delay = 10)
         public void run() {
             SEEN.add("attempt");
@@ -620,7 +616,7 @@ class JobFeaturesTest {
         }
 
         @Scheduled(initialDelay = 0)
-        @OncePerCluster("publishing")
+        @OncePerCluster(value = "publishing", onceEver = true)
         void run() {
             publisher.publishEvent(new Sent("invoice"));
         }

@@ -5,6 +5,7 @@ import static org.mockito.Mockito.mock;
 
 import io.github.distributedsupervisor.DistributedSupervisor;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -16,7 +17,10 @@ import org.springframework.context.LifecycleProcessor;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Scope;
+import org.springframework.context.annotation.ScopedProxyMode;
 import org.springframework.context.support.DefaultLifecycleProcessor;
+import org.springframework.context.support.SimpleThreadScope;
 import org.springframework.jms.annotation.JmsListener;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.EnableScheduling;
@@ -133,10 +137,91 @@ class OncePerClusterBeansTest {
     }
 
     @Test
-    void saysThatWovenAsyncRunsCanOverlap(CapturedOutput output) {
-        runner.withBean(TaskManagementConfigUtils.ASYNC_EXECUTION_ASPECT_BEAN_NAME, Object.class)
-                .withBean("jobs", AsyncJobs.class)
-                .run(context -> assertThat(output).contains("the method send of the bean 'jobs' can overlap"));
+    void refusesWovenAsyncUnlessTheMethodReturnsAFuture() {
+        ApplicationContextRunner woven =
+                runner.withBean(TaskManagementConfigUtils.ASYNC_EXECUTION_ASPECT_BEAN_NAME, Object.class);
+
+        woven.withBean("jobs", AsyncJobs.class)
+                .run(context -> assertThat(context)
+                        .getFailure()
+                        .rootCause()
+                        .hasMessageContaining("the method send of the bean 'jobs' could overlap"));
+        woven.withBean("jobs", FutureJobs.class)
+                .run(context -> assertThat(context).hasNotFailed());
+    }
+
+    @Test
+    void refusesAJobOfAPrototypeButNotOfAnotherScope() {
+        refuses(PerTenant.class, "The method send of the bean", "is a prototype");
+        refuses(ProxiedPerTenant.class, "The method send of the bean", "is a prototype");
+        runner.withUserConfiguration(Refreshed.class)
+                .withInitializer(context -> context.getBeanFactory().registerScope("refresh", new SimpleThreadScope()))
+                .run(context -> assertThat(context).hasNotFailed());
+    }
+
+    @Scope("prototype")
+    static class PerTenant extends FutureJobs {}
+
+    @Scope(value = "prototype", proxyMode = ScopedProxyMode.TARGET_CLASS)
+    static class ProxiedPerTenant extends FutureJobs {}
+
+    @Scope(value = "refresh", proxyMode = ScopedProxyMode.TARGET_CLASS)
+    static class Refreshed extends FutureJobs {}
+
+    @Test
+    void refusesAScheduleWithoutAPeriodUnlessTheJobSaysSo() {
+        refuses(AtStart.class, "has a schedule without a period");
+        refuses(AtStartAndDaily.class, "has a schedule without a period");
+        refuses(EndlessDelay.class, "has a schedule without a period");
+        refuses(RepeatedOnce.class, "has onceEver, but its schedule repeats");
+        runner.withUserConfiguration(Rare.class)
+                .run(context -> assertThat(
+                                context.getBean(OncePerClusterBeans.class).specs())
+                        .hasSize(2));
+    }
+
+    static class AtStart {
+        @Scheduled(initialDelay = 0)
+        @OncePerCluster("job")
+        void send() {}
+    }
+
+    static class AtStartAndDaily {
+        @Scheduled(initialDelay = 0)
+        @Scheduled(cron = "@daily")
+        @OncePerCluster("job")
+        void send() {}
+    }
+
+    static class EndlessDelay {
+        @Scheduled(fixedDelay = Long.MAX_VALUE)
+        @OncePerCluster("job")
+        void send() {}
+    }
+
+    static class RepeatedOnce {
+        @Scheduled(cron = "@daily")
+        @OncePerCluster(value = "job", onceEver = true)
+        void send() {}
+    }
+
+    static class Rare {
+        @Scheduled(initialDelay = 0)
+        @OncePerCluster(value = "once", onceEver = true)
+        void once() {}
+
+        @Scheduled(cron = "0 0 0 30 2 *")
+        @OncePerCluster("by-hand")
+        void byHand() {}
+    }
+
+    static class FutureJobs {
+        @Async
+        @Scheduled(fixedDelay = 1)
+        @OncePerCluster("job")
+        CompletableFuture<String> send() {
+            return CompletableFuture.completedFuture("");
+        }
     }
 
     @Async

@@ -38,14 +38,14 @@ class Jobs {
     private ObjectProvider<DistributedSupervisor> supervisor;
 
     @Scheduled(initialDelay = 2, fixedDelay = 2, timeUnit = TimeUnit.DAYS)
-    @OncePerCluster
+    @OncePerCluster(transactional = false)
     @Transactional
     public void plain() throws CheckedException, IOException {
         attempt();
     }
 
     @Scheduled(initialDelay = 2, fixedDelay = 2, timeUnit = TimeUnit.DAYS)
-    @OncePerCluster(transactional = true)
+    @OncePerCluster
     @Transactional
     public void transactional() throws CheckedException, IOException {
         attempt();

@@ -24,7 +24,7 @@ class LostRowsTest {
 
     static class Declared {
         @Scheduled(fixedDelay = 100)
-        @OncePerCluster(value = "billing", transactional = true)
+        @OncePerCluster("billing")
         @Transactional
         public void bill() {
             Office.DONE.add("bill");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
 import io.github.distributedsupervisor.boot.once.OncePerCluster;
 import io.github.distributedsupervisor.boot.transactional.TransactionalShop.Cart;
 import io.github.distributedsupervisor.boot.transactional.TransactionalShop.Refused;
@@ -18,9 +19,9 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
-import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /** The test kit runs the transactions of the application, with its own database in memory or with the store. */
@@ -47,7 +48,7 @@ class TestKitTransactionsTest {
         }
 
         @Scheduled(fixedDelay = 200)
-        @OncePerCluster(transactional = true)
+        @OncePerCluster
         @Transactional
         public void bill() {
             table.insert("bill", "run");
@@ -57,8 +58,9 @@ class TestKitTransactionsTest {
     @EnableScheduling
     static class BillingApart {
         @Scheduled(fixedDelay = 200)
-        @OncePerCluster(transactional = true)
-        @Transactional(propagation = Propagation.REQUIRES_NEW)
+        @OncePerCluster
+        @Transactional
+        @Async
         public void bill() {}
     }
 
@@ -124,7 +126,10 @@ class TestKitTransactionsTest {
     @Tag("slow")
     void refusesAtTheStartWhatTheApplicationWould() {
         assertThatThrownBy(inMemory(BillingApart.class, "")::start)
-                .hasStackTraceContaining("has another propagation than REQUIRED");
-        assertThatThrownBy(inMemory(Billing.class, "network")::start).hasStackTraceContaining("must own it");
+                .hasStackTraceContaining("must commit together with its child, but has @Async")
+                .rootCause()
+                .isInstanceOfSatisfying(
+                        InvalidSupervisorSetupException.class,
+                        refusal -> assertThat(refusal.action()).contains("Remove @Async", "transactional = false"));
     }
 }

@@ -14,6 +14,7 @@ import io.github.distributedsupervisor.test.SupervisorCluster;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Scope;
@@ -23,6 +24,7 @@ import org.springframework.resilience.annotation.Retryable;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
+import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /** The SQL of a transactional job commits once for each due time. */
@@ -39,7 +41,7 @@ class TransactionalJobsTest {
         }
 
         @Scheduled(fixedDelay = 20)
-        @OncePerCluster(transactional = true)
+        @OncePerCluster
         @Transactional
         public void bill() {
             String due = ScheduledRun.current().orElseThrow().scheduledFor().toString();
@@ -54,6 +56,42 @@ class TransactionalJobsTest {
                 case 9 -> throw new OptimisticLockingFailureException("stale");
                 default -> {}
             }
+        }
+    }
+
+    /** Its propagation and its rollback rule are its own. */
+    static class Reminding {
+        private final Table table;
+
+        Reminding(Table table) {
+            this.table = table;
+        }
+
+        @Scheduled(fixedDelayString = "1h")
+        @OncePerCluster
+        @Transactional(propagation = Propagation.REQUIRES_NEW, noRollbackFor = IllegalStateException.class)
+        public void remind() {
+            table.insert("reminders", "sent");
+            throw new IllegalStateException("commits");
+        }
+    }
+
+    @EnableScheduling
+    static class WithOwnPropagation {
+        @Bean
+        Reminding reminding(Table table) {
+            return new Reminding(table);
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void aJobMayAskForANewTransaction() {
+        try (SupervisorCluster cluster =
+                TransactionalShop.start(1, TransactionalShop.class, WithOwnPropagation.class)) {
+            Table table = cluster.node(0).applicationContext().getBean(Table.class);
+
+            await().until(() -> table.lines("reminders"), List.of("sent")::equals);
         }
     }
 

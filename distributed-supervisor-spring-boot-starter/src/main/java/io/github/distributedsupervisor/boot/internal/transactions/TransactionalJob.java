@@ -13,5 +13,5 @@ public interface TransactionalJob {
     void planNextRun();
 
     /** Whether an exception of the method means that the run is repeated, so that it must not commit. */
-    boolean wasInterrupted(Throwable failure);
+    boolean isRepeatedAfter(Throwable failure);
 }

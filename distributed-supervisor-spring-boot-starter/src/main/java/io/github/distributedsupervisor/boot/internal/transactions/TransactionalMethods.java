@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.boot.internal.transactions;
 
+import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.boot.DurableEventListener;
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
@@ -28,6 +29,7 @@ import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.TransactionManager;
 import org.springframework.transaction.annotation.AnnotationTransactionAttributeSource;
 import org.springframework.transaction.interceptor.DefaultTransactionAttribute;
+import org.springframework.transaction.interceptor.DelegatingTransactionAttribute;
 import org.springframework.transaction.interceptor.TransactionAttribute;
 import org.springframework.transaction.interceptor.TransactionAttributeSource;
 import org.springframework.transaction.interceptor.TransactionInterceptor;
@@ -134,10 +136,8 @@ public final class TransactionalMethods {
         managers.requireDatabase(who);
         if (find(type, method) == null) {
             throw new InvalidSupervisorSetupException(
-                    who
-                            + " has @OncePerCluster(transactional = true), but no @Transactional that may write. Its SQL would"
-                            + " commit apart from the end of its run.",
-                    "Put @Transactional on that method.");
+                    who + " has @Transactional, but the application's TransactionAttributeSource ignores that.",
+                    "Remove @Transactional.");
         }
         if (MethodAnnotations.hasAny(type, method, Set.of(ASYNC))) {
             throw refusal(who, "has @Async", "Remove @Async. The run has a thread of its own anyway.");
@@ -179,7 +179,9 @@ public final class TransactionalMethods {
         if (AnnotatedElementUtils.hasAnnotation(method, DurableEventListener.class)) {
             return ofListener(type, method, attribute);
         }
-        if (attribute.getPropagationBehavior() != TransactionDefinition.PROPAGATION_REQUIRED) {
+        boolean joins = attribute.getPropagationBehavior() == TransactionDefinition.PROPAGATION_REQUIRED;
+        // a job is called outside any transaction, like a listener
+        if (!joins && (Child.class.isAssignableFrom(type) || !BEGINNING.contains(attribute.getPropagationBehavior()))) {
             throw refusal(
                     who,
                     "has another propagation than REQUIRED",
@@ -203,7 +205,7 @@ public final class TransactionalMethods {
                 method,
                 definition,
                 new AtomicBoolean(MethodAnnotations.hasAny(type, method, CHECKS_RESULT)),
-                null);
+                joins ? null : joinerOf(definition));
     }
 
     /** A listener is called outside any transaction, so each propagation either begins one or does not. */
@@ -229,9 +231,15 @@ public final class TransactionalMethods {
         return new Found(type, method, definition, new AtomicBoolean(), joins ? null : joinerOf(definition));
     }
 
-    /** It needs no rollback rules, because each exception of a listener rolls back. */
+    /** It keeps the method's rollback rules. */
     private static MethodInterceptor joinerOf(Definition definition) {
-        TransactionAttribute required = new DefaultTransactionAttribute();
+        @SuppressWarnings("serial") // it is never serialized
+        TransactionAttribute required = new DelegatingTransactionAttribute(definition.attribute()) {
+            @Override
+            public int getPropagationBehavior() {
+                return PROPAGATION_REQUIRED;
+            }
+        };
         TransactionManager manager = definition.manager().spring();
         return new TransactionInterceptor(manager, (method, type) -> required);
     }

@@ -132,7 +132,7 @@ public final class TurnInterceptor implements MethodInterceptor {
             try {
                 return method.run();
             } catch (Throwable e) {
-                if (job.wasInterrupted(e)) {
+                if (job.isRepeatedAfter(e)) {
                     TurnTransaction.currentStatus().setRollbackOnly();
                 }
                 throw e;

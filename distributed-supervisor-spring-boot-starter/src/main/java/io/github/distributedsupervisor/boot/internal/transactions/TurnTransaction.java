@@ -46,6 +46,9 @@ final class TurnTransaction implements Transaction {
     /** How long a transaction without a timeout may be idle, and how long the node waits for the answer to a commit. */
     private static final int USUAL_SECONDS = 10;
 
+    /** A job may wait for another system in its transaction, as long as a listener may. */
+    private static final int JOB_SECONDS = 300;
+
     private final TransactionalMethods.Definition method;
     private final TurnStatements rows;
     private final SessionLimits limits;
@@ -93,7 +96,7 @@ final class TurnTransaction implements Transaction {
         this.limits = new SessionLimits(rows);
         int idleSeconds = owner instanceof DurableListener.Target listener
                 ? (int) listener.idleLimit().toSeconds()
-                : USUAL_SECONDS;
+                : ofJob ? JOB_SECONDS : USUAL_SECONDS;
         this.limitSeconds = timeout > 0 ? timeout : idleSeconds;
         this.timeoutSeconds = timeout;
         this.isolating = isolating;

@@ -160,7 +160,7 @@ class TransactionalSetUpTest {
     @Test
     void refusesAJobWithoutATransactionOrOnAnotherThread() {
         assertThatThrownBy(() -> methods.checkJob(Jobs.class, Jobs.class.getMethod("bare")))
-                .hasMessageContaining("no @Transactional");
+                .hasMessageContaining("ignores that");
         assertThatThrownBy(() -> methods.checkJob(Jobs.class, Jobs.class.getMethod("elsewhere")))
                 .hasMessageContaining("@Async");
     }

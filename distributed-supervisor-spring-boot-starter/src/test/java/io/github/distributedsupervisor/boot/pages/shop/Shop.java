@@ -150,7 +150,7 @@ final class Shop {
         }
 
         @Scheduled(cron = "0 0 6 1 * *")
-        @OncePerCluster(value = "billing", transactional = true)
+        @OncePerCluster("billing")
         @Transactional
         void bill() {
             journal.write("billed");

@@ -54,7 +54,7 @@ abstract class LeakCases {
         }
 
         @Scheduled(initialDelayString = "P1D", fixedDelayString = "P1D")
-        @OncePerCluster(value = "script-job", transactional = true)
+        @OncePerCluster("script-job")
         @Transactional(Office.JPA)
         public void job() throws Exception {
             on(new Asked(ofJob));

@@ -55,7 +55,7 @@ class RoutingIT {
         }
 
         @Scheduled(fixedDelay = 200)
-        @OncePerCluster(transactional = true)
+        @OncePerCluster
         @Transactional(Office.JDBC)
         public void bill() throws IOException {
             int run = RUNS.incrementAndGet();

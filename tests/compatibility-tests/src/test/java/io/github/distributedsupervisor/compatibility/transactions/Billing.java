@@ -27,7 +27,7 @@ class Billing {
     }
 
     @Scheduled(cron = "* * * * * *")
-    @OncePerCluster(value = "billing", transactional = true)
+    @OncePerCluster("billing")
     @Transactional
     void bill() {
         String due = ScheduledRun.current().orElseThrow().scheduledFor().toString();

@@ -18,7 +18,7 @@ class EachSecond {
     }
 
     @Scheduled(cron = "* * * * * *")
-    @OncePerCluster(value = "job", transactional = true)
+    @OncePerCluster("job")
     @Transactional
     public void run() {
         long due = ScheduledRun.current().orElseThrow().scheduledFor().toEpochMilli();

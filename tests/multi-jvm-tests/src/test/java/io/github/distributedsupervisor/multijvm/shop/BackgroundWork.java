@@ -31,7 +31,7 @@ class BackgroundWork {
     }
 
     @Scheduled(cron = "* * * * * *")
-    @OncePerCluster(value = ShopApplication.JOB, transactional = true)
+    @OncePerCluster(ShopApplication.JOB)
     @Transactional
     public void sendInvoices() {
         ScheduledRun run = ScheduledRun.current().orElseThrow();

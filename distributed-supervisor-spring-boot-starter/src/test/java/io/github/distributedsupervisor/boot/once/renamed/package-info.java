@@ -1,0 +1,4 @@
+@NullMarked
+package io.github.distributedsupervisor.boot.once.renamed;
+
+import org.jspecify.annotations.NullMarked;
