@@ -76,8 +76,29 @@ class TransactionalJobsTest {
         }
     }
 
+    /** Repeats the default. */
+    static class Monthly {
+        private final Table table;
+
+        Monthly(Table table) {
+            this.table = table;
+        }
+
+        @Scheduled(cron = "0 0 6 1 * *")
+        @OncePerCluster(value = "billing", transactional = true)
+        @Transactional
+        void bill() {
+            table.insert("monthly", "billed");
+        }
+    }
+
     @EnableScheduling
     static class WithOwnPropagation {
+        @Bean
+        Monthly monthly(Table table) {
+            return new Monthly(table);
+        }
+
         @Bean
         Reminding reminding(Table table) {
             return new Reminding(table);
@@ -86,12 +107,14 @@ class TransactionalJobsTest {
 
     @Test
     @Tag("slow")
-    void aJobMayAskForANewTransaction() {
+    void aJobMayAskForANewTransactionOrRepeatTheDefault() {
         try (SupervisorCluster cluster =
                 TransactionalShop.start(1, TransactionalShop.class, WithOwnPropagation.class)) {
             Table table = cluster.node(0).applicationContext().getBean(Table.class);
 
             await().until(() -> table.lines("reminders"), List.of("sent")::equals);
+            await().until(() -> cluster.supervisor().operations().runNow("billing", "0 0 6 1 * *"));
+            await().until(() -> table.lines("monthly"), List.of("billed")::equals);
         }
     }
 
