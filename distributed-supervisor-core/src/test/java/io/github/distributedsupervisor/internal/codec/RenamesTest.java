@@ -68,6 +68,17 @@ class RenamesTest {
                 .hasMessageContainingAll(Renames.FILE, "is not in UTF-8");
     }
 
+    /** As for a JPA entity that an earlier release has saved in a state. */
+    @Test
+    void aClassThatStaysOpensAsARecord() {
+        String row = "static class Row { Long id = 7L; String name = \"ann\"; }";
+        byte[] saved = version(row, "new Row()").write();
+
+        Versions next = version(row + "record Copy(Long id, String name) {}", "null", "shop.App$Row=shop.App$Copy");
+
+        assertThat(next.codec().decode(saved)).hasToString("Copy[id=7, name=ann]");
+    }
+
     @Test
     void mistypedTargetIsNamed() {
         assertThatThrownBy(() -> version("record New(int n) {}", "null", "shop.App$Old=shop.App$Nwe")

@@ -19,7 +19,7 @@ class CopiedTypesTest {
 
     record Line() {}
 
-    record Id<T>(long value) {}
+    record Id<T>(long value, Class<T> type) {}
 
     record Box<T>(T content) {}
 
