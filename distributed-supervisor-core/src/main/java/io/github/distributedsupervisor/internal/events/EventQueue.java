@@ -264,7 +264,8 @@ final class EventQueue implements QueueOwner.Attempts {
 
     private Runnable read(Set<Long> except, boolean withRetries, boolean seeksUntried, int size) {
         long began = parts.time().nanos();
-        List<StoredMessage> events = new ArrayList<>(rows.due(parts.name(), except, withRetries, size));
+        List<StoredMessage> events = new ArrayList<>(
+                parts.isPausedUnderFormerName() ? List.of() : rows.due(parts.name(), except, withRetries, size));
         boolean full = events.size() == size;
         boolean readsTwice = full && seeksUntried && events.stream().allMatch(event -> event.failure() != null);
         if (readsTwice) {

@@ -9,6 +9,8 @@ import io.github.distributedsupervisor.internal.transactions.DurableListener;
 import io.github.distributedsupervisor.internal.transactions.ListenerSlots;
 import io.github.distributedsupervisor.internal.transactions.MessageTable;
 import io.github.distributedsupervisor.internal.transactions.Transactions;
+import java.util.Collections;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +32,12 @@ record ListenerParts(
 
     DurableListener listener() {
         return type.listener();
+    }
+
+    /** The reads of events know only the pause of the current name. Asks the database only for a renamed listener. */
+    boolean isPausedUnderFormerName() {
+        List<String> names = listener().names();
+        return names.size() > 1 && !Collections.disjoint(names.subList(1, names.size()), table.pausedTypes());
     }
 
     /** Names the listener in a message. */

@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.internal.outbox;
 import io.github.distributedsupervisor.exception.SupervisorException;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.transactions.DelayedMessages;
+import io.github.distributedsupervisor.internal.transactions.DurableListener;
 import io.github.distributedsupervisor.internal.transactions.MessageTable;
 import io.github.distributedsupervisor.internal.transactions.StoredMessage;
 import io.github.distributedsupervisor.operations.FailedMessage;
@@ -149,8 +150,10 @@ public record DefaultMessages(
                         "no node and no message has the type '" + LogText.of(type) + "'; there are " + known);
             }
         }
+        DurableListener listener = paused ? null : parts.types().listenerOf(type);
+        List<String> names = listener == null ? List.of(type) : listener.names(); // a pause outlasts a renaming
         ask(() -> {
-            parts.table().setPaused(type, paused);
+            names.forEach(name -> parts.table().setPaused(name, paused));
             return true;
         });
         changed.run();

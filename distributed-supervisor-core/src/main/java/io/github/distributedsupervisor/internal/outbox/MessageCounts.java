@@ -88,15 +88,7 @@ public final class MessageCounts {
     private void rename(String former, String name) {
         NodeDirectory directory = parts.context().directory();
         ClusterView view = directory.view();
-        if (parts.table().pausedTypes().contains(former)) {
-            if (reported.add(former)) {
-                LOG.warn(
-                        "the durable listener '{}' is paused under its former name '{}'. That pause holds back only the"
-                                + " earlier events, until you resume the former name. To hold back new events, pause the new name too",
-                        name,
-                        former);
-            }
-        } else if (directory.members().stream().noneMatch(node -> view.hasType(node, former))) {
+        if (directory.members().stream().noneMatch(node -> view.hasType(node, former))) {
             inBatches(() ->
                     parts.table().events().rename(former + ":" + DurableListener.ID, name + ":" + DurableListener.ID));
         }

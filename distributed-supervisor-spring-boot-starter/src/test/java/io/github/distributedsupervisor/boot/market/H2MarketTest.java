@@ -4,11 +4,10 @@ import static io.github.distributedsupervisor.boot.Clusters.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.distributedsupervisor.boot.Clusters;
+import io.github.distributedsupervisor.operations.TypeBacklog;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.support.TransactionTemplate;
 
@@ -41,8 +40,7 @@ class H2MarketTest extends ListenerContract {
     }
 
     @Test
-    @ExtendWith(OutputCaptureExtension.class)
-    void aPauseOfAFormerNameIsReportedUntilItIsResumed(CapturedOutput log) {
+    void aPauseOfAFormerNameHoldsBackEarlierAndNewEvents() {
         JdbcTemplate jdbc = cluster.node(0).applicationContext().getBean(JdbcTemplate.class);
         List<String> mailed = listenerDoes(text -> {});
         cluster.awaitMessages();
@@ -51,9 +49,11 @@ class H2MarketTest extends ListenerContract {
 
         jdbc.update("update supervised_message set receiver = replace(receiver, 'mail', 'post')");
 
-        await().untilAsserted(() -> assertThat(log).contains("'mail' is paused under its former name 'post'"));
-        assertThat(mailed).isEmpty();
-        operations.resume("post");
-        await().until(() -> mailed.equals(List.of("held")));
+        publish(0, letter("new"));
+
+        await().during(Duration.ofSeconds(2)).until(mailed::isEmpty);
+        operations.resume("mail");
+        await().untilAsserted(() -> assertThat(mailed).containsExactlyInAnyOrder("held", "new"));
+        assertThat(operations.backlogByType()).noneMatch(TypeBacklog::paused);
     }
 }
