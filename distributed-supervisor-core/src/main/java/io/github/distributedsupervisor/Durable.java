@@ -8,7 +8,14 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks a {@link Stateful} child, or an interface of it, whose answered calls are never lost. Its state is captured after each message, timer
+ * Says how the state of a worker is saved. A {@link Stateful} worker is durable without this annotation, which may also be on an interface:
+ *
+ * <pre>{@code
+ * @Durable(false) // a new price four times a second, which need not be saved each time
+ * class TickerFeed implements Child, Stateful<Price> { ... }
+ * }</pre>
+ *
+ * <p>The answered calls of a durable child are never lost. Its state is captured after each message, timer
  * and run, and saved if it has changed. An answer leaves only when that state is confirmed: by the database if there is
  * one, otherwise by the backups. Meanwhile the child handles further messages, which then share one write.
  *
@@ -58,8 +65,8 @@ import java.lang.annotation.Target;
  * constraint or a lost connection, or because an inner transaction has asked for a rollback. A new instance then
  * continues with the state from before the method, even after a business exception.
  *
- * <p>In a {@code @Durable} child, the same holds for the commit of a bean that a method without a transaction calls.
- * Any other child then crashes, or keeps its state with a warning after a business exception, provided that the child
+ * <p>In a durable child, the same holds for the commit of a bean that a method without a transaction calls.
+ * Any other child then crashes, or keeps its state after a business exception, provided that the child
  * has not terminated itself. The exception of an {@code afterCommit} callback counts as a business exception, because
  * the SQL is committed.
  *
@@ -84,9 +91,31 @@ import java.lang.annotation.Target;
 public @interface Durable {
 
     /**
+     * Whether the state is saved after each change. If not, it is saved only when the child moves, is passivated or calls
+     * {@link ChildContext#checkpoint}, and <b>a crash or the death of its node loses the later changes</b>.
+     *
+     * @return true by default
+     * @since 0.7.0
+     */
+    boolean value() default true;
+
+    /**
+     * Whether the {@code @Transactional} methods of a durable worker commit before its state is saved, so that <b>the death of
+     * its node can leave their SQL without the state, and repeat it</b>. This is for a worker that cannot be {@linkplain
+     * #transactional transactional}, for example because it is reentrant or the children are not kept in the database.
+     *
+     * @return false by default
+     * @since 0.7.0
+     */
+    boolean separateSql() default false;
+
+    /**
      * Whether the SQL of the child's methods commits together with its state. Each method with a writing
      * {@code @Transactional} then runs in one transaction that also saves the state, the receipt, the reminders and a
      * termination. Such a child need not be {@link Stateful}. It needs a database.
+     *
+     * <p>A durable worker with such a method is transactional without this attribute. Set it for one that has no such
+     * method or no state, but sends or receives durable messages.
      *
      * @return false by default
      */

@@ -4,15 +4,13 @@ import io.github.distributedsupervisor.exception.ChildStateUnreadableException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A child whose state is kept when it moves or restarts.
+ * A child whose state is saved after each change, before its caller gets the answer. The next instance gets the state that
+ * was saved last, before its {@link Child#onStart}.
  *
- * <p>The state is captured when the child moves, falls asleep or is restarted by an operator, and at each {@link
- * ChildContext#checkpoint}. The next instance gets the state that was captured last, before its {@link Child#onStart}.
- * When the child crashes or stops itself, or when its node dies, nothing is captured: changes since the last time are
- * lost.
- *
- * <p>A child moves even if its state cannot be captured or is too large. The next instance then continues from the last
- * checkpoint, and listeners are {@linkplain SupervisorListener#childStateNotCaptured notified}.
+ * <p>With {@link Durable @Durable(false)}, the state is saved only when the child moves, falls asleep or is restarted by an
+ * operator, and at each {@link ChildContext#checkpoint}. Such a child moves even if its state cannot be captured or is too
+ * large. The next instance then continues from the last checkpoint, and listeners are {@linkplain
+ * SupervisorListener#childStateNotCaptured notified}.
  *
  * <p>During a rolling update, nodes may have different versions of the class. A node that cannot read the state
  * {@linkplain SupervisorListener#childStateUnreadable notifies} the listeners, and the start fails with a {@link
@@ -20,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * It never returns to an older state. To go back, raise the {@linkplain #stateVersion version} again and convert the state.
  *
  * <p>A state that a changed class cannot read exactly is refused.  See {@link FormerName}, {@link
- * RemovedFields} and {@link #upgradeState}. With {@link Durable}, no answered call is lost.
+ * RemovedFields} and {@link #upgradeState}.
  *
  * @param <S> the type of the state; it must be encodable as a message
  */

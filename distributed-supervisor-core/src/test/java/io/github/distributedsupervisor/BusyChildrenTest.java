@@ -36,6 +36,7 @@ class BusyChildrenTest {
     @SupervisedChild(reentrant = true)
     private final class Room extends Desk {}
 
+    @Durable(false)
     private class Desk implements Child, Stateful<Integer> {
         private int count;
 

@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Keeps a count, also when it moves. Static fields count its instances on all nodes of this JVM. */
 @SupervisedChild("counter")
+@Durable(false)
 public class CounterChild implements Child, Stateful<Long> {
 
     static final Map<String, AtomicInteger> LIVE = new ConcurrentHashMap<>();

@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Its state and its answers are as large as the messages say. */
 @SupervisedChild("hoarder")
+@Durable(false)
 class HoarderChild implements Child, Stateful<byte[]> {
 
     private byte[] hoard = {};

@@ -4,6 +4,7 @@ import io.github.distributedsupervisor.exception.ChildDeclinedException;
 
 /** Counts a total, and saves it in a checkpoint when told to. Starts at its first message. */
 @SupervisedChild(value = "ledger", onDemand = true)
+@Durable(false)
 public class LedgerChild implements Child, Stateful<Long> {
 
     private long total;

@@ -11,6 +11,7 @@ import java.util.concurrent.CountDownLatch;
 import org.jspecify.annotations.Nullable;
 
 @SupervisedChild("library")
+@Durable(false)
 class LibraryChild implements Library, Child, Stateful<String> {
 
     private final Map<String, Book> books = new TreeMap<>();

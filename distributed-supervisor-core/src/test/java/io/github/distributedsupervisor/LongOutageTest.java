@@ -54,6 +54,7 @@ class LongOutageTest {
     @SupervisedEntity(value = "account", transactional = false)
     public static final class Account extends Session {}
 
+    @Durable(false)
     public static class Session implements Child, Stateful<Integer> {
 
         private int balance;

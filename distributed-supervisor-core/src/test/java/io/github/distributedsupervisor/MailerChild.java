@@ -6,6 +6,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 /** Counts its calls, and tells with which argument it was created. */
 @SupervisedChild("mailer")
+@Durable(false)
 public class MailerChild implements Child, Stateful<Integer> {
 
     /** The name and the argument of each instance that has started. */

@@ -35,6 +35,7 @@ class RecordConversionTest {
         }
     }
 
+    @Durable(false)
     static class Clerk implements Child, Stateful<Bill> {
         private Bill bill = new Bill(Status.NEW, "");
 

@@ -5,6 +5,7 @@ import java.util.List;
 
 /** Records the numbers that it gets: casts unchanged, sent messages with a minus sign. */
 @SupervisedChild("recording")
+@Durable(false)
 public class RecordingChild implements Child, Stateful<List<Integer>> {
 
     private List<Integer> seen = new ArrayList<>();

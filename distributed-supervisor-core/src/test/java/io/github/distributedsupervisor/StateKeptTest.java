@@ -62,6 +62,7 @@ class StateKeptTest {
         }
     }
 
+    @Durable(false)
     static class Keeper implements Child, Stateful<Basket> {
         private Basket basket = new Basket();
         private ChildContext context;
@@ -178,6 +179,7 @@ class StateKeptTest {
 
     record Jobs(Map<String, List<Future<?>>> running) {}
 
+    @Durable(false)
     static class Pooled implements Child, Stateful<Jobs> {
         @Override
         public Jobs captureState() {
@@ -188,6 +190,7 @@ class StateKeptTest {
         public void restoreState(Jobs state) {}
     }
 
+    @Durable(false)
     static class Untyped implements Child, Stateful<Map<String, Long>> {
         @Override
         public Map<String, Long> captureState() {

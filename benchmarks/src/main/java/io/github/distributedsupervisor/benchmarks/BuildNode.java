@@ -64,6 +64,7 @@ final class BuildNode {
 
     @Profile(PROFILE)
     @SupervisedChild(value = "plain", onDemand = true)
+    @Durable(false)
     static class PlainChild implements Account, Child, Stateful<Long> {
         private long balance;
 

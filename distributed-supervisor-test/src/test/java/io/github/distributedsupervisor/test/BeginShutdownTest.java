@@ -8,6 +8,7 @@ import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.DistributedSupervisorBuilder;
+import io.github.distributedsupervisor.Durable;
 import io.github.distributedsupervisor.Quorum;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.SupervisedChild;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class BeginShutdownTest {
 
     @SupervisedChild(value = "till", onDemand = true)
+    @Durable(false)
     public static class Till implements Child, Stateful<Integer> {
         static final AtomicInteger CAPTURED = new AtomicInteger();
         private int total;

@@ -1,8 +1,10 @@
 package io.github.distributedsupervisor.test;
 
 import io.github.distributedsupervisor.Child;
+import io.github.distributedsupervisor.Durable;
 import io.github.distributedsupervisor.Stateful;
 
+@Durable(false)
 public final class CounterChild implements Child, Stateful<Integer> {
 
     private int count;

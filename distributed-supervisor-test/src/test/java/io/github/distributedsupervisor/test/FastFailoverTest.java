@@ -86,7 +86,7 @@ class FastFailoverTest {
         String crashInTransaction();
     }
 
-    @Durable(fastFailover = true)
+    @Durable(fastFailover = true, separateSql = true)
     @SupervisedChild(value = "cart", onDemand = true, answers = Refused.class)
     public static class CartChild implements Cart, Child, Stateful<String> {
         private String state = STATE;

@@ -2,11 +2,13 @@ package io.github.distributedsupervisor.test;
 
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.ChildContext;
+import io.github.distributedsupervisor.Durable;
 import io.github.distributedsupervisor.Stateful;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Counts, and saves the count before it answers. */
+@Durable(false)
 public final class LedgerChild implements Child, Stateful<Long> {
 
     private long count;

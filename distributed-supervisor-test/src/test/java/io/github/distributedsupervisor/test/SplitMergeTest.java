@@ -8,6 +8,7 @@ import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.ChildContext;
 import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.DistributedSupervisorBuilder;
+import io.github.distributedsupervisor.Durable;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.StopReason;
 import io.github.distributedsupervisor.exception.SupervisorException;
@@ -42,6 +43,7 @@ class SplitMergeTest {
         }
     }
 
+    @Durable(false)
     public static final class Diary implements Child, Stateful<ArrayList<String>> {
         private final ArrayList<String> entries = new ArrayList<>();
         private ChildContext context;

@@ -2,7 +2,6 @@ package io.github.distributedsupervisor.tutorial;
 
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.DistributedSupervisor;
-import io.github.distributedsupervisor.Durable;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.SupervisedChild;
 import java.util.TreeSet;
@@ -23,7 +22,6 @@ class RoomApplication {
         int join(String user) throws IllegalArgumentException;
     }
 
-    @Durable // answers only when its state is saved
     @SupervisedChild(value = "room", onDemand = true, passivateAfter = "2m", answers = IllegalArgumentException.class)
     static class RoomChild implements Room, Child, Stateful<TreeSet<String>> {
         private final TreeSet<String> users = new TreeSet<>();

@@ -3,7 +3,6 @@ package io.github.distributedsupervisor.internal.child;
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.internal.state.ChildChange;
-import io.github.distributedsupervisor.internal.support.FailureText;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.transactions.ChildTransaction;
 import io.github.distributedsupervisor.internal.transactions.HookedFactory;
@@ -112,7 +111,7 @@ final class FailedCommits {
      * Looks at the exception that has ended a turn. It may be the failed commit of a bean that the method has called. Then only a
      * durable child is known to have a state from before the method. Another would lose more than the turn.
      */
-    Loss lossBy(Throwable failure, boolean expected) {
+    Loss lossBy(Throwable failure) {
         boolean ofMethod = swallowed() != null;
         boolean ofBean = !failure.equals(reported) && isFailedCommit(failure);
         reported = null;
@@ -122,19 +121,7 @@ final class FailedCommits {
         if (ofBean && ending.terminates()) {
             return Loss.INSTANCE;
         }
-        if (ofBean && expected) {
-            warn(failure);
-        }
         return Loss.NONE;
-    }
-
-    private void warn(Throwable failure) {
-        LOG.warn(
-                "a commit of child '{}' has failed with {}. Unless the child crashes, the changes of its state and a"
-                        + " termination stay in effect, although the database has not taken its part. Change the child only after that commit,"
-                        + " or put @Transactional on the method of the child, which takes them back",
-                name(),
-                FailureText.summaryOf(failure));
     }
 
     boolean isFailedCommit(Throwable failure) {

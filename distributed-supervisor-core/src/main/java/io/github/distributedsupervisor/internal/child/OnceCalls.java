@@ -161,7 +161,7 @@ final class OnceCalls {
     private @Nullable Reply refusalOf(OnceMethod method, @Nullable Object[] message) {
         String unsafe = parts.child().isDurable()
                 ? services.calls().once().whyUnsafe()
-                : "its state is not saved with each call. Annotate its class with @Durable";
+                : "its state is not saved with each call. Implement Stateful, without @Durable(false)";
         if (unsafe != null) {
             return cannotPromise(Rejection.UNSUPPORTED, message[0], unsafe);
         }

@@ -46,7 +46,7 @@ final class TransactionalCommits implements TurnTransactions {
         this.type = parts.child().classOf(parts.child().get());
         String why = ChildClass.whyNotAtomic(type);
         if (why != null) {
-            throw new IllegalStateException(why + ". Remove reentrant = true");
+            throw new IllegalStateException(why + ". Remove reentrant = true." + ChildClass.adviceIfImplied(type));
         }
         this.transactions = parts.owner().owner().transactions();
         this.queue = new TransactionQueue(parts);

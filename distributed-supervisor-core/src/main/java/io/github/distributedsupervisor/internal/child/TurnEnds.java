@@ -148,7 +148,7 @@ final class TurnEnds {
                 // inside the transaction, each conflict rolls back, even if a business exception wraps it
                 (isExpected, chosen) -> transactions.isTransient(failure, isExpected, chosen && !open));
         boolean expected = end == End.BUSINESS_EXCEPTION || end == End.RETRY_LATER;
-        FailedCommits.Loss loss = commits.lossBy(failure, expected);
+        FailedCommits.Loss loss = commits.lossBy(failure);
         if (!expected && end != End.CRASH) {
             return end;
         }

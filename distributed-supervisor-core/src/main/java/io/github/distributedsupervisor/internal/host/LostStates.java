@@ -8,7 +8,7 @@ import io.github.distributedsupervisor.internal.support.LogText;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
-/** Tells the log and the listeners that a child has stopped without its state, and which setting prevents that. */
+/** Tells the log and the listeners that a child with {@code @Durable(false)} had no time to hand over its state. */
 record LostStates(ChildEvents events) {
 
     private static final Logger LOG = LogText.logger(LostStates.class);
@@ -25,13 +25,9 @@ record LostStates(ChildEvents events) {
      */
     void check(HostedChild child, RunningChild.Stopped stopped, Shutdown limits, @Nullable DrainTime drain) {
         RunningChild process = child.process();
-        if (stopped.state() != null
-                || !(child.abandoned()
-                        || (process.hasCrashed() && process.instanceEnd().counts()))) {
-            return;
-        }
-        if (process.ownEnd() == StopReason.CRASHED) {
-            report(child, "it crashed while it was being stopped. @Durable saves the state after each message");
+        boolean interrupted = child.abandoned()
+                || (process.hasCrashed() && process.instanceEnd().counts() && process.ownEnd() != StopReason.CRASHED);
+        if (stopped.state() != null || !interrupted) {
             return;
         }
         StoredSpec spec = child.record().spec();

@@ -116,7 +116,8 @@ public interface RecordSaves {
     default Transactions transactions() {
         throw new NotCommittedException(
                 "a transactional child needs the database set-up. Give the application a DataSource and remove"
-                        + " distributed-supervisor.cluster.type=network, cluster.members and cluster.kubernetes.service-dns");
+                        + " distributed-supervisor.cluster.type=network, cluster.members and cluster.kubernetes.service-dns."
+                        + " A worker with a @Transactional method can do without, with @Durable(separateSql = true)");
     }
 
     /** Tells the other nodes of a change that a transaction has committed. */

@@ -5,13 +5,16 @@ import io.github.distributedsupervisor.EntityName;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.SupervisedChild;
 import io.github.distributedsupervisor.SupervisedEntity;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All that the annotations of a class of children say. A subclass, which may be a generated proxy, inherits how messages are handled,
+ * All that the annotations of a class of children say or imply. A subclass, which may be a generated proxy, inherits how messages are handled,
  * but not the declaration of the type.
  *
  * @param entity whether it has the rules of {@link SupervisedEntity}
@@ -30,6 +33,12 @@ public record ChildClass(
     public static final ChildClass PLAIN =
             new ChildClass(new Declared("", "", false, "", ""), false, false, Set.of(), false, false, false);
 
+    /** The names of the methods that run outside turns. */
+    private static final Set<String> OUTSIDE_TURNS = Stream.concat(
+                    Stream.of("onStart", "onStop"),
+                    Stream.of(Stateful.class.getMethods()).map(Method::getName))
+            .collect(Collectors.toUnmodifiableSet());
+
     private static final ClassValue<ChildClass> CACHE = new ClassValue<>() {
         @Override
         protected ChildClass computeValue(Class<?> type) {
@@ -45,14 +54,59 @@ public record ChildClass(
         return CACHE.get(type);
     }
 
+    /** Adds what the state and the methods of a worker imply. */
     private static ChildClass read(Class<?> type) {
-        ChildClass parent = type.getSuperclass() == null ? PLAIN : of(type.getSuperclass());
-        ChildClass read = declaredBy(type, parent).with(parent.durable, parent.transactional, parent.fastFailover);
+        ChildClass annotated = annotated(type);
+        if (annotated.entity) {
+            return annotated;
+        }
+        Durable nearest = TransactionAnnotation.hierarchyOf(type)
+                .map(each -> each.getDeclaredAnnotation(Durable.class))
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse(null);
+        boolean durable =
+                nearest != null ? nearest.value() : annotated.transactional || Stateful.class.isAssignableFrom(type);
+        boolean separateSql = nearest != null && nearest.separateSql();
+        if (!durable && (annotated.transactional || annotated.fastFailover)) {
+            throw new IllegalArgumentException(
+                    type.getName()
+                            + " has @Durable(false), but is transactional or has fastFailover, which save its state. Remove either");
+        }
+        if (separateSql && annotated.transactional) {
+            throw new IllegalArgumentException(
+                    type.getName() + " has both separateSql and transactional in @Durable. Remove either");
+        }
+        return annotated.with(durable, durable && !separateSql && hasWritingTurn(type), false);
+    }
+
+    private static ChildClass annotated(Class<?> type) {
+        ChildClass parent = type.getSuperclass() == null ? PLAIN : annotated(type.getSuperclass());
+        ChildClass read = declaredBy(type, parent).with(parent.entity, parent.transactional, parent.fastFailover);
         for (Class<?> each : type.getInterfaces()) {
-            read = read.with(of(each).durable, of(each).transactional, of(each).fastFailover);
+            ChildClass inherited = annotated(each);
+            read = read.with(false, inherited.transactional, inherited.fastFailover);
         }
         Durable own = type.getDeclaredAnnotation(Durable.class);
-        return own == null ? read : read.with(true, own.transactional(), own.fastFailover());
+        return own == null ? read : read.with(false, own.transactional(), own.fastFailover());
+    }
+
+    private static boolean hasWritingTurn(Class<?> type) {
+        return TransactionAnnotation.hierarchyOf(type)
+                .flatMap(each -> Stream.of(each.getDeclaredMethods()))
+                .filter(method -> !Modifier.isStatic(method.getModifiers())
+                        && !Modifier.isPrivate(method.getModifiers())
+                        && !OUTSIDE_TURNS.contains(method.getName()))
+                .flatMap(method -> TransactionAnnotation.of(type, method).stream())
+                .anyMatch(found -> found.mayWrite() && found.beginsTransaction());
+    }
+
+    /** A sentence to be appended to the refusal of a transactional class; empty unless only its methods make it so. */
+    public static String adviceIfImplied(Class<?> type) {
+        return of(type).transactional && !annotated(type).transactional
+                ? " This worker is transactional because its state is saved and it has a @Transactional method. If that"
+                        + " SQL need not commit with the state, annotate the class with @Durable(separateSql = true)."
+                : "";
     }
 
     private static ChildClass declaredBy(Class<?> type, ChildClass parent) {

@@ -9,6 +9,7 @@ import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.ChildContext;
 import io.github.distributedsupervisor.ChildContext.Checkpoint;
 import io.github.distributedsupervisor.Due;
+import io.github.distributedsupervisor.Durable;
 import io.github.distributedsupervisor.Shutdown;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.StopReason;
@@ -183,6 +184,7 @@ class ChildProcessTest {
     }
 
     /** Does what its fields and messages say. */
+    @Durable(false)
     private static final class Busy implements Child, Stateful<String> {
         volatile boolean upgrades;
         final CompletableFuture<String> later = new CompletableFuture<>();

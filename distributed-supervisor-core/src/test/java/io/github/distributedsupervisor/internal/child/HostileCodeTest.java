@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.ChildContext;
+import io.github.distributedsupervisor.Durable;
 import io.github.distributedsupervisor.Shutdown;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.StopReason;
@@ -62,6 +63,7 @@ class HostileCodeTest {
         }
     }
 
+    @Durable(false)
     private static class Acting implements Child, Stateful<String> {
         @Nullable
         Runnable onStart;

@@ -55,7 +55,7 @@ final class TransactionalChildren {
             ConfigurableListableBeanFactory beanFactory, Function<String, TransactionalMethods> methods) {
         for (ChildTypes.Entry entry : ChildTypes.find(beanFactory).byType().values()) {
             if (ChildClass.of(entry.childClass()).transactional()) {
-                methods.apply(entry.childClass().getName() + IS_TRANSACTIONAL).checkChild(entry.childClass());
+                check(entry.childClass(), methods);
             }
         }
         beanFactory
@@ -80,6 +80,17 @@ final class TransactionalChildren {
                     String.valueOf(e.getMessage()),
                     e.action() + " If the job may run again after its commit, you can instead write"
                             + " @OncePerCluster(transactional = false).");
+        }
+    }
+
+    private static void check(Class<?> type, Function<String, TransactionalMethods> methods) {
+        try {
+            methods.apply(type.getName() + IS_TRANSACTIONAL).checkChild(type);
+        } catch (InvalidSupervisorSetupException e) {
+            String advice = ChildClass.adviceIfImplied(type);
+            throw advice.isEmpty()
+                    ? e
+                    : new InvalidSupervisorSetupException(e.getMessage() + advice, e.action(), e.getCause());
         }
     }
 

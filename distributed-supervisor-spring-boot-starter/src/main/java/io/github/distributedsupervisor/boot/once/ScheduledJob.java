@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.boot.once;
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.ChildContext;
 import io.github.distributedsupervisor.Due;
+import io.github.distributedsupervisor.Durable;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.SupervisedChild;
 import io.github.distributedsupervisor.exception.ChildInvocationException;
@@ -31,6 +32,7 @@ import org.springframework.core.NestedExceptionUtils;
  * exception of the method is logged, and the next run is at its normal time. The only run of a schedule is retried.
  */
 @SupervisedChild(answers = RuntimeException.class)
+@Durable(false)
 class ScheduledJob implements Child, Stateful<String> {
 
     private static final Logger LOG = LogText.logger(ScheduledJob.class);

@@ -10,6 +10,7 @@ import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.ChildContext;
 import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.DistributedSupervisor;
+import io.github.distributedsupervisor.Durable;
 import io.github.distributedsupervisor.Restart;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.SupervisedChild;
@@ -326,6 +327,7 @@ abstract class ChildStoreContract {
     }
 
     @SupervisedChild("tally")
+    @Durable(false)
     public static class Tally implements Child, Stateful<Integer> {
 
         private int total;

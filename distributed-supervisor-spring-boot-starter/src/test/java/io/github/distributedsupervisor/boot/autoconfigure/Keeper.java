@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.boot.autoconfigure;
 
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.ChildContext;
+import io.github.distributedsupervisor.Durable;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.SupervisedChild;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
@@ -12,6 +13,7 @@ import org.springframework.context.annotation.Scope;
 
 /** Keeps the bytes that it is sent. The message "checkpoint" saves them, and "size" counts them. */
 @SupervisedChild("keeper")
+@Durable(false)
 public class Keeper implements Child, Stateful<byte[]> {
 
     private byte[] kept = {};

@@ -4,6 +4,7 @@ import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.ChildContext;
 import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.DistributedSupervisor;
+import io.github.distributedsupervisor.Durable;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.SupervisedChild;
 import io.github.distributedsupervisor.boot.DistributedSupervisorCustomizer;
@@ -81,6 +82,7 @@ class ChatApplication {
 
     /** Saves no checkpoint, so only a hand-off keeps its count. */
     @SupervisedChild("room")
+    @Durable(false)
     static class Room implements Child, Stateful<Integer> {
         private final String topic;
         private int count;

@@ -217,7 +217,7 @@ class Post {
         }
     }
 
-    @Durable
+    @Durable(separateSql = true)
     @SupervisedChild(value = "durable", onDemand = true)
     static class DurableLog extends Base {
         DurableLog(JdbcClient jdbc) {

@@ -189,7 +189,7 @@ final class Accounts {
         }
     }
 
-    @Durable
+    @Durable(separateSql = true)
     @SupervisedChild(value = "wallet", onDemand = true)
     static class DurableAccount extends Base {}
 

@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.boot.programs;
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.ChildContext;
 import io.github.distributedsupervisor.Due;
+import io.github.distributedsupervisor.Durable;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.StopReason;
 import io.github.distributedsupervisor.boot.programs.Attempt.CheckedException;
@@ -20,6 +21,7 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Sinks;
 
 /** Does what its {@link Script} says. {@link Actors} has a subclass for each kind of child. */
+@Durable(false)
 abstract class ActorChild implements Actor, Child, Stateful<List<String>> {
 
     private final List<String> state = new ArrayList<>();

@@ -85,7 +85,7 @@ final class Actors {
         }
     }
 
-    @Durable
+    @Durable(separateSql = true)
     @SupervisedChild(value = "DURABLE_ANNOTATED", onDemand = true, passivateAfter = "1ms")
     static class DurableAnnotatedActor extends Annotated {
         @EventListener(condition = "#a0.state.type == 'DURABLE_ANNOTATED'")
@@ -95,7 +95,7 @@ final class Actors {
         }
     }
 
-    @Durable
+    @Durable(separateSql = true)
     @SupervisedChild(value = "DURABLE_PERIODIC", onDemand = true, passivateAfter = "1ms")
     static class DurablePeriodicActor extends Periodic {
         @EventListener(condition = "#a0.state.type == 'DURABLE_PERIODIC'")

@@ -53,6 +53,7 @@ class ReleasedExamplesTest {
     private static final Map<String, String> UPGRADE_STEPS = Map.of(
             ".defaults(Defaults.V0_6)", "`defaults(Defaults.V0_6)`",
             "defaults = \"v0.6\", ", "`defaults = \"v0.6\"`",
+            "    @Durable // answers only when its state is saved\n", "delete a plain `@Durable`",
             "`ValueChangedEvent`", "`ValueChangedEvent`");
 
     @TempDir

@@ -9,6 +9,7 @@ import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.ChildContext;
 import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.DistributedSupervisor;
+import io.github.distributedsupervisor.Durable;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.StopReason;
 import io.github.distributedsupervisor.SupervisedChild;
@@ -143,6 +144,7 @@ class ShutdownOrderTest {
     }
 
     @SupervisedChild("till")
+    @Durable(false)
     public static class Till implements Child, Stateful<Integer> {
 
         private int total;

@@ -17,6 +17,7 @@ import reactor.core.publisher.Sinks;
 
 /** Runs scripts, which the nodes of one JVM find by their keys. */
 @SupervisedChild("stage")
+@Durable(false)
 public class StageChild implements Stage, Child, Stateful<Integer> {
 
     private static final Map<String, Function<StageChild, ?>> SCRIPTS = new ConcurrentHashMap<>();

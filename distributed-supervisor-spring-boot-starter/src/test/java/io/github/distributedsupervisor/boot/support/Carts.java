@@ -141,6 +141,7 @@ final class Carts {
 
     /** Saves its state only when it stops. */
     @SupervisedChild("plain")
+    @Durable(false)
     static class PlainChild implements Child, Stateful<List<String>> {
         static volatile int version = 1;
 

@@ -171,6 +171,7 @@ class FailedCommitTest {
         }
     }
 
+    @Durable(false)
     abstract static class CartChild implements Cart, Child, Stateful<List<String>> {
         private final Table table;
         private List<String> lines = new ArrayList<>();
@@ -314,7 +315,7 @@ class FailedCommitTest {
         }
     }
 
-    @Durable
+    @Durable(separateSql = true)
     @SupervisedChild(
             value = "durable",
             answers = {DataAccessException.class, TransactionException.class, Veto.class})
@@ -324,7 +325,7 @@ class FailedCommitTest {
         }
     }
 
-    @Durable
+    @Durable(separateSql = true)
     @SupervisedChild("unlisted")
     static class UnlistedCart extends CartChild {
         UnlistedCart(Table table) {
@@ -649,12 +650,11 @@ class FailedCommitTest {
         }
 
         @Test
-        void commitOfABeanWarnsForAPlainChildAndTakesBackItsTermination(CapturedOutput output) {
+        void commitOfABeanTakesBackTheTerminationOfAPlainChild() {
             Cart cart = cart("plain");
             cart.addAndCheckpoint("b", Fault.NONE);
 
             assertThatThrownBy(() -> cart.addThroughBean("c", Fault.DUPLICATE)).hasMessageContaining("DuplicateKey");
-            assertThat(output).contains("a commit of child '" + name, "put @Transactional on the method of the child");
             assertThat(restarts()).isZero();
             assertThatThrownBy(() -> cart.checkOutThroughBean(Fault.DUPLICATE)).hasMessageContaining("DuplicateKey");
 

@@ -68,6 +68,7 @@ class TurnsTest {
     }
 
     @SupervisedChild(value = "plain", onDemand = true)
+    @Durable(false)
     static class PlainOrder implements Order, Child, Stateful<List<String>> {
         private List<String> lines = new ArrayList<>();
         private ChildContext context;

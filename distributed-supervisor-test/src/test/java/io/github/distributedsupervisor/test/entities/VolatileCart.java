@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.test.entities;
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.ChildContext;
 import io.github.distributedsupervisor.Due;
+import io.github.distributedsupervisor.Durable;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.SupervisedChild;
 import io.github.distributedsupervisor.exception.ChildReplyException;
@@ -19,6 +20,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 @SupervisedChild(value = "volatile", onDemand = true)
+@Durable(false)
 class VolatileCart implements Cart, Child, Stateful<List<String>> {
 
     static final Semaphore HANGS = new Semaphore(0);

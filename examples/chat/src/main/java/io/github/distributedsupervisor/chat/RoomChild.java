@@ -3,7 +3,6 @@ package io.github.distributedsupervisor.chat;
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.ChildContext;
 import io.github.distributedsupervisor.Consumption;
-import io.github.distributedsupervisor.Durable;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.SupervisedChild;
 import java.util.ArrayDeque;
@@ -15,7 +14,6 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Sinks;
 
 /** A room runs once in the cluster. It is durable, so a line that anybody has seen survives the death of its node. */
-@Durable
 @SupervisedChild(value = "room", onDemand = true)
 class RoomChild implements Room, Child, Stateful<RoomChild.State> {
 

@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.sample.feed;
 
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.ChildContext;
+import io.github.distributedsupervisor.Durable;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.SupervisedChild;
 import java.time.Duration;
@@ -9,6 +10,7 @@ import java.util.SplittableRandom;
 
 /** The price feed of an instrument. It runs once in the cluster and makes a new price four times a second. */
 @SupervisedChild("ticker")
+@Durable(false)
 public class TickerFeed implements Child, Stateful<FeedState> {
 
     private static final Duration PERIOD = Duration.ofMillis(250);

@@ -16,7 +16,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  * The recipe of docs/workers/non-transactional.md for SQL that takes effect once. An id that begins with "jdbc" uses no
  * JPA.
  */
-@Durable
+@Durable(separateSql = true)
 @SupervisedChild(value = "account", onDemand = true)
 class AccountChild implements Account, Child, Stateful<AccountChild.Balance> {
 

@@ -17,7 +17,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.TransactionException;
 import org.springframework.transaction.annotation.Transactional;
 
-@Durable
+@Durable(separateSql = true)
 @SupervisedChild(
         value = "cart",
         onDemand = true,

@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.multijvm.faults;
 
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.ChildContext;
+import io.github.distributedsupervisor.Durable;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.StopReason;
 import io.github.distributedsupervisor.SupervisedChild;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * when the call began, and the line of a tick that is more than 1 s late says when the tick was due.
  */
 @SupervisedChild("counter")
+@Durable(false)
 public final class CounterChild implements Child, Stateful<CounterChild.Count> {
 
     /** Adds one. Like the other messages, it is answered with the count. */
