@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.github.distributedsupervisor.exception.ChildReplyException;
+import io.github.distributedsupervisor.exception.ChildUnavailableException;
 import io.github.distributedsupervisor.internal.records.RecordFormat;
 import java.time.Duration;
 import java.util.Collections;
@@ -229,10 +230,10 @@ class DurableTest {
 
         version = 1;
         cluster.first().operations().restart("account");
-        await().until(() ->
-                !cluster.first().whereis("account").orElseThrow().failures().isEmpty());
+        assertThatThrownBy(() -> account.call("read")).hasMessageContaining("can start on no node");
         version = 2;
 
+        await().ignoreException(ChildUnavailableException.class).until(() -> account.<Long>call("read"), read -> true);
         assertThat(account.<Long>call("read")).isEqualTo(2);
     }
 
