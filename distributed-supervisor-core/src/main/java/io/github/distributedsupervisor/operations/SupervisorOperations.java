@@ -335,7 +335,8 @@ public interface SupervisorOperations {
     Optional<SavedState> state(String name);
 
     /**
-     * Replaces the state of a quarantined child. The child keeps its receipts and reminders, and stays in quarantine
+     * Replaces the state of a quarantined child, or of an entity that sleeps because no node can read that state. The
+     * child keeps its receipts and reminders. A quarantined one stays in quarantine
      * until it is {@linkplain DistributedSupervisor#releaseFromQuarantine released}. The history records the replacement
      * without the values.
      *

@@ -316,7 +316,7 @@ public record SupervisorProperties(
      * Limits and delays for restarts of children. The spec of a child can have a limit of its own.
      *
      * @param maxRestarts Maximum number of restarts of a child within the period. A child that needs more is
-     *     quarantined. Unless this or 'within' is set, the limit applies only to a state that cannot be read.
+     *     quarantined. Unless this or 'within' is set, the limit quarantines no child.
      * @param within Period in which restarts are counted.
      * @param backoff Delays before restarts.
      */
