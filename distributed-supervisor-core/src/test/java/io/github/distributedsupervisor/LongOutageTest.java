@@ -196,6 +196,8 @@ class LongOutageTest {
             supervisor.operations().restart("prices");
             await().until(() -> !log.with("To end the wait, restart the child").isEmpty());
         }
+        await().until(() ->
+                supervisor.whereis("prices").orElseThrow().failures().size() == 2);
         down = false;
 
         if (stopsNode) {
