@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import javax.sql.DataSource;
@@ -22,6 +24,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
  */
 final class Indexes {
 
+    private static final int LOOKS_FOR_KEYS = 6;
     private static final Logger LOGGER = LogText.logger(Indexes.class);
 
     /** An index of so few rows is built before a writer notices the lock. */
@@ -139,8 +142,13 @@ final class Indexes {
                 tables.child(), List.of("cluster_name", "supervisor_name", "child_name"),
                 tables.group(), List.of("cluster_name", "supervisor_name"),
                 tables.member(), List.of("cluster_name", "process_id")));
-        lacking.entrySet()
-                .removeIf(key -> indexesOf(key.getKey()).stream().anyMatch(index -> index.makesUnique(key.getValue())));
+        // H2 shows the table that another node is creating before it has its key
+        for (int look = 0; look < LOOKS_FOR_KEYS && !lacking.isEmpty(); look++) {
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(look == 0 ? 0 : 200));
+            lacking.entrySet()
+                    .removeIf(key ->
+                            indexesOf(key.getKey()).stream().anyMatch(index -> index.makesUnique(key.getValue())));
+        }
         if (!lacking.isEmpty()) {
             throw new InvalidSupervisorSetupException(
                     "The tables " + lacking.keySet()
