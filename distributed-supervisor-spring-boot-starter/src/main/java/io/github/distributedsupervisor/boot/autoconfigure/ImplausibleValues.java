@@ -30,6 +30,7 @@ final class ImplausibleValues implements BindHandler {
     private static final Pattern AMOUNT = Pattern.compile("\\+?([1-9][0-9]*)([a-zA-Z]*)");
     private static final Pattern YAML_WORD = Pattern.compile("[^\\s,\\]}&*!][^\\s,\\]}]*");
     private static final String WITHOUT_DEFAULT = "60s";
+    private static final String USUAL_CALL_TIMEOUT = "5s";
     private static final DataSize SMALL = DataSize.ofKilobytes(1);
 
     private final Environment environment;
@@ -51,8 +52,7 @@ final class ImplausibleValues implements BindHandler {
         String text = environment.resolvePlaceholders(property.getValue().toString());
         Matcher amount = AMOUNT.matcher(text.strip());
         if (result instanceof Duration duration && amount.matches()) {
-            DefaultValue usual = target.getAnnotation(DefaultValue.class);
-            meant(duration, amount.group(1), amount.group(2), usual == null ? WITHOUT_DEFAULT : usual.value()[0])
+            meant(duration, amount.group(1), amount.group(2), usual(name, target))
                     .ifPresent(meant -> warn(name, text, amount.group(2).isEmpty() ? "milliseconds" : "", meant));
         } else if (result instanceof DataSize size && amount.matches()) {
             if (amount.group(2).isEmpty() && size.compareTo(SMALL) <= 0) {
@@ -69,6 +69,15 @@ final class ImplausibleValues implements BindHandler {
                             written));
         }
         return result;
+    }
+
+    /** The default of the call timeout outlasts a failover, so the values that people choose are much shorter. */
+    private static String usual(ConfigurationPropertyName name, Bindable<?> target) {
+        if (name.getLastElement(ConfigurationPropertyName.Form.UNIFORM).equals("calltimeout")) {
+            return USUAL_CALL_TIMEOUT;
+        }
+        DefaultValue declared = target.getAnnotation(DefaultValue.class);
+        return declared == null ? WITHOUT_DEFAULT : declared.value()[0];
     }
 
     private static void warn(ConfigurationPropertyName name, String text, String unit, String meant) {

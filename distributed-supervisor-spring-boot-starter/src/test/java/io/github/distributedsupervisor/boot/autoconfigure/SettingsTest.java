@@ -227,6 +227,7 @@ class SettingsTest {
                 PREFIX + "drain-timeout=30000",
                 PREFIX + "sweep-interval=500",
                 PREFIX + "call-timeout=200ms",
+                PREFIX + "supervisors.rooms.call-timeout=5000",
                 PREFIX + "rebalance.stable-after=0",
                 PREFIX + "rebalance.min-residency=3600s",
                 PREFIX + "restart.within=5s",
