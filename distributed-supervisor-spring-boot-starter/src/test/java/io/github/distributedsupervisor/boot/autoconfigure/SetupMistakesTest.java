@@ -105,7 +105,10 @@ class SetupMistakesTest {
 
     @Test
     void addressOfAnotherMachineIsExplained(CapturedOutput output) {
-        assertThatThrownBy(() -> start(Plain.class, "--distributed-supervisor.cluster.interface=192.0.2.1")
+        assertThatThrownBy(() -> start(
+                                Plain.class,
+                                "--distributed-supervisor.cluster.interface=192.0.2.1",
+                                "--distributed-supervisor.cluster.ssl.enabled=false")
                         .close())
                 .isNotNull();
         assertThat(output)
