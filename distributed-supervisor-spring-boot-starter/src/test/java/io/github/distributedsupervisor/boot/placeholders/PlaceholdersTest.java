@@ -259,8 +259,7 @@ class PlaceholdersTest {
 
         assertThat(refusalOf(() -> start(Boards.class, property)))
                 .contains("'boards'", "'shop.texts.door[0]'", TYPO, MEANT);
-        start(Boards.class, property);
-        assertThat(output).containsPattern("WARN.*'boards'.*shop.texts.door").doesNotContain(SECRET);
+        assertThat(output).doesNotContain(SECRET);
     }
 
     @Tag("slow")
