@@ -44,6 +44,7 @@ import org.springframework.core.env.Environment;
 @Tag("slow")
 class HazelcastOriginsTest {
 
+    private static final int NODES = 3;
     private static final int CHILDREN = 20;
 
     private final String cluster = "origins-" + UUID.randomUUID();
@@ -106,11 +107,11 @@ class HazelcastOriginsTest {
     }
 
     private void failsOver(Class<?> application, boolean completed, String... properties) {
-        for (int i = 0; i < 3; i++) {
+        for (int i = 0; i < NODES; i++) {
             nodes.add(start(application, properties));
         }
         DistributedSupervisor first = supervisor(0);
-        await().until(() -> first.nodes().size() == 3);
+        await().until(() -> first.nodes().size() == NODES);
         for (int i = 0; i < CHILDREN; i++) {
             first.startChild(ChildSpec.of(Witness.class).name("witness-" + i));
             assertThat(first.<Integer>call("witness-" + i, "count")).isEqualTo(1);
@@ -180,7 +181,7 @@ class HazelcastOriginsTest {
 
     private static List<String> addresses(int port) {
         List<String> addresses = new ArrayList<>();
-        for (int i = 0; i < 10; i++) {
+        for (int i = 0; i < NODES; i++) {
             addresses.add("127.0.0.1:" + (port + i));
         }
         return addresses;
