@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.group;
 
+import io.github.distributedsupervisor.internal.support.Settings;
 import java.time.Duration;
 
 /** How long a caller must wait to outlast a failover in the database set-up. */
@@ -17,6 +18,11 @@ public final class FailoverTime {
 
     /** The slowest case is a silent machine: the others notice it after the heartbeat timeout, and then wait for its lease. */
     public static Duration callTimeout(Duration heartbeatTimeout, Duration lease) {
-        return heartbeatTimeout.plus(lease.multipliedBy(2)).plus(START);
+        return capped(
+                capped(heartbeatTimeout).plus(capped(lease).multipliedBy(2)).plus(START));
+    }
+
+    private static Duration capped(Duration duration) {
+        return duration.compareTo(Settings.LONGEST) > 0 ? Settings.LONGEST : duration;
     }
 }

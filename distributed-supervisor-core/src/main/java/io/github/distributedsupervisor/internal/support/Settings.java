@@ -51,7 +51,8 @@ public record Settings(
         nodes = Set.copyOf(nodes);
     }
 
-    private static final Duration LONGEST = Duration.ofDays(365);
+    /** The longest duration that {@link #positive} accepts. */
+    public static final Duration LONGEST = Duration.ofDays(365);
 
     /** Checks a duration: more than zero and at most a year. */
     public static Duration positive(String what, Duration value) {

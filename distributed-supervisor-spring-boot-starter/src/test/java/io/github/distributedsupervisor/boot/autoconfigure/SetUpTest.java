@@ -93,7 +93,9 @@ class SetUpTest {
         "call-timeout=5s, 5",
         "callTimeout=2s, 2",
         "cluster.heartbeat-timeout=60s, 70",
-        "lease=10s, 39"
+        "lease=10s, 39",
+        "lease=365d, 31536000",
+        "cluster.heartbeat-timeout=9223372036854775807s, 31536000"
     })
     void timeoutIsExplicitOrFollowsTheFailover(String setting, int seconds) {
         assertThat(bind(environment(setting)).callTimeoutOrDefault()).hasSeconds(seconds);
