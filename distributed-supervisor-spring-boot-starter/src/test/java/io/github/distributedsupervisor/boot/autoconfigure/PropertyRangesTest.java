@@ -51,7 +51,7 @@ class PropertyRangesTest {
                         + " rebalance.max-concurrent-moves=" + MOST,
                 "max-message-size=100TB max-state-size=100TB mailbox.max-memory=9223372036854775807",
                 "call-timeout=365d start-timeout=365d handoff-timeout=365d drain-timeout=365d",
-                "sweep-interval=365d lease=365d",
+                "sweep-interval=365d lease=365d cluster.outage-tolerance=forever",
                 "sweep-interval=1ms lease=300ms handoff-timeout=1ms",
                 "rebalance.stable-after=9223372036854775807s rebalance.min-residency=9223372036854775807s",
                 "cluster.heartbeat-timeout=9223372036854775807s",
