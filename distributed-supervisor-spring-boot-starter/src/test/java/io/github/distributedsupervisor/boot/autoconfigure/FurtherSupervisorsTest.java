@@ -121,7 +121,9 @@ class FurtherSupervisorsTest {
                     config.getAdvancedNetworkConfig()
                             .setEnabled(true)
                             .setJoin(config.getNetworkConfig().getJoin());
-                    memberEndpoint(config).setPort(15_701);
+                    memberEndpoint(config)
+                            .setPort(15_701)
+                            .setInterfaces(config.getNetworkConfig().getInterfaces());
                 })
                 .run(context -> assertThat(memberEndpoint(context).getPort()).isEqualTo(15_701));
     }
