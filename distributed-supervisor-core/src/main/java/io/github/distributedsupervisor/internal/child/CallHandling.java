@@ -162,7 +162,10 @@ final class CallHandling {
             try {
                 Object read = decoded();
                 leaveContext = child.contexts().restore(envelope.headers());
-                if (envelope.kind() != Envelope.Kind.STREAM_SIGNAL && !owner.admits(envelope.headers())) {
+                // a task is the child's own work, whatever tenant the scheduler's thread has
+                if (task == null
+                        && envelope.kind() != Envelope.Kind.STREAM_SIGNAL
+                        && !owner.admits(envelope.headers())) {
                     delivery.reply(Reply.Failed.of(Rejection.OTHER_TENANT, Tenants.REFUSAL));
                     return null;
                 }

@@ -69,7 +69,8 @@ final class ChildStarter {
 
     /** @param completer completes the future */
     CompletableFuture<ChildRef> start(ChildSpec spec, Executor completer) {
-        return start(named(spec), coordinators::send, completer);
+        ChildSpec named = named(spec);
+        return start(named, ownership.creatorOf(List.of(named)), coordinators::send, completer);
     }
 
     /** Starts a child unless it exists. Pass the result to {@link #accept}. */
@@ -80,7 +81,7 @@ final class ChildStarter {
         if (present != null) {
             return CompletableFuture.completedFuture(new Found(spec, present));
         }
-        return ask(spec, coordinators::send)
+        return ask(spec, ownership.creatorOf(List.of(spec)), coordinators::send)
                 .thenComposeAsync(
                         reply -> {
                             if (reply.status() != NodeReply.Status.TAKEN) {
@@ -121,11 +122,12 @@ final class ChildStarter {
     CompletableFuture<List<StartResult>> startAll(Collection<ChildSpec> specs, Executor completer) {
         coordinators.requireOpen();
         List<ChildSpec> named = specs.stream().map(ChildStarter::named).toList();
+        String tenant = ownership.creatorOf(named); // later batches begin on other threads
         StartBatches batches = new StartBatches(coordinators::send);
         return new BulkStart(
                         named,
                         coordinators::partitionOf,
-                        spec -> start(spec, batches::add, Runnable::run),
+                        spec -> start(spec, tenant, batches::add, Runnable::run),
                         batches::flush,
                         completer,
                         Time.SYSTEM,
@@ -138,8 +140,11 @@ final class ChildStarter {
     }
 
     private CompletableFuture<ChildRef> start(
-            ChildSpec spec, CoordinatorClient.Sender<ChildRequest.Start> remote, Executor completer) {
-        return then(ask(spec, remote), completer, reply -> {
+            ChildSpec spec,
+            @Nullable String tenant,
+            CoordinatorClient.Sender<ChildRequest.Start> remote,
+            Executor completer) {
+        return then(ask(spec, tenant, remote), completer, reply -> {
             requireStarted(spec, reply);
             return refs.apply(spec.name().orElseThrow());
         });
@@ -166,9 +171,10 @@ final class ChildStarter {
         return result;
     }
 
-    private CompletableFuture<NodeReply> ask(ChildSpec spec, CoordinatorClient.Sender<ChildRequest.Start> remote) {
+    private CompletableFuture<NodeReply> ask(
+            ChildSpec spec, @Nullable String tenant, CoordinatorClient.Sender<ChildRequest.Start> remote) {
         String name = spec.name().orElseThrow();
-        StoredSpec stored = ownership.createdByCaller(types.stored(spec, name));
+        StoredSpec stored = Ownership.createdBy(tenant, types.stored(spec, name), types);
         int size = stored.arguments().length;
         if (!starting.reserve(size)) {
             throw new MailboxFullException(

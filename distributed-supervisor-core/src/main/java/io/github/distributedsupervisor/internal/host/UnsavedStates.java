@@ -4,6 +4,7 @@ import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.protocol.NodeReply;
 import io.github.distributedsupervisor.internal.protocol.NodeRequest.ChildRequest;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.records.StoredSpec.PlannedRun;
 import io.github.distributedsupervisor.internal.support.LogText;
 import java.util.Arrays;
@@ -96,11 +97,17 @@ public final class UnsavedStates implements Fencing.Keeper {
         if (last == null || last.incarnation() != before) {
             return claimed;
         }
+        return claimed.withSpec(continued(claimed.spec(), last.record().spec())).checkpointed(last.state());
+    }
+
+    /** The claimed spec with the reminders and the owner that belong to a kept state. */
+    static StoredSpec continued(StoredSpec claimed, StoredSpec kept) {
         List<PlannedRun> runs = Stream.concat(
-                        claimed.spec().runs().stream().filter(run -> !run.isReminder()),
-                        last.record().spec().runs().stream().filter(PlannedRun::isReminder))
+                        claimed.runs().stream().filter(run -> !run.isReminder()),
+                        kept.runs().stream().filter(PlannedRun::isReminder))
                 .toList();
-        return claimed.withSpec(claimed.spec().withRuns(runs)).checkpointed(last.state());
+        String owner = kept.notes().owner();
+        return (owner == null ? claimed : claimed.ownedBy(owner)).withRuns(runs);
     }
 
     @Override

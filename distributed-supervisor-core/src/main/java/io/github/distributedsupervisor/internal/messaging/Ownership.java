@@ -1,11 +1,13 @@
 package io.github.distributedsupervisor.internal.messaging;
 
+import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.exception.OtherTenantException;
 import io.github.distributedsupervisor.internal.calls.CallerContexts;
 import io.github.distributedsupervisor.internal.calls.Tenants;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -20,11 +22,13 @@ public record Ownership(ChildTypes types, CallerContexts contexts) {
                 : spec;
     }
 
-    /** The spec of a child that the current thread creates. */
-    public StoredSpec createdByCaller(StoredSpec spec) {
-        return types.classOf(spec.type()).filter(Tenants::own).isPresent()
-                ? spec.ownedBy(contexts.currentTenant(spec.name()))
-                : spec;
+    /** The tenant of the current thread, if it would own one of these named children; otherwise null. */
+    public @Nullable String creatorOf(List<ChildSpec> specs) {
+        return specs.stream()
+                .filter(spec -> types.classOf(spec.type()).filter(Tenants::own).isPresent())
+                .findFirst()
+                .map(spec -> contexts.currentTenant(spec.name().orElseThrow()))
+                .orElse(null);
     }
 
     /**

@@ -18,14 +18,19 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.scheduling.annotation.EnableScheduling;
+import org.springframework.scheduling.annotation.Scheduled;
 import reactor.core.publisher.Flux;
 
 /** An application with tenants, and without a setting for them. */
+@EnableScheduling
 @EnableAutoConfiguration
 @Configuration(proxyBeanMethods = false)
 class Crm {
 
-    private static final ThreadLocal<String> TENANT = new ThreadLocal<>();
+    /** As in many applications, a new thread has the tenant of the one that creates it. */
+    private static final ThreadLocal<String> TENANT = new InheritableThreadLocal<>();
+
     private static final Map<String, List<String>> SEEN = new ConcurrentHashMap<>();
 
     /** What the entities with this id have done, each with the tenant that it ran for. */
@@ -156,6 +161,15 @@ class Crm {
 
     @SupervisedEntity(value = "supplier", sharedByTenants = true)
     static class SharedSupplier extends CustomerEntity {}
+
+    @SupervisedEntity(value = "watched", passivateAfter = "")
+    static class Watched extends CustomerEntity {
+
+        @Scheduled(fixedDelay = 100)
+        void look() {
+            seenBy(id()).add("timer for " + TENANT.get());
+        }
+    }
 
     @SupervisedEntity("branch")
     static class Branch extends CustomerEntity {}

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.ChildStatus;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.boot.applications.Applications;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.FutureTask;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -70,6 +72,32 @@ class TenantsInClusterTest {
         List.of(first, second, client).forEach(each -> assertOwnedByAcme(customer(each, "moving")));
         assertThatThrownBy(() -> as("beta", () -> client.terminateChild("customer:moving")))
                 .isInstanceOf(OtherTenantException.class);
+    }
+
+    @Test
+    void eachEntityOfALargeStartBelongsToItsCaller() {
+        DistributedSupervisor node = start();
+        List<String> ids = IntStream.range(0, 400).mapToObj(i -> "many-" + i).toList();
+
+        as(
+                "acme",
+                () -> node.startChildren(ids.stream()
+                        .map(id -> ChildSpec.of("customer").name("customer:" + id))
+                        .toList()));
+
+        assertThat(ids.stream().flatMap(id -> seenBy(id).stream()).distinct()).containsExactly("start for acme");
+    }
+
+    @Test
+    void aTimerRunsForTheOwnerWhicheverTenantTheSchedulerHasInherited() {
+        DistributedSupervisor node = start();
+
+        for (String tenant : List.of("acme", "beta")) {
+            String id = "watched-by-" + tenant;
+            as(tenant, node.entity("watched", id, Customer.class)::email);
+            await().untilAsserted(
+                            () -> assertThat(seenBy(id)).containsOnly("start for " + tenant, "timer for " + tenant));
+        }
     }
 
     private static FutureTask<Boolean> reach(String tenant, Customer customer, CyclicBarrier together) {
