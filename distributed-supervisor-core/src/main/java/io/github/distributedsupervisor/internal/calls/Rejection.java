@@ -31,7 +31,9 @@ public enum Rejection {
 
     /** Whether the child has refused a call without looking whether it was executed before. */
     public static boolean ignoresReceipts(ExceptionReader.Failure failed) {
-        return failed.type().equals(UNSUPPORTED.type()) || failed.type().equals(UNREADABLE.type());
+        return failed.type().equals(UNSUPPORTED.type())
+                || failed.type().equals(UNREADABLE.type())
+                || failed.type().equals(OTHER_TENANT.type());
     }
 
     /** Whether the child itself has asked for a later repetition. */
