@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
 import io.github.distributedsupervisor.DistributedSupervisorBuilder;
+import io.github.distributedsupervisor.boot.internal.PrincipalPropagator;
 import io.github.distributedsupervisor.boot.internal.SecurityPropagator;
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
@@ -59,6 +60,9 @@ final class CallSettings {
                         "Correct or remove the name.");
             }
         }
+        if (excepted.contains(SecurityPropagator.NAME)) {
+            excepted.add(PrincipalPropagator.NAME);
+        }
         String tenant = properties.tenantKey() != null ? properties.tenantKey() : tenantAmong(found.keySet());
         found.forEach((name, propagator) -> {
             Role role =
@@ -82,6 +86,7 @@ final class CallSettings {
         named.forEach(name -> found.put(name, propagatorOf(name)));
         if (isPresent(AUTHENTICATION)) {
             found.putIfAbsent(SecurityPropagator.NAME, Security.of(beanFactory));
+            found.put(PrincipalPropagator.NAME, Security.principalsOf(beanFactory));
         }
         found.putIfAbsent(MdcPropagator.NAME, new MdcPropagator(false));
         if (isPresent(REGISTRY)) {
@@ -165,7 +170,11 @@ final class CallSettings {
     /** Loaded only with Spring Security. */
     private static final class Security {
 
-        static ContextPropagator of(ConfigurableListableBeanFactory beanFactory) {
+        static ContextPropagator principalsOf(ConfigurableListableBeanFactory beanFactory) {
+            return new PrincipalPropagator(of(beanFactory));
+        }
+
+        static SecurityPropagator of(ConfigurableListableBeanFactory beanFactory) {
             return new SecurityPropagator(SingletonSupplier.of(() -> beanFactory
                     .getBeanProvider(SecurityContextHolderStrategy.class)
                     .getIfUnique(SecurityContextHolder::getContextHolderStrategy)));

@@ -81,17 +81,36 @@ public final class Credentials {
         return partsOf(value).anyMatch(part -> mayBeIn(part, seen));
     }
 
-    /** The texts, numbers and constants in the fields of an object, except its credentials. */
-    static List<String> plainFieldsOf(Object value) {
-        List<String> texts = new ArrayList<>();
-        for (Field field : FIELDS.get(value.getClass())) {
-            Object content = ReflectionUtils.getField(field, value);
-            if (content instanceof Comparable && !isNamedBy(field.getName()) && !mayBeIn(content)) {
-                texts.add(field.getName() + "=" + content);
+    /** Whether the object has this text in a field that is named like a credential. */
+    static boolean keepsAsOne(Object owner, String text) {
+        for (Field field : fieldsOf(owner.getClass())) {
+            if (text.equals(ReflectionUtils.getField(field, owner)) && isNamedBy(field.getName())) {
+                return true;
             }
         }
-        Collections.sort(texts);
-        return texts;
+        return false;
+    }
+
+    /** The fields of an object, without those that the JDK declares. */
+    static List<Field> fieldsOf(Class<?> type) {
+        return FIELDS.get(type);
+    }
+
+    /** The texts, numbers and constants in the fields of an object and of those that it wraps, except its credentials. */
+    static List<String> plainFieldsOf(Object value) {
+        return plainFieldsOf(value, true).sorted().toList();
+    }
+
+    private static Stream<String> plainFieldsOf(Object value, boolean withWrapped) {
+        return fieldsOf(value.getClass()).stream()
+                .filter(field -> !isNamedBy(field.getName()))
+                .flatMap(field -> {
+                    Object content = ReflectionUtils.getField(field, value);
+                    if (content instanceof Comparable && !mayBeIn(content)) {
+                        return Stream.of(field.getName() + "=" + content);
+                    }
+                    return content != null && withWrapped ? plainFieldsOf(content, false) : Stream.empty();
+                });
     }
 
     private static boolean isOrNamesOne(Object value) {

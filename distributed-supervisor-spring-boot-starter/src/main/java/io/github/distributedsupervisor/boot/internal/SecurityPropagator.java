@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.boot.internal;
 
-import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.spi.ContextPropagator;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -10,10 +9,8 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
 import org.springframework.security.authentication.AnonymousAuthenticationToken;
 import org.springframework.security.authentication.AuthenticationTrustResolver;
 import org.springframework.security.authentication.AuthenticationTrustResolverImpl;
@@ -30,8 +27,8 @@ import org.springframework.security.core.userdetails.UserDetails;
 import org.springframework.util.StringUtils;
 
 /**
- * Carries the user of Spring Security: the name, the authorities, and how the user has logged in. The principal, the
- * credentials and the details stay with the caller, because any of them can contain a password or a token.
+ * Carries the user of Spring Security: the name, the authorities, and how the user has logged in. The credentials and the
+ * details stay with the caller, because they can contain a password or a token. {@link PrincipalPropagator} adds the principal.
  */
 public final class SecurityPropagator implements ContextPropagator {
 
@@ -45,10 +42,7 @@ public final class SecurityPropagator implements ContextPropagator {
 
     private static final AuthenticationTrustResolver TRUST = new AuthenticationTrustResolverImpl();
 
-    private static final Logger LOGGER = LogText.logger(SecurityPropagator.class);
-
     private final Supplier<SecurityContextHolderStrategy> holder;
-    private final AtomicBoolean warned = new AtomicBoolean();
 
     private enum Login {
         FULL,
@@ -70,13 +64,10 @@ public final class SecurityPropagator implements ContextPropagator {
     /** Returns texts: the kind of login, whether the principal is a {@link UserDetails}, the name, the authorities. */
     @Override
     public @Nullable Object capture() {
-        Authentication ofSubscriber = OF_SUBSCRIBER.get();
-        Authentication user =
-                ofSubscriber != null ? ofSubscriber : holder.get().getContext().getAuthentication();
+        Authentication user = current();
         if (user == null) {
             return null;
         }
-        warnIfLeftBehind(user.getPrincipal());
         List<String> texts = new ArrayList<>();
         texts.add(loginOf(user).name());
         texts.add(String.valueOf(user.getPrincipal() instanceof UserDetails));
@@ -88,6 +79,12 @@ public final class SecurityPropagator implements ContextPropagator {
         return texts;
     }
 
+    @Nullable
+    Authentication current() {
+        Authentication ofSubscriber = OF_SUBSCRIBER.get();
+        return ofSubscriber != null ? ofSubscriber : holder.get().getContext().getAuthentication();
+    }
+
     /**
      * Spring names a principal that has no name by its {@code toString()}. That text may show a password, or differ for
      * each request, and the name of a token may be the token itself. Such a user gets a hash for a name.
@@ -95,7 +92,9 @@ public final class SecurityPropagator implements ContextPropagator {
     private static String nameOf(Authentication user) {
         String name = Objects.toString(user.getName(), "");
         Object principal = user.getPrincipal();
-        if (name.equals(user.getCredentials()) && !(user instanceof UsernamePasswordAuthenticationToken)) {
+        if (Credentials.mayBeIn(name)
+                || (!(user instanceof UsernamePasswordAuthenticationToken)
+                        && (name.equals(user.getCredentials()) || Credentials.keepsAsOne(user, name)))) {
             return hashOf(name);
         }
         if (principal == null
@@ -126,19 +125,6 @@ public final class SecurityPropagator implements ContextPropagator {
         }
     }
 
-    private void warnIfLeftBehind(@Nullable Object principal) {
-        if (principal != null
-                && !(principal instanceof String)
-                && principal.getClass() != User.class
-                && warned.compareAndSet(false, true)) {
-            LOGGER.warn(
-                    "Entities and durable listeners get the name and authorities of a user, but not the principal, which is a"
-                            + " {}. If their code needs more than Authentication.getName(), for example in an AuditorAware,"
-                            + " pass that as an argument.",
-                    principal.getClass().getName());
-        }
-    }
-
     /** The same user may repeat a call after another kind of login, or with other authorities. */
     @Override
     public Object identityOf(Object value) {
@@ -166,17 +152,21 @@ public final class SecurityPropagator implements ContextPropagator {
         if (value == null) {
             strategy.clearContext(); // new threads may inherit an empty context, and would share it
         } else {
-            SecurityContext context = strategy.createEmptyContext();
-            Authentication user =
-                    userOf(((List<?>) value).stream().map(String.class::cast).toList());
-            context.setAuthentication(user);
-            OF_MESSAGE.set(user);
-            strategy.setContext(context);
+            enter(userOf(((List<?>) value).stream().map(String.class::cast).toList()));
         }
         return () -> {
             OF_MESSAGE.remove();
             strategy.clearContext();
         };
+    }
+
+    /** Makes this the user of the message, until the result of {@link #restore} is run. */
+    void enter(Authentication user) {
+        SecurityContextHolderStrategy strategy = holder.get();
+        SecurityContext context = strategy.createEmptyContext();
+        context.setAuthentication(user);
+        OF_MESSAGE.set(user);
+        strategy.setContext(context);
     }
 
     private static Authentication userOf(List<String> texts) {
