@@ -396,9 +396,13 @@ final class DefaultOperations implements SupervisorOperations, NodeCondition.Sou
 
     // ---- helpers
 
-    /** Returns the stored name for what the application has written. */
+    /** Returns the stored name for what the application has written. An ended child counts until it is purged. */
     String resolve(String name) {
-        return WrittenNames.resolve(name, other -> record(other).isPresent());
+        return WrittenNames.resolve(
+                name,
+                other -> anyRecord(read(other), settings.callTimeout())
+                        .filter(record -> !record.isPurged())
+                        .isPresent());
     }
 
     /** Like {@link #resolve}, but throws an exception if the current thread works for another tenant than the child. */
@@ -527,8 +531,12 @@ final class DefaultOperations implements SupervisorOperations, NodeCondition.Sou
     }
 
     private Optional<ChildRecord> result(CompletableFuture<@Nullable ChildRecord> read, Duration patience) {
+        return anyRecord(read, patience).filter(ChildRecord::live);
+    }
+
+    /** Also returns a tombstone. */
+    private Optional<ChildRecord> anyRecord(CompletableFuture<@Nullable ChildRecord> read, Duration patience) {
         return Optional.ofNullable(DefaultSupervisor.join(
-                        parts.threads().timer().limit(coordinators.untilClosed(read), patience.toMillis())))
-                .filter(ChildRecord::live);
+                parts.threads().timer().limit(coordinators.untilClosed(read), patience.toMillis())));
     }
 }

@@ -10,7 +10,9 @@ import io.github.distributedsupervisor.internal.transactions.CurrentEvent;
 import io.github.distributedsupervisor.internal.transactions.DurableListener;
 import io.github.distributedsupervisor.internal.transactions.MessageTable;
 import io.github.distributedsupervisor.internal.transactions.StoredMessage;
+import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -21,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * What a child has left in the table of messages, as a purge sees it. Its events go with it. Its messages to other
  * children may carry work that must not be lost, such as a transfer, so the purge waits for them or names them. The same
  * holds for events whose publisher is unknown. The message or event that the calling thread is handling is left alone.
+ * The purge waits for the copies of that event, because other listeners must hear of what has caused it.
  */
 public final class SentRows {
 
@@ -30,9 +33,12 @@ public final class SentRows {
     private final MessageTable table;
     private final ChildTypes types;
     private final String child;
-    private final List<Long> events = new ArrayList<>();
+    private final List<StoredMessage> events = new ArrayList<>();
     private final List<StoredMessage> messages = new ArrayList<>();
     private final List<StoredMessage> unknown = new ArrayList<>();
+
+    /** The event that this thread is handling, if the child has published it. */
+    private @Nullable StoredMessage ownEvent;
 
     /** The listener whose event this thread is handling, if that has no publisher. */
     private @Nullable String ownListener;
@@ -60,12 +66,15 @@ public final class SentRows {
         } while (read.size() == AT_ONCE);
         // each old event of a listener that purges would otherwise wait for the others
         unknown.removeIf(row -> row.receiver().equals(ownListener));
+        events.stream().filter(this::isCopyOfOwnEvent).forEach(messages::add);
+        events.removeIf(this::isCopyOfOwnEvent);
     }
 
-    /** Reads the table again. Further events without a publisher do not count, because old nodes may save them without end. */
+    /** Reads the table again. Further rows are not in the way, because a running child or an old node may save them without end. */
     public SentRows again() {
         SentRows now = new SentRows(table, types, child);
-        Set<Long> earlier = unknown.stream().map(StoredMessage::id).collect(Collectors.toSet());
+        Set<Long> earlier = inTheWay().stream().map(StoredMessage::id).collect(Collectors.toSet());
+        now.messages.removeIf(row -> !earlier.contains(row.id()));
         now.unknown.removeIf(row -> !earlier.contains(row.id()));
         return now;
     }
@@ -76,8 +85,10 @@ public final class SentRows {
         }
         String publisher = MessageContent.origin(row, MessageContent.PUBLISHER);
         String sender = MessageContent.origin(row, MessageContent.SENDER);
-        if (child.equals(publisher) && !isCurrentEvent(row)) {
-            events.add(row.id());
+        if (child.equals(publisher) && isCurrentEvent(row)) {
+            ownEvent = row;
+        } else if (child.equals(publisher)) {
+            events.add(row);
         } else if (child.equals(sender)) {
             messages.add(withoutContent(row));
         } else if (publisher == null && sender == null && mayBeEvent(row)) {
@@ -94,6 +105,21 @@ public final class SentRows {
         return MessageContent.keyOf(row).equals(CurrentEvent.id());
     }
 
+    /** A publication saves the same bytes for each listener. Only the beginnings of large rows are compared. */
+    private boolean isCopyOfOwnEvent(StoredMessage row) {
+        if (ownEvent == null || ownEvent.receiver().equals(row.receiver())) {
+            return false;
+        }
+        try {
+            byte[] own = MessageContent.of(ownEvent.content()).arguments();
+            byte[] other = MessageContent.of(row.content()).arguments();
+            int length = Math.min(own.length, other.length);
+            return Arrays.equals(own, 0, length, other, 0, length);
+        } catch (IOException unreadable) {
+            return false;
+        }
+    }
+
     private boolean mayBeEvent(StoredMessage row) {
         String type = MessageTable.typeOf(row.receiver());
         return row.receiver().equals(type + ":" + DurableListener.ID)
@@ -102,7 +128,8 @@ public final class SentRows {
 
     /** Returns whether there was an event. Blocks. */
     public boolean deleteEvents() {
-        Portions.split(events, AT_ONCE).forEach(ids -> DefaultMessages.ask(() -> table.deleteByIds(ids)));
+        Portions.split(events.stream().map(StoredMessage::id).toList(), AT_ONCE)
+                .forEach(ids -> DefaultMessages.ask(() -> table.deleteByIds(ids)));
         return !events.isEmpty();
     }
 

@@ -32,7 +32,15 @@ class Club {
     /** Runs in the listener before a mail is sent. */
     static volatile Consumer<String> beforeMail = id -> {};
 
+    /** The members whose departure has reached the archive. */
+    static final Set<String> ARCHIVED = ConcurrentHashMap.newKeySet();
+
+    /** Runs in a second listener for a departure. */
+    static volatile Consumer<String> onDeparture = id -> {};
+
     record Welcome(String id) {}
+
+    record Departure(String id) {}
 
     record State(String note, int reminders) {}
 
@@ -42,6 +50,8 @@ class Club {
         State read();
 
         void welcome(String id);
+
+        void leave();
 
         void tell(String other, Duration delay);
 
@@ -84,6 +94,11 @@ class Club {
         }
 
         @Override
+        public void leave() {
+            events.publishEvent(new Departure(id()));
+        }
+
+        @Override
         public void tell(String other, Duration delay) {
             context()
                     .supervisor()
@@ -121,6 +136,16 @@ class Club {
             }
             beforeMail.accept(event.id());
             MAILS.add(event.id());
+        }
+
+        @DurableEventListener("records")
+        void archive(Departure event) {
+            ARCHIVED.add(event.id());
+        }
+
+        @DurableEventListener("departure")
+        void depart(Departure event) {
+            onDeparture.accept(event.id());
         }
     }
 

@@ -148,7 +148,7 @@ abstract class OperationsContract {
     void mend() {
         Club.beforeMail = any -> {};
         Club.BROKEN_STARTS.clear();
-        messages.resume("mail");
+        Stream.of("mail", "records", "member").forEach(messages::resume);
         SPANS.clear();
     }
 
@@ -367,6 +367,21 @@ abstract class OperationsContract {
         assertThat(operations.purge(exact)).isTrue();
     }
 
+    @Test
+    void aPurgeOfAnEndedEntityWhoseIdLooksEscapedLeavesTheOtherOne() {
+        String lookalike = id.replace("/", "~2F");
+        String exact = EntityName.of("member", lookalike);
+        member(id).note("slash");
+        member(lookalike).note("tilde");
+        supervisor.terminateChild(exact);
+
+        assertThatThrownBy(() -> operations.purge("member:" + lookalike)).isInstanceOf(InvalidNameException.class);
+
+        assertThat(member(id).read().note()).isEqualTo("slash");
+        assertThat(operations.purge(exact)).isTrue();
+        assertThat(operations.purge(EntityName.of("member", id))).isTrue();
+    }
+
     // ---- purging
 
     private long rowsOfMail() {
@@ -431,6 +446,45 @@ abstract class OperationsContract {
 
         await().until(() -> Club.MAILS.contains(id) && rowsOfMail() == 0);
         assertThat(supervisor.whereis(name)).isEmpty();
+    }
+
+    @Test
+    void aListenerThatPurgesLetsTheOtherListenersHaveTheSameEvent() {
+        CompletableFuture<Boolean> begun = new CompletableFuture<>();
+        Club.onDeparture = any -> {
+            begun.complete(true);
+            operations.purge(name);
+        };
+        messages.pause("mail");
+        messages.pause("records");
+        member(id).welcome(id);
+        member(id).leave();
+        await().until(begun::isDone);
+        await().during(Duration.ofMillis(300)).until(() -> !Club.ARCHIVED.contains(id));
+
+        messages.resume("records");
+
+        await().until(() -> Club.ARCHIVED.contains(id));
+        await().until(() -> supervisor.whereis(name).isEmpty() && rowsOfMail() == 0);
+        assertThat(Club.MAILS).doesNotContain(id);
+    }
+
+    @Test
+    void aPurgeEndsAChildThatKeepsSendingAndThenWaitsForItsLastMessages() {
+        messages.pause("member");
+        member(id).tell(id + "1", Duration.ZERO);
+        CompletableFuture<Boolean> purge = CompletableFuture.supplyAsync(() -> operations.purge(name));
+        await().during(Duration.ofMillis(500)).until(() -> !purge.isDone());
+
+        // a sender that is faster than its receiver always has a message waiting
+        member(id).tell(id + "2", Duration.ZERO);
+        messages.discard(idOfMessageTo(EntityName.of("member", id + "1")));
+
+        await().until(() -> supervisor.whereis(name).isEmpty());
+        assertThat(purge).isNotDone();
+        messages.resume("member");
+        assertThat(purge.join()).isTrue();
+        assertThat(member(id + "2").read().note()).isEqualTo("told");
     }
 
     @Test

@@ -99,6 +99,17 @@ class OperationsInTheKitTest {
     }
 
     @Test
+    void aListenerThatPurgesLetsTheOtherListenersHaveTheSameEvent() {
+        Club.onDeparture = any -> operations.purge(ANN);
+
+        ann.leave();
+        test.deliver();
+
+        assertThat(Club.ARCHIVED).contains("kit/ann");
+        assertThat(operations.child(ANN)).isEmpty();
+    }
+
+    @Test
     void aPurgeNamesADelayedMessageToAnotherEntity() {
         ann.tell("kit/bob", Duration.ofDays(1));
 
