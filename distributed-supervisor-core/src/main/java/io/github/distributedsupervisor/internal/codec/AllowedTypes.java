@@ -2,9 +2,9 @@ package io.github.distributedsupervisor.internal.codec;
 
 import java.util.List;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Predicate;
 
 /** Decides which classes may be instantiated from bytes that come from the network. */
@@ -127,15 +127,20 @@ public final class AllowedTypes {
 
     /** What the earlier format allows.  */
     AllowedTypes(Set<String> packages) {
-        this(packages, name -> false);
+        this(new ConcurrentSkipListSet<>(packages), name -> false);
     }
 
     public static AllowedTypes ofFormat7(Set<String> packages) {
-        return new AllowedTypes(packages, SINCE_FORMAT_7::contains);
+        return new AllowedTypes(new ConcurrentSkipListSet<>(packages), SINCE_FORMAT_7::contains);
     }
 
     AllowedTypes withWebValues() {
         return new AllowedTypes(packages, more.or(WebValues::includes));
+    }
+
+    /** Adds a package, also for the copy {@linkplain #withWebValues with web values}. */
+    void allow(String packageName) {
+        packages.add(packageName);
     }
 
     /** Whether one allowed package, with its subpackages, has both a class and one of the others. */
@@ -150,7 +155,7 @@ public final class AllowedTypes {
     }
 
     private AllowedTypes(Set<String> packages, Predicate<String> more) {
-        this.packages = new TreeSet<>(packages);
+        this.packages = packages;
         this.more = more;
     }
 

@@ -27,6 +27,7 @@ public final class DefaultCodec implements StateCodec, SavedClasses, DurableCode
     public static final int FORMAT = GraphCodec.FORMAT;
 
     private final ForyMessageCodec earlier;
+    private final AllowedTypes allowed;
     private final GraphCodec graphs;
     private final DurableRules durable;
     private final Set<Class<?>> inspected = ConcurrentHashMap.newKeySet();
@@ -35,7 +36,7 @@ public final class DefaultCodec implements StateCodec, SavedClasses, DurableCode
     /** Allows value types and collections of the JDK, and the classes in the given packages and their subpackages. */
     public DefaultCodec(ClassLoader loader, Set<String> packages) {
         this.earlier = new ForyMessageCodec(loader, packages);
-        AllowedTypes allowed = AllowedTypes.ofFormat7(packages);
+        this.allowed = AllowedTypes.ofFormat7(packages);
         this.graphs = new GraphCodec(loader, allowed);
         this.durable = new DurableRules(graphs, allowed);
     }
@@ -98,6 +99,11 @@ public final class DefaultCodec implements StateCodec, SavedClasses, DurableCode
         } catch (InvalidMessageException e) {
             throw new InvalidMessageException(Refusals.forDurable(String.valueOf(e.getMessage())), e.getCause());
         }
+    }
+
+    @Override
+    public void allow(String packageName) {
+        allowed.allow(packageName);
     }
 
     @Override

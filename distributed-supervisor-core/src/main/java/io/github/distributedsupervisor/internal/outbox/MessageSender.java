@@ -34,6 +34,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -127,6 +128,13 @@ public record MessageSender(SendingNode parts, Duration delay) implements Durabl
                 new Object[] {event},
                 null,
                 Map.of(MessageContent.PUBLISHER, owner()));
+    }
+
+    @Override
+    public void allow(String packageName) {
+        if (parts.types().codec() instanceof DurableCodec codec) {
+            codec.allow(packageName);
+        }
     }
 
     @Override
@@ -231,7 +239,7 @@ public record MessageSender(SendingNode parts, Duration delay) implements Durabl
                             + " it has a result, which nobody would get. Only void methods can");
         }
         requireSender(receiver);
-        byte[] encoded = encode(receiver, method, arguments);
+        byte[] encoded = encode(receiver, method, arguments, origin.containsKey(MessageContent.PUBLISHER));
         Map<String, String> context = parts.contexts().capture(receiver);
         MessageObserver.Sending sending = observe(receiver, signature);
         try {
@@ -288,15 +296,14 @@ public record MessageSender(SendingNode parts, Duration delay) implements Durabl
                         && parts.table().hasTransaction(receiver));
     }
 
-    private byte[] encode(String receiver, Method method, @Nullable Object[] arguments) {
+    private byte[] encode(String receiver, Method method, @Nullable Object[] arguments, boolean isEvent) {
         String type = MessageTable.typeOf(receiver);
-        DurableListener listener = parts.types().listenerOf(type);
         List<Class<?>> ownClasses = new ArrayList<>(List.of(method.getDeclaringClass()));
-        if (listener == null) {
-            parts.types().classOf(type).ifPresent(ownClasses::add);
-        } else {
-            ownClasses.add(listener.beanClass());
+        if (isEvent) {
+            Optional.ofNullable(parts.types().listenerOf(type)).ifPresent(here -> ownClasses.add(here.beanClass()));
             ownClasses.add(Objects.requireNonNull(arguments[0]).getClass());
+        } else {
+            parts.types().classOf(type).ifPresent(ownClasses::add);
         }
         byte[] encoded;
         try {
@@ -309,8 +316,8 @@ public record MessageSender(SendingNode parts, Duration delay) implements Durabl
         } catch (MessageTooLargeException e) {
             throw e;
         } catch (InvalidMessageException e) {
-            String what = listener == null ? "an argument of " + ChildMethods.signatureOf(method) : "the event";
-            String target = listener == null ? "child '" + receiver + "'" : describeListener(type);
+            String what = isEvent ? "the event" : "an argument of " + ChildMethods.signatureOf(method);
+            String target = isEvent ? describeListener(type) : "child '" + receiver + "'";
             throw new InvalidMessageException(what + " cannot be sent to " + target + ": " + e.getMessage(), e);
         }
         return parts.settings().sizeLimits().checkMessage("the arguments", receiver, encoded);

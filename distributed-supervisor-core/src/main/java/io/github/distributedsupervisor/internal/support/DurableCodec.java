@@ -17,6 +17,9 @@ public interface DurableCodec {
      */
     byte[] encodeDurable(@Nullable Object[] arguments, List<Class<?>> ownClasses);
 
+    /** Allows a further package, for the events of a listener that has become known since the start. */
+    void allow(String packageName);
+
     /** Checks the declared types in an event, before one is published. */
     void checkEvent(Type event);
 }

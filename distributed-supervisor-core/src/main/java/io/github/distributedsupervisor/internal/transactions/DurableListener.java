@@ -37,6 +37,9 @@ public interface DurableListener {
     interface Publisher {
         void publish(String listener, Method method, Object event);
 
+        /** Allows the package of a listener's events, although only other nodes have that listener. */
+        void allow(String packageName);
+
         /** Checks the declared types in a listener's events. Warns, or throws an {@code InvalidMessageException}. */
         void checkEvents(String listener, Method method);
     }

@@ -11,6 +11,7 @@ import io.github.distributedsupervisor.boot.internal.store.ListenerClasses;
 import io.github.distributedsupervisor.boot.internal.store.Owner;
 import io.github.distributedsupervisor.boot.internal.store.StoreDatabase;
 import io.github.distributedsupervisor.boot.internal.store.Tables;
+import io.github.distributedsupervisor.boot.tierslibrary.ParcelSent;
 import io.github.distributedsupervisor.operations.MessageBacklog;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -126,6 +127,16 @@ class TiersTest {
         void count(OrderPlaced event) {}
     }
 
+    @Profile("worker")
+    static class Tracking {
+        final List<ParcelSent> seen = new CopyOnWriteArrayList<>();
+
+        @DurableEventListener("tracking")
+        void note(ParcelSent event) {
+            seen.add(event);
+        }
+    }
+
     static class Seed {
         Seed(ApplicationEventPublisher events) {
             events.publishEvent(new OrderPlaced(0));
@@ -194,6 +205,17 @@ class TiersTest {
         await().during(Duration.ofSeconds(3)).until(() -> waiting(next).size() == 7);
 
         awaitMails(start("worker", "node"), events);
+    }
+
+    @Test
+    void aWebTierSavesAnEventWhoseClassIsInALibrary() {
+        ConfigurableApplicationContext web = start("web", "client", Tracking.class);
+        ConfigurableApplicationContext worker = start("worker", "node", Tracking.class);
+
+        web.publishEvent(new ParcelSent("17"));
+
+        await().untilAsserted(
+                        () -> assertThat(worker.getBean(Tracking.class).seen).containsExactly(new ParcelSent("17")));
     }
 
     @Test

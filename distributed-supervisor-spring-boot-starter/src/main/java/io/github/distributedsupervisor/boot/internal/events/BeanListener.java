@@ -72,6 +72,11 @@ public record BeanListener(
                 .toList();
     }
 
+    /** The package that its parameter allows for messages. Empty for a class of the JDK. */
+    Optional<String> eventPackage() {
+        return Optional.of(method.getParameterTypes()[0].getPackageName()).filter(name -> !name.startsWith("java."));
+    }
+
     @Override
     public Object bean() {
         return instance.get();

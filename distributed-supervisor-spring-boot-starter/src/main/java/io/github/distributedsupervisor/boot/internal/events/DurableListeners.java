@@ -127,10 +127,7 @@ public final class DurableListeners
                 }
             }
             type.registerWith(builder, properties.drainTimeout());
-            String eventPackage = listener.method().getParameterTypes()[0].getPackageName();
-            if (!eventPackage.startsWith("java.")) {
-                builder.messagePackage(eventPackage);
-            }
+            listener.eventPackage().ifPresent(builder::messagePackage);
         }
         unused.values().removeIf(each -> each.rate() == null && each.timeout() == null);
         unused.forEach((key, own) -> LOGGER.warn(
@@ -205,7 +202,9 @@ public final class DurableListeners
             throw tooEarly(listener, event);
         }
         String name = listener.annotation().value();
-        publisher(name).publish(name, listener.method(), event);
+        DurableListener.Publisher publisher = publisher(name);
+        listener.eventPackage().ifPresent(publisher::allow);
+        publisher.publish(name, listener.method(), event);
     }
 
     @Override
