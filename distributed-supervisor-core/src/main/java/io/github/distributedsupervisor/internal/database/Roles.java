@@ -200,8 +200,8 @@ final class Roles {
                 ? self.row().toleranceMillis()
                 : watch.neededMillis();
         String cause = "the database lists " + addresses(self.row().nodes()) + " as active, and none of them is in its"
-                + " cluster. If they should be, check that these addresses reach each other, with the same Hazelcast"
-                + " version and certificates. If the database is a backup or a copy, and those nodes do not use it,"
+                + " cluster. If they should be, check that these addresses (cluster.interface) reach each other, that all"
+                + " nodes reach the database, and that they have the same Hazelcast version and certificates. If the database is a backup or a copy, and those nodes do not use it,"
                 + " accept their loss (acceptLostNodes, also in the console). It takes over when they stop, or ";
         if (needed == Group.FOREVER) {
             return standby(self, null, cause + "when an operator accepts their loss");

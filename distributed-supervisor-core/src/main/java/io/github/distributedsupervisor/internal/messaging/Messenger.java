@@ -1,10 +1,12 @@
 package io.github.distributedsupervisor.internal.messaging;
 
+import com.hazelcast.core.HazelcastInstanceNotActiveException;
 import io.github.distributedsupervisor.exception.CallCycleException;
 import io.github.distributedsupervisor.exception.ChildInvocationException;
 import io.github.distributedsupervisor.exception.InvalidMessageException;
 import io.github.distributedsupervisor.exception.MailboxFullException;
 import io.github.distributedsupervisor.exception.MessageTooLargeException;
+import io.github.distributedsupervisor.exception.NodeUnavailableException;
 import io.github.distributedsupervisor.exception.OutcomeUnknownException;
 import io.github.distributedsupervisor.exception.SupervisorException;
 import io.github.distributedsupervisor.internal.calls.CallRules;
@@ -335,10 +337,14 @@ public final class Messenger {
             pending.tenant = calls.contexts().tenants().in(pending.headers);
             channels.send(name, pending);
         } catch (RuntimeException e) {
+            RuntimeException failure = e instanceof HazelcastInstanceNotActiveException
+                    ? new NodeUnavailableException(
+                            "the Hazelcast member of this process has ended; restart the process")
+                    : e;
             if (sending != null) {
-                sending.ended(e);
+                sending.ended(failure);
             }
-            throw e;
+            throw failure;
         }
     }
 

@@ -35,7 +35,7 @@ record TlsFailure(Kind kind, String detail) {
         CROWDED("too many handshakes were open, and this was the oldest", "Let only nodes reach the port"),
         UNKNOWN_KEY(
                 "this node has not read the key of the peer in its database",
-                "That is right for a stranger. If the peer is a node, give both the same database"),
+                "That is right for a stranger. If the peer is a node, check that this one reaches its database, and that both have the same one"),
         OWN_KEY_UNKNOWN(
                 "the peer has not read the key of this node in its database",
                 "Check that it reaches its database, and that both have the same one"),

@@ -88,7 +88,7 @@ final class AccessorPropagator implements ContextPropagator {
                         "distributed-supervisor.propagate or tenant-key contains '" + key + "', which is not"
                                 + " the key of a ThreadLocalAccessor. The keys are "
                                 + all.stream().map(ThreadLocalAccessor::key).toList() + ".",
-                        "Correct the name, or define the accessor as a bean, or register it in Micrometer's"
+                        "Write 'mdc' for the entries of the MDC. Otherwise correct the name, or define the accessor as a bean, or register it in Micrometer's"
                                 + " ContextRegistry before the application has started."));
     }
 

@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.boot.probes;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.core.HazelcastInstance;
@@ -11,6 +12,7 @@ import io.github.distributedsupervisor.EntityChild;
 import io.github.distributedsupervisor.SupervisedEntity;
 import io.github.distributedsupervisor.boot.probes.jobs.WithoutEntity;
 import io.github.distributedsupervisor.boot.probes.workers.WithWorker;
+import io.github.distributedsupervisor.exception.NodeUnavailableException;
 import io.github.distributedsupervisor.internal.group.ClientMember;
 import io.github.distributedsupervisor.internal.group.Group;
 import io.github.distributedsupervisor.operations.NodeRole;
@@ -163,6 +165,20 @@ class ProbesTest {
         runOutOfMemory(member);
         assertThat(status(node, "liveness")).isEqualTo(503);
         assertThat(status(node, "readiness")).isEqualTo(503);
+    }
+
+    @Tag("slow")
+    @Test
+    void callOfANodeWithoutItsMemberSaysWhatToDo() {
+        ConfigurableApplicationContext node = start(WithEntity.class);
+        Counter counter = node.getBean(DistributedSupervisor.class).entity(Counter.class, "a");
+        counter.touch();
+
+        node.getBean(HazelcastInstance.class).getLifecycleService().terminate();
+
+        assertThatThrownBy(counter::touch)
+                .isInstanceOf(NodeUnavailableException.class)
+                .hasMessageContaining("restart the process");
     }
 
     @Tag("slow")

@@ -94,7 +94,8 @@ public final class DatabaseDiscovery implements AutoCloseable {
             }
             LOGGER.warn(
                     "This member could not join those at {}: one of them accepts connections but does not answer. It"
-                            + " may be paused, lie behind a proxy, or have other TLS settings. This member starts alone"
+                            + " may be paused, lie behind a proxy, or have other TLS settings. Or a member of their cluster has"
+                            + " lost the database, and cannot learn the key of this one. This member starts alone"
                             + " and joins the others when they answer.",
                     others);
         }

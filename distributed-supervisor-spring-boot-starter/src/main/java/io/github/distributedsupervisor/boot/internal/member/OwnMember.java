@@ -82,9 +82,7 @@ public final class OwnMember implements AutoCloseable {
             return TlsNode.start(config, () -> context, true, peers);
         } catch (MemberTlsException e) {
             throw new InvalidSupervisorSetupException(
-                    String.valueOf(e.getMessage()),
-                    "The nodes generate their keys, and read those of the others from the database. " + ClusterTls.SEE,
-                    e);
+                    String.valueOf(e.getMessage()), "Correct that, and start this node again. " + ClusterTls.SEE, e);
         }
     }
 
