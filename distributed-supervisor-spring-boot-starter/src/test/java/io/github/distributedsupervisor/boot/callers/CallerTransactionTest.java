@@ -103,6 +103,8 @@ class CallerTransactionTest {
         write(() -> assertThat(card.total()).isOne());
         assertThatThrownBy(() -> write(() -> card.cheat(false))).hasMessageContaining("readOnly");
         assertThatThrownBy(() -> write(() -> card.cheat(true))).hasMessageContaining("readOnly");
+        assertThatThrownBy(() -> write(() -> card.cheatLater().join())).hasMessageContaining("readOnly");
+        write(() -> assertThatThrownBy(card::cheatAndFail));
 
         assertThat(card.total()).isOne();
     }
@@ -140,6 +142,9 @@ class CallerTransactionTest {
                     @Override
                     public void afterCommit() {
                         card.add();
+                        template.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
+                        template.executeWithoutResult(
+                                next -> assertThatIllegalStateException().isThrownBy(card::add));
                     }
 
                     @Override

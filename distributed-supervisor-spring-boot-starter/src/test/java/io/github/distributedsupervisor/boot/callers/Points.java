@@ -6,6 +6,7 @@ import io.github.distributedsupervisor.EntityChild;
 import io.github.distributedsupervisor.RequestKey;
 import io.github.distributedsupervisor.SupervisedChild;
 import io.github.distributedsupervisor.SupervisedEntity;
+import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.annotation.Configuration;
@@ -35,6 +36,10 @@ class Points {
         int total();
 
         void cheat(boolean withCheckpoint);
+
+        void cheatAndFail() throws IOException;
+
+        CompletableFuture<Integer> cheatLater();
     }
 
     abstract static class Counter extends EntityChild<Integer> implements Card {
@@ -86,6 +91,19 @@ class Points {
             if (withCheckpoint) {
                 context().checkpoint();
             }
+        }
+
+        @Override
+        @Transactional(readOnly = true)
+        public void cheatAndFail() throws IOException {
+            add();
+            throw new IOException("a checked exception commits");
+        }
+
+        @Override
+        @Transactional(readOnly = true)
+        public CompletableFuture<Integer> cheatLater() {
+            return addLater();
         }
     }
 

@@ -1,9 +1,10 @@
 package io.github.distributedsupervisor.boot.internal.transactions;
 
 import io.github.distributedsupervisor.internal.transactions.ThreadTransaction;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
-import org.springframework.transaction.support.AbstractPlatformTransactionManager;
+import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.ClassUtils;
 
@@ -31,7 +32,8 @@ public final class SpringThreadTransaction implements ThreadTransaction {
 
     /**
      * Spring calls a transaction active while the callbacks after its end run. If its manager has no {@link
-     * ManagerListener}, only the stack shows an {@code afterCommit}.
+     * ManagerListener}, only the stack shows an {@code afterCommit}. That may have begun the current transaction,
+     * so it must belong to one of its own callbacks.
      */
     private static boolean hasEnded() {
         if (!TransactionSynchronizationManager.isSynchronizationActive()) {
@@ -40,9 +42,11 @@ public final class SpringThreadTransaction implements ThreadTransaction {
         if (TransactionSynchronizationManager.getResource(Sends.class) instanceof Sends sends && sends.isWatched()) {
             return sends.hasEnded();
         }
-        String manager = AbstractPlatformTransactionManager.class.getName();
-        return StackWalker.getInstance()
-                .walk(frames -> frames.anyMatch(frame -> frame.getClassName().equals(manager)
-                        && frame.getMethodName().equals("triggerAfterCommit")));
+        List<TransactionSynchronization> callbacks = TransactionSynchronizationManager.getSynchronizations();
+        return !callbacks.isEmpty()
+                && StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
+                        .walk(frames ->
+                                frames.anyMatch(frame -> frame.getMethodName().equals("afterCommit")
+                                        && callbacks.stream().anyMatch(frame.getDeclaringClass()::isInstance)));
     }
 }
