@@ -81,7 +81,8 @@ public final class CurrentChild {
                     + (current.listener
                             ? "supervisor.messages()"
                             : "context.supervisor().messages(). A job that calls a worker, or only reads, can instead"
-                                    + " have @OncePerCluster(transactional = false)"));
+                                    + " have @OncePerCluster(transactional = false). A worker whose SQL need not commit"
+                                    + " with its state can have @Durable(separateSql = true)"));
         }
         if (current.transaction == InTransaction.ENDED && waits) {
             throw new IllegalStateException(describe(current.name) + " must not wait for child '" + receiver

@@ -125,6 +125,17 @@ class CallerTransactionTest {
         assertThat(card.total()).isEqualTo(2);
     }
 
+    @Test
+    void aWorkerThatCallsFromItsTransactionIsAdvisedAnAttributeThatWorks() {
+        List.of("rates", "quotes", "separate-quotes")
+                .forEach(type -> supervisor.startChild(ChildSpec.of(type).name(type + ":usd")));
+
+        assertThatThrownBy(() -> supervisor.call("quotes:usd", "rate"))
+                .hasMessageContaining("@Durable(separateSql = true)");
+        Object rate = supervisor.call("separate-quotes:usd", "rate");
+        assertThat(rate).isEqualTo(1);
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void onlyTheCallbacksAfterTheEndMayCall(boolean managerIsABean) {

@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.boot.callers;
 
 import io.github.distributedsupervisor.Cast;
 import io.github.distributedsupervisor.Child;
+import io.github.distributedsupervisor.Durable;
 import io.github.distributedsupervisor.EntityChild;
 import io.github.distributedsupervisor.RequestKey;
 import io.github.distributedsupervisor.SupervisedChild;
@@ -14,7 +15,7 @@ import org.springframework.transaction.annotation.Transactional;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** An application with a transactional entity, one that is not transactional, and a worker. */
+/** An application with a transactional entity, one that is not transactional, and workers. */
 @EnableAutoConfiguration
 @Configuration(proxyBeanMethods = false)
 class Points {
@@ -120,4 +121,21 @@ class Points {
             return 1;
         }
     }
+
+    @SupervisedChild("quotes")
+    static class Quotes extends EntityChild<Integer> {
+        Quotes() {
+            super(0);
+        }
+
+        @Override
+        @Transactional
+        public Object onCall(Object message) {
+            return context().supervisor().call("rates:usd", message);
+        }
+    }
+
+    @Durable(separateSql = true)
+    @SupervisedChild("separate-quotes")
+    static class SeparateQuotes extends Quotes {}
 }
