@@ -69,8 +69,8 @@ public interface SupervisorListener {
     default void childStateNotCaptured(ChildId id, String type, String why) {}
 
     /**
-     * A child could not read the state of its previous instance. It continues from the last state of its own version,
-     * or does not start if there is none. The unreadable state is kept.
+     * A child could not read the state of its previous instance. It does not start on this node, and the
+     * state is kept. A state that was offered for a merge is ignored instead.
      *
      * @param id the instance
      * @param type its type

@@ -3,7 +3,7 @@ package io.github.distributedsupervisor.boot;
 import io.github.distributedsupervisor.ChildId;
 
 /**
- * A child of this node could not read its newest state. It started with an older one, or did not start.
+ * A child of this node could not read a state. It does not start here without its saved state, which is kept.
  *
  * @param supervisor the name of the supervisor
  * @param id the instance
