@@ -438,6 +438,7 @@
                 <dep>org.testcontainers:testcontainers</dep>
                 <dep>org.yaml:*</dep>
                 <dep>com.jayway.jsonpath:*</dep>
+                <dep>jakarta.annotation:*</dep>
               </ignoredUsedUndeclaredDependencies>
               <ignoredNonTestScopedDependencies combine.children="append">
                 <!-- Comes with spring-security-web. -->
@@ -446,6 +447,7 @@
                 <dep>jakarta.validation:jakarta.validation-api</dep>
                 <!-- Comes with spring-boot-starter. -->
                 <dep>org.yaml:snakeyaml</dep>
+                <dep>jakarta.annotation:*</dep>
                 <!-- Brings the classes of Micrometer along. -->
                 <dep>org.springframework.boot:spring-boot-micrometer-metrics</dep>
               </ignoredNonTestScopedDependencies>
