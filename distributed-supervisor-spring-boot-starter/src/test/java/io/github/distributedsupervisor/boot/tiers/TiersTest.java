@@ -137,6 +137,12 @@ class TiersTest {
         }
     }
 
+    @Profile("worker")
+    static class Filtered {
+        @DurableEventListener(value = "filtered", condition = "@onlyOnWorkers.wants(#event)")
+        void note(ParcelSent event) {}
+    }
+
     static class Seed {
         Seed(ApplicationEventPublisher events) {
             events.publishEvent(new OrderPlaced(0));
@@ -216,6 +222,16 @@ class TiersTest {
 
         await().untilAsserted(
                         () -> assertThat(worker.getBean(Tracking.class).seen).containsExactly(new ParcelSent("17")));
+    }
+
+    @Test
+    void aConditionWhoseBeanThePublisherLacksIsRefusedWithTheRemedy() {
+        start("worker", "node", Filtered.class);
+        ConfigurableApplicationContext web = start("web", "client", Filtered.class);
+
+        assertThatThrownBy(() -> web.publishEvent(new ParcelSent("17")))
+                .isInstanceOf(IllegalStateException.class)
+                .hasMessageContainingAll("Filtered.note", "the bean 'onlyOnWorkers'", "move the check");
     }
 
     @Test

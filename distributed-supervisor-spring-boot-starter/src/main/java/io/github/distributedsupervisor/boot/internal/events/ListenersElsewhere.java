@@ -8,9 +8,11 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiConsumer;
 import org.slf4j.Logger;
+import org.springframework.beans.factory.NoSuchBeanDefinitionException;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ApplicationListener;
+import org.springframework.core.NestedExceptionUtils;
 import org.springframework.util.ClassUtils;
 
 /**
@@ -61,11 +63,30 @@ final class ListenersElsewhere {
 
     private void add(BeanListener listener) {
         if (Collections.disjoint(listener.names(), names)) {
-            selections.add(EventSelection.unregistered(listener, beanFactory, event -> save.accept(listener, event)));
+            ApplicationListener<ApplicationEvent> selection =
+                    EventSelection.unregistered(listener, beanFactory, event -> save.accept(listener, event));
+            selections.add(event -> select(listener, selection, event));
             names.addAll(listener.names());
             LOGGER.info(
                     "This process has no bean for the durable listener '{}', and saves its events for the nodes that have one",
                     listener.annotation().value());
+        }
+    }
+
+    private static void select(
+            BeanListener listener, ApplicationListener<ApplicationEvent> selection, ApplicationEvent event) {
+        try {
+            selection.onApplicationEvent(event);
+        } catch (RuntimeException e) {
+            if (NestedExceptionUtils.getMostSpecificCause(e) instanceof NoSuchBeanDefinitionException missing) {
+                throw new IllegalStateException(
+                        "the condition of the durable listener " + listener + " needs the bean '"
+                                + missing.getBeanName()
+                                + "', which this process lacks. The publisher of an event evaluates the condition, so give"
+                                + " each process that bean, or move the check into the method of the listener",
+                        e);
+            }
+            throw e;
         }
     }
 
