@@ -33,7 +33,7 @@ public interface InstanceMaker {
     /** Called once for each created child, after its {@code onStop}. */
     void dispose(Child child);
 
-    /** Whether this thread is that of a test, which may read the object between its turns. */
+    /** Whether this thread is that of a test, which may use the object between its turns. */
     default boolean showsObjectToThisThread() {
         return false;
     }

@@ -68,7 +68,7 @@ final class InstanceState {
 
     /** Can be called on any thread. */
     private void checkAccess(boolean replaces) {
-        if (!thread.isCurrent() && (replaces || !child.maker.showsObjectToThisThread())) {
+        if (!thread.isCurrent() && !child.maker.showsObjectToThisThread()) {
             throw new IllegalStateException("child '" + name + "' must not call "
                     + (replaces ? "setState" : "state()") + " on the thread '"
                     + Thread.currentThread().getName()
