@@ -37,9 +37,8 @@ import java.lang.annotation.Target;
  * <p>A result that cannot be copied rolls the call
  * back, and so does a change in a {@code readOnly} method, because JPA would discard its other changes.
  *
- * <p>A cached method must name a key or a key generator. A generator in {@code @CacheConfig} counts, but the
- * application's default generator does not. JCache's {@code @CacheResult} and {@code @CachePut} need a
- * {@code cacheKeyGenerator}.
+ * <p>The {@code key} of a cached method must call a public method of the entity that returns its id, and that of
+ * {@code @Cacheable} must name each argument. Key generators and JCache's annotations with a key are refused.
  *
  * @since 0.5.0
  */

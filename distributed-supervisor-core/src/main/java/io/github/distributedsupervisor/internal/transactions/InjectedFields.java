@@ -42,7 +42,9 @@ final class InjectedFields {
     }
 
     boolean includes(Field field) {
-        return injects(field) || hasNamesake(field) || hasSpareParameter(field) || isSetting(field);
+        return injects(field)
+                || ((hasNamesake(field) || hasSpareParameter(field) || isSetting(field))
+                        && !(Modifier.isFinal(field.getModifiers()) && new AssignedValues(field).areMadeOfNothing()));
     }
 
     private boolean hasNamesake(Field field) {
@@ -89,7 +91,7 @@ final class InjectedFields {
                                 && (part.getName().equals(field.getName()) || !DataTypes.isOfJdk(field.getType())));
     }
 
-    private static boolean injects(AnnotatedElement element) {
+    static boolean injects(AnnotatedElement element) {
         return Stream.of(element.getAnnotations())
                 .flatMap(each -> Stream.concat(
                         Stream.of(each), Stream.of(each.annotationType().getAnnotations())))

@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Tells by its declaration whether a field of an entity can collect data while the entity runs. */
+/** Tells by its declaration and its assignments whether a field of an entity can collect data while the entity runs. */
 final class MutableFields {
 
     /** Loggers, meters, clocks, clients and the handles of this library, which hold nothing that an entity could miss. */
@@ -27,6 +27,7 @@ final class MutableFields {
 
     private final Class<?> entity;
     private final InjectedFields injected;
+    private final LaterAssignments assignedLater;
 
     /** The beans of the entity, which it may pass on to its helpers. */
     private final List<Class<?>> beans;
@@ -34,6 +35,7 @@ final class MutableFields {
     MutableFields(Class<?> entity) {
         this.entity = entity;
         this.injected = new InjectedFields(entity);
+        this.assignedLater = new LaterAssignments(entity);
         this.beans = Stream.concat(
                         Stream.of(entity.getDeclaredConstructors())
                                 .flatMap(each -> Stream.of(each.getParameterTypes())),
@@ -43,7 +45,7 @@ final class MutableFields {
     }
 
     boolean canChange(Field field) {
-        return !injected.includes(field) && canChange(field, new HashSet<>());
+        return (!injected.includes(field) || assignedLater.include(field)) && canChange(field, new HashSet<>());
     }
 
     private boolean canChange(Field field, Set<Type> seen) {
@@ -53,10 +55,21 @@ final class MutableFields {
         if (!Modifier.isFinal(field.getModifiers())) {
             return true;
         }
-        if (field.getGenericType() instanceof ParameterizedType generic && UnmodifiableFields.include(field)) {
+        AssignedValues values = new AssignedValues(field);
+        if (field.getGenericType() instanceof ParameterizedType generic && values.areUnmodifiable()) {
             return hasMutableArgument(generic, seen);
         }
-        return isMutable(field.getGenericType(), seen);
+        return isMutable(field.getGenericType(), seen)
+                || (!Modifier.isFinal(field.getType().getModifiers()) && values.canChange(this::isOwn, this::isGiven));
+    }
+
+    /** Whether a lambda that captures an object of this class refers to the entity, a parameter of it or a bean. */
+    private boolean isGiven(String name) {
+        return Stream.concat(
+                        Stream.concat(DataTypes.withSuperclasses(entity), beans.stream()),
+                        Stream.of(entity.getDeclaredConstructors())
+                                .flatMap(each -> Stream.of(each.getParameterTypes())))
+                .anyMatch(type -> type.getName().equals(name));
     }
 
     /** Includes a container of handles, such as a meter for each outcome. */
@@ -104,7 +117,7 @@ final class MutableFields {
             return true;
         }
         // the insides of a library's client, template or mapper are not the entity's data
-        return (isOwn(raw) || DataTypes.isData(raw))
+        return (isOwn(raw.getName()) || DataTypes.isData(raw))
                 && (DataTypes.fieldsOf(raw).anyMatch(field -> canChange(field, seen))
                         || (raw.isSealed()
                                 && Stream.of(raw.getPermittedSubclasses()).anyMatch(each -> isMutable(each, seen))));
@@ -115,11 +128,12 @@ final class MutableFields {
     }
 
     /** Whether the package of a class begins like that of the entity, as {@code com.shop} does. */
-    private boolean isOwn(Class<?> type) {
-        return rootOf(type).equals(rootOf(entity));
+    private boolean isOwn(String name) {
+        return rootOf(name).equals(rootOf(entity.getName()));
     }
 
-    private static List<String> rootOf(Class<?> type) {
-        return Stream.of(type.getPackageName().split("\\.")).limit(2).toList();
+    private static List<String> rootOf(String name) {
+        String packageName = name.substring(0, Math.max(0, name.lastIndexOf('.')));
+        return Stream.of(packageName.split("\\.")).limit(2).toList();
     }
 }

@@ -12,7 +12,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 
-/** Refuses each field beside the state of an entity that is neither injected, nor final and immutable, nor transient. */
+/** Refuses each field beside the state of an entity that is neither injected and left alone, nor final and immutable, nor transient. */
 final class UnsavedFields implements ChildRule {
 
     private static final Logger LOG = LogText.logger(UnsavedFields.class);

@@ -30,6 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -96,6 +97,133 @@ class UnsavedFieldsTest {
         Forgetful(int limit) {
             super(0);
             this.limit = limit;
+        }
+    }
+
+    interface Counter {
+        int next();
+
+        static Counter create() {
+            return new Counting();
+        }
+    }
+
+    static class Counting implements Counter {
+        int last;
+
+        @Override
+        public int next() {
+            return ++last;
+        }
+    }
+
+    record Flat(int percent) implements Discount {}
+
+    interface Provider<T> {
+        void ifAvailable(Consumer<T> consumer);
+    }
+
+    interface Limited {
+        void setLimit(long limit);
+    }
+
+    @SupervisedEntity("changing")
+    static class Changing extends EntityChild<Integer> implements Limited {
+        int calls;
+        long remaining;
+
+        @Inject
+        long quota;
+
+        @Inject
+        long limit;
+
+        @Inject
+        long inLambda;
+
+        @Inject
+        long inInnerClass;
+
+        @Inject
+        long bySetter;
+
+        final Counter counter = new Counting();
+        final Counter ofFactory = Counter.create();
+        final Supplier<Integer> next = new AtomicInteger()::incrementAndGet;
+        final Object hidden = new AtomicInteger();
+        final List<String> seen = new ArrayList<>();
+
+        Changing(int credits, long remaining, List<String> unrelated) {
+            super(credits + unrelated.size());
+            this.remaining = remaining;
+        }
+
+        @Override
+        public void onStart(ChildContext context) {
+            Runnable later = () -> inLambda++;
+            later.run();
+        }
+
+        @Override
+        public void setLimit(long limit) {
+            this.limit = limit;
+        }
+
+        void setBySetter(long value) {
+            bySetter = value;
+        }
+
+        public void hit() {
+            calls++;
+            remaining--;
+            quota--;
+            setBySetter(1);
+        }
+
+        class Inner {
+            void hit() {
+                inInnerClass++;
+            }
+        }
+    }
+
+    @SupervisedEntity("steady")
+    static class Steady extends EntityChild<String> {
+        @Inject
+        String name;
+
+        @Inject
+        Rates generatedSetter;
+
+        int size;
+        Tally optional;
+        ChildContext kept;
+        final Discount flat = new Flat(5);
+        final Supplier<String> constant = () -> "";
+        final Supplier<String> own = this::toString;
+        final Supplier<String> ofBean;
+        final Supplier<Integer> ofSetting;
+
+        Steady(Rates rates, List<String> countries, int size, Provider<Tally> provider) {
+            super("");
+            provider.ifAvailable(bean -> optional = bean);
+            this.ofBean = rates::toString;
+            this.ofSetting = countries::size;
+            resize(size);
+        }
+
+        private void resize(int value) {
+            size = value;
+        }
+
+        public void setGeneratedSetter(Rates value) {
+            generatedSetter = value;
+        }
+
+        @Override
+        public void onStart(ChildContext context) {
+            kept = context;
+            name = name.trim();
         }
     }
 
@@ -232,6 +360,16 @@ class UnsavedFieldsTest {
     }
 
     @Test
+    void neitherAnInjectionNorAnInterfaceHidesAChange() {
+        assertThat(new UnsavedFields().slipsOf(Changing.class, true))
+                .map(Slip::problem)
+                .singleElement()
+                .asString()
+                .contains("[calls, remaining, quota, limit, inLambda, inInnerClass, bySetter, counter, ofFactory, next,"
+                        + " hidden, seen]");
+    }
+
+    @Test
     void aBuilderRefusesEntitiesWithoutTheBaseClassToo() {
         var builder = DistributedSupervisor.builder((HazelcastInstance) Proxy.newProxyInstance(
                 getClass().getClassLoader(),
@@ -245,7 +383,7 @@ class UnsavedFieldsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(classes = {Careful.class, Generated.class, Snapshot.class, OfRow.class, Worker.class})
+    @ValueSource(classes = {Careful.class, Steady.class, Generated.class, Snapshot.class, OfRow.class, Worker.class})
     void ordinaryFieldsPass(Class<?> type) {
         assertThat(ChildRules.slipsOf(type, true)).isEmpty();
     }

@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.boot.mistakes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.distributedsupervisor.ChildContext;
 import io.github.distributedsupervisor.EntityChild;
 import io.github.distributedsupervisor.SupervisedChild;
 import io.github.distributedsupervisor.SupervisedEntity;
@@ -39,6 +40,14 @@ class AnnotationRulesTest {
         Base() {
             super(0);
         }
+
+        public String cacheKey() {
+            return id();
+        }
+
+        public String currency() {
+            return "EUR" + state();
+        }
     }
 
     interface Prices {
@@ -68,9 +77,30 @@ class AnnotationRulesTest {
         public void put() {}
 
         @Caching(
-                cacheable = @Cacheable(cacheNames = "a", key = "target.toString()"),
+                cacheable = @Cacheable(cacheNames = "a", key = "{target.cacheKey(), #sku}"),
                 evict = @CacheEvict(cacheNames = "b", key = "#sku"))
         public void evict(String sku) {}
+
+        @Cacheable(cacheNames = "prices", key = "{target.currency(), target, target.toString(), #sku}")
+        public void byCurrency(String sku) {}
+
+        @Cacheable(cacheNames = "prices", key = "target.cacheKey().length()")
+        public void byLength() {}
+
+        @Cacheable(cacheNames = "prices", keyGenerator = "byId")
+        public void generated() {}
+
+        @Cacheable("prices")
+        public void generatedByDefault() {}
+
+        @Cacheable(cacheNames = "prices", key = "{target.id(), #sku}")
+        public void hiddenId(String sku) {}
+
+        @Cacheable(cacheNames = "prices", key = "target.cacheKey()")
+        public void noArgument(String sku) {}
+
+        @Cacheable(cacheNames = "prices", key = "{target.cacheKey(), #skus, args[0]}")
+        public void oneArgument(String skus, String sku) {}
 
         @Scheduled(fixedRate = 1_000)
         void tick() {}
@@ -114,21 +144,41 @@ class AnnotationRulesTest {
     static class Awake extends Base {
         Counter meter;
         RestClient client;
+        transient String kept = "";
 
-        @Cacheable(cacheNames = "prices", key = "#root.target.toString() + #p0")
+        @Override
+        public void onStart(ChildContext context) {
+            kept = "awake:" + context.id();
+        }
+
+        public String getKept() {
+            return kept;
+        }
+
+        public String keyOf(String sku) {
+            return cacheKey() + "/" + sku;
+        }
+
+        @Cacheable(cacheNames = "prices", key = "#root.target.cacheKey() + #p0")
         public void ofRoot(String sku) {}
 
-        @CachePut(cacheNames = "prices", key = "T(java.util.List).of(target?.toString(), #sku)")
+        @CachePut(cacheNames = "prices", key = "T(java.util.List).of(target?.cacheKey(), #sku)")
         public void asArgument(String sku) {}
 
-        @CacheEvict(cacheNames = "prices", key = "#sku.concat(getTarget().toString())")
+        @CacheEvict(cacheNames = "prices", key = "#sku.concat(getTarget().cacheKey())")
         public void byGetter(String sku) {}
 
         @CacheEvict(cacheNames = "prices", allEntries = true)
         public void all() {}
 
-        @CacheEvict(cacheNames = "prices", keyGenerator = "byId")
-        public void generated() {}
+        @Cacheable(cacheNames = "prices", key = "{target.kept, target.currency(), #root.args}")
+        public void ofField(String sku, int amount) {}
+
+        @Cacheable(cacheNames = "prices", key = "target.keyOf(#order.target)", condition = "!#fresh")
+        public void ofMethod(Order order, boolean fresh) {}
+
+        @CachePut(cacheNames = "prices", key = "target.cacheKey()")
+        public void replace(String value) {}
 
         @Scheduled(fixedRate = 1_000)
         void neverSleeps() {}
@@ -155,7 +205,9 @@ class AnnotationRulesTest {
 
     private static final String[] OF_ENTITY = {
         "[count] of the entity",
-        "[byBean, byClass, byName, byProperty, evict, ofInterface, put] of the entity",
+        "[byBean, byClass, byCurrency, byLength, byName, byProperty, evict, generated, generatedByDefault, hiddenId,"
+                + " ofInterface, put] of the entity",
+        "[noArgument, oneArgument] of the entity",
         "[tick, twice] of the entity",
         "[event, onApplicationEvent] of the entity",
         "message listeners [broker]"

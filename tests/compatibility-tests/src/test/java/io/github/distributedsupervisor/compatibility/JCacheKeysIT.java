@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.SupervisedEntity;
 import io.github.distributedsupervisor.test.ChildProbe;
-import javax.cache.annotation.CacheDefaults;
 import javax.cache.annotation.CacheKeyGenerator;
 import javax.cache.annotation.CachePut;
 import javax.cache.annotation.CacheRemove;
@@ -14,7 +13,7 @@ import javax.cache.annotation.CacheResult;
 import javax.cache.annotation.CacheValue;
 import org.junit.jupiter.api.Test;
 
-/** The default key of JCache lacks the id of an entity too. */
+/** No key of JCache is known to contain the id of an entity. */
 class JCacheKeysIT {
 
     interface ById extends CacheKeyGenerator {}
@@ -46,16 +45,15 @@ class JCacheKeysIT {
     }
 
     @SupervisedEntity("careful")
-    @CacheDefaults(cacheKeyGenerator = ById.class)
     static class Careful implements Child {
-        @CacheResult
-        public void result() {}
+        @CacheRemoveAll
+        public void removeAll() {}
     }
 
     @Test
-    void eachAnnotationWithAKeyNeedsAGenerator() {
+    void eachAnnotationWithAKeyIsRefused() {
         assertThatThrownBy(() -> ChildProbe.of(Careless.class).start())
-                .hasMessageContaining("[ofInterface, put, remove, result] of the entity");
+                .hasMessageContaining("[generated, ofInterface, put, remove, result] of the entity");
 
         ChildProbe.of(Careful.class).start();
     }

@@ -61,14 +61,25 @@ public final class AnnotationRules implements ChildRule {
     }
 
     private static void checkCacheKeys(Class<?> type, List<Slip> slips) {
-        Set<String> methods = namesOf(type, new CacheKeys(type)::lacksId);
+        CacheKeys keys = new CacheKeys(type);
+        Set<String> methods = namesOf(type, keys::lacksId);
         if (!methods.isEmpty()) {
+            slips.add(
+                    new Slip(
+                            "The cache keys of the methods " + methods + " of the entity " + type.getName()
+                                    + " do not call a public method that returns its id, so one entity could get, replace or"
+                                    + " miss another's entry.",
+                            "A key cannot call id(), which is protected. Add a public method cacheKey() that returns id(), and"
+                                    + " for an argument sku write key = \"{target.cacheKey(), #sku}\", also in place of a key"
+                                    + " generator or of JCache. If all entities share the entry, move the cache annotation to a bean."));
+        }
+        Set<String> partial = namesOf(type, keys::lacksArgument);
+        if (!partial.isEmpty()) {
             slips.add(new Slip(
-                    "The cache keys of the methods " + methods + " of the entity " + type.getName()
-                            + " lack its id, so one entity would get, replace or miss another's entry.",
-                    "A cache key needs the id and each argument. Add a public method cacheKey() that returns id(), and"
-                            + " for an argument sku write key = \"{target.cacheKey(), #sku}\", or name a key generator. If"
-                            + " all entities share the entry, move the cache annotation to a bean."));
+                    "The cache keys of the methods " + partial + " of the entity " + type.getName()
+                            + " lack an argument, so a call would get the result for another value of it.",
+                    "Put each argument into the key, as in key = \"{target.cacheKey(), #sku}\". If the result does not"
+                            + " depend on an argument, remove it, or move the cache annotation to a bean."));
         }
     }
 
