@@ -276,7 +276,10 @@ abstract class EntityCases extends RunningPlant {
 
         machine.remind(reminder);
 
-        await().until(() -> log.getAll().contains("threw an exception in its schedule or reminder '" + reminder));
+        await().until(() -> log.getAll()
+                .lines()
+                .anyMatch(
+                        line -> line.contains("the run '" + reminder) && line.contains("has ended with an exception")));
         await().during(Duration.ofMillis(300)).until(() -> machine.count() + rows() == 0);
     }
 
