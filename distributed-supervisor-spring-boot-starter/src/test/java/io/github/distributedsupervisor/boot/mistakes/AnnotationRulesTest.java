@@ -13,7 +13,6 @@ import io.github.distributedsupervisor.test.ChildProbe;
 import io.micrometer.core.instrument.Counter;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
-import org.springframework.cache.annotation.CacheConfig;
 import org.springframework.cache.annotation.CacheEvict;
 import org.springframework.cache.annotation.CachePut;
 import org.springframework.cache.annotation.Cacheable;
@@ -57,7 +56,6 @@ class AnnotationRulesTest {
     }
 
     @SupervisedEntity("careless")
-    @CacheConfig(keyGenerator = "byId")
     static class Careless extends Base implements Prices, ApplicationListener<ContextClosedEvent> {
         int count;
 
@@ -86,9 +84,6 @@ class AnnotationRulesTest {
 
         @Cacheable(cacheNames = "prices", key = "target.cacheKey().length()")
         public void byLength() {}
-
-        @Cacheable(cacheNames = "prices", keyGenerator = "byId")
-        public void generated() {}
 
         @Cacheable("prices")
         public void generatedByDefault() {}
@@ -171,6 +166,9 @@ class AnnotationRulesTest {
         @CacheEvict(cacheNames = "prices", allEntries = true)
         public void all() {}
 
+        @CacheEvict(cacheNames = "prices", keyGenerator = "byId")
+        public void generated() {}
+
         @Cacheable(cacheNames = "prices", key = "{target.kept, target.currency(), #root.args}")
         public void ofField(String sku, int amount) {}
 
@@ -205,7 +203,7 @@ class AnnotationRulesTest {
 
     private static final String[] OF_ENTITY = {
         "[count] of the entity",
-        "[byBean, byClass, byCurrency, byLength, byName, byProperty, evict, generated, generatedByDefault, hiddenId,"
+        "[byBean, byClass, byCurrency, byLength, byName, byProperty, evict, generatedByDefault, hiddenId,"
                 + " ofInterface, put] of the entity",
         "[noArgument, oneArgument] of the entity",
         "[tick, twice] of the entity",

@@ -19,6 +19,7 @@ import java.util.function.IntSupplier;
 import org.slf4j.Logger;
 import org.springframework.beans.factory.InitializingBean;
 import org.springframework.beans.factory.annotation.Value;
+import org.springframework.cache.annotation.CacheConfig;
 import org.springframework.cache.annotation.CachePut;
 import org.springframework.cache.annotation.Cacheable;
 import org.springframework.cache.annotation.Caching;
@@ -187,6 +188,16 @@ final class Entities {
         public int price(String sku) {
             return id().length() * sku.length();
         }
+
+        @Cacheable(cacheNames = "counts", keyGenerator = "byId")
+        public void generated() {}
+    }
+
+    @SupervisedEntity("configured")
+    @CacheConfig(keyGenerator = "byId")
+    static class Configured extends Counting {
+        @Cacheable("counts")
+        public void plain() {}
     }
 
     @SupervisedEntity(value = "timed", passivateAfter = "${passivateAfter:6m}", expireAfter = "${expireAfter:30D}")

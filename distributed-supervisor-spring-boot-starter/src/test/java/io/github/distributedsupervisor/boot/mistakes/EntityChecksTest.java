@@ -88,16 +88,17 @@ class EntityChecksTest {
 
     @Test
     void correctEntitiesRun() {
-        with(Entities.Careful.class, Entities.Keyed.class, Entities.Timed.class).run(context -> {
-            assertThat(call(context, "careful", "a")).isOne();
-            assertThat(Stream.of("a", "bcd", "a").map(id -> call(context, "keyed", id)))
-                    .containsExactly(1, 3, 1);
-            DistributedSupervisor supervisor = context.getBean(DistributedSupervisor.class);
-            assertThat(Stream.of("a", "bcd")
-                            .map(id -> supervisor.entity(Entities.Prices.class, id))
-                            .flatMap(each -> Stream.of(each.price("apple"), each.price("pear"))))
-                    .containsExactly(5, 4, 15, 12);
-        });
+        with(Entities.Careful.class, Entities.Keyed.class, Entities.Configured.class, Entities.Timed.class)
+                .run(context -> {
+                    assertThat(call(context, "careful", "a")).isOne();
+                    assertThat(Stream.of("a", "bcd", "a").map(id -> call(context, "keyed", id)))
+                            .containsExactly(1, 3, 1);
+                    DistributedSupervisor supervisor = context.getBean(DistributedSupervisor.class);
+                    assertThat(Stream.of("a", "bcd")
+                                    .map(id -> supervisor.entity(Entities.Prices.class, id))
+                                    .flatMap(each -> Stream.of(each.price("apple"), each.price("pear"))))
+                            .containsExactly(5, 4, 15, 12);
+                });
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.SupervisedEntity;
 import io.github.distributedsupervisor.test.ChildProbe;
+import javax.cache.annotation.CacheDefaults;
 import javax.cache.annotation.CacheKeyGenerator;
 import javax.cache.annotation.CachePut;
 import javax.cache.annotation.CacheRemove;
@@ -13,7 +14,7 @@ import javax.cache.annotation.CacheResult;
 import javax.cache.annotation.CacheValue;
 import org.junit.jupiter.api.Test;
 
-/** No key of JCache is known to contain the id of an entity. */
+/** The default key of JCache lacks the id of an entity too. */
 class JCacheKeysIT {
 
     interface ById extends CacheKeyGenerator {}
@@ -45,15 +46,16 @@ class JCacheKeysIT {
     }
 
     @SupervisedEntity("careful")
+    @CacheDefaults(cacheKeyGenerator = ById.class)
     static class Careful implements Child {
-        @CacheRemoveAll
-        public void removeAll() {}
+        @CacheResult
+        public void result() {}
     }
 
     @Test
-    void eachAnnotationWithAKeyIsRefused() {
+    void eachAnnotationWithAKeyNeedsAGenerator() {
         assertThatThrownBy(() -> ChildProbe.of(Careless.class).start())
-                .hasMessageContaining("[generated, ofInterface, put, remove, result] of the entity");
+                .hasMessageContaining("[ofInterface, put, remove, result] of the entity");
 
         ChildProbe.of(Careful.class).start();
     }

@@ -70,7 +70,7 @@ public final class AnnotationRules implements ChildRule {
                                     + " do not call a public method that returns its id, so one entity could get, replace or"
                                     + " miss another's entry.",
                             "A key cannot call id(), which is protected. Add a public method cacheKey() that returns id(), and"
-                                    + " for an argument sku write key = \"{target.cacheKey(), #sku}\", also in place of a key"
+                                    + " for an argument sku write key = \"{target.cacheKey(), #sku}\", also in place of the default key"
                                     + " generator or of JCache. If all entities share the entry, move the cache annotation to a bean."));
         }
         Set<String> partial = namesOf(type, keys::lacksArgument);

@@ -16,6 +16,7 @@ import org.springframework.cache.interceptor.CacheOperationSource;
 import org.springframework.cache.interceptor.CacheableOperation;
 import org.springframework.core.DefaultParameterNameDiscoverer;
 import org.springframework.core.KotlinDetector;
+import org.springframework.core.annotation.MergedAnnotation;
 import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.expression.ParseException;
 import org.springframework.expression.spel.SpelNode;
@@ -39,9 +40,10 @@ final class CacheKeys {
         this.type = type;
     }
 
-    /** What a key generator puts into a key is unknown, and JCache has no other way to make one. */
+    /** A key generator that an annotation names is taken to be written for the entity. The default one is not. */
     boolean lacksId(Method method) {
-        return operationsOf(method).anyMatch(this::lacksId) || (isIntercepted(method) && usesJCache(method));
+        return operationsOf(method).anyMatch(this::lacksId)
+                || (isIntercepted(method) && usesDefaultKeyOfJCache(method));
     }
 
     /** Only a method that reads the cache needs its arguments. One that decides whether to cache at all counts as used. */
@@ -80,7 +82,7 @@ final class CacheKeys {
             return false;
         }
         if (operation.getKey().isBlank()) {
-            return true;
+            return operation.getKeyGenerator().isBlank();
         }
         try {
             List<List<SpelNode>> paths = pathsFromTarget(new SpelExpressionParser()
@@ -133,9 +135,17 @@ final class CacheKeys {
         return IntStream.range(0, node.getChildCount()).mapToObj(node::getChild);
     }
 
-    private static boolean usesJCache(Method method) {
+    private static boolean usesDefaultKeyOfJCache(Method method) {
         MergedAnnotations annotations = MergedAnnotations.from(method, MergedAnnotations.SearchStrategy.TYPE_HIERARCHY);
         return Stream.of("CacheResult", "CachePut", "CacheRemove")
-                .anyMatch(name -> annotations.isPresent(JCACHE + name));
+                .map(name -> annotations.get(JCACHE + name))
+                .anyMatch(annotation -> annotation.getSource() instanceof Method annotated
+                        && !namesGenerator(annotation)
+                        && !namesGenerator(MergedAnnotations.from(annotated.getDeclaringClass())
+                                .get(JCACHE + "CacheDefaults")));
+    }
+
+    private static boolean namesGenerator(MergedAnnotation<?> annotation) {
+        return annotation.isPresent() && annotation.hasNonDefaultValue("cacheKeyGenerator");
     }
 }
