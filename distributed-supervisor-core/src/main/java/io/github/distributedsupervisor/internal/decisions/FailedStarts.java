@@ -79,7 +79,11 @@ public final class FailedStarts {
      */
     static boolean keepsItsNode(ChildRecord record, ReconcileInput input) {
         ChildFailure last = record.history().lastFailure();
-        if (last == null || (record.phase() != Phase.RUNNING && isOfStart(last))) {
+        // the restart after a rollback adds no failure, but a later incarnation shows that a start has succeeded since
+        if (last == null
+                || (record.phase() != Phase.RUNNING
+                        && isOfStart(last)
+                        && record.incarnation() <= last.incarnation() + 1)) {
             return false;
         }
         ClusterView view = input.view();

@@ -348,7 +348,7 @@ class ReconcilerTest {
     })
     void onlyAChildThatHasFoundANodeThatWorksStaysUntilTheNodesChange(String failures, Phase phase, boolean stays) {
         ChildRecord moved = movedAt(NOW - 5_000);
-        ChildFailure crash = new ChildFailure(Instant.ofEpochMilli(NOW - 6_000), 5, "Down", "", "");
+        ChildFailure crash = new ChildFailure(Instant.ofEpochMilli(NOW - 6_000), moved.incarnation(), "Down", "", "");
         RestartHistory history = moved.history();
         for (String kind : failures.split(" ", -1)) {
             history = history.failed(kind.equals("start") ? FailedStarts.marked(crash) : crash);
@@ -358,6 +358,16 @@ class ReconcilerTest {
 
         stableMillis = 1_500;
         assertThat(decide()).singleElement().isInstanceOf(Action.RequestRelease.class);
+    }
+
+    @Test
+    void aRollbackOnTheNodeThatWorksIsNoFailedStart() {
+        ChildRecord moved = movedAt(NOW - 5_000);
+        ChildFailure elsewhere =
+                new ChildFailure(Instant.ofEpochMilli(NOW - 6_000), moved.incarnation() - 1, "Down", "", "");
+        coordinated.add(moved.restarting(moved.history().failed(FailedStarts.marked(elsewhere)), NOW));
+
+        assertThat(decide()).isEmpty();
     }
 
     private static ChildRecord movedAt(long time) {
