@@ -11,6 +11,7 @@ import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.ConcurrentNavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An index of children, sorted by name. Each change also updates the counts, so no request has to count or copy all
@@ -76,12 +77,11 @@ final class ChildIndex {
                     .sum();
         }
         long total = 0;
-        for (Map.Entry<String, Entry> each :
-                entries.tailMap(listing.prefix(), true).entrySet()) {
-            if (!each.getKey().startsWith(listing.prefix())) {
+        for (String name : entries.keySet().tailSet(listing.prefix(), true)) {
+            if (!name.startsWith(listing.prefix())) {
                 break;
             }
-            if (fits(listing, each)) {
+            if (matching(listing, name) != null) {
                 total++;
             }
         }
@@ -92,20 +92,21 @@ final class ChildIndex {
     void collect(Listing listing, Map<String, Long> incarnations) {
         boolean begun = listing.after().compareTo(listing.prefix()) >= 0;
         int left = listing.limit();
-        for (Map.Entry<String, Entry> each : entries.tailMap(begun ? listing.after() : listing.prefix(), !begun)
-                .entrySet()) {
-            if (left == 0 || !each.getKey().startsWith(listing.prefix())) {
+        for (String name : entries.keySet().tailSet(begun ? listing.after() : listing.prefix(), !begun)) {
+            if (left == 0 || !name.startsWith(listing.prefix())) {
                 return;
             }
-            if (fits(listing, each)) {
-                incarnations.put(each.getKey(), each.getValue().incarnation());
+            Entry entry = matching(listing, name);
+            if (entry != null) {
+                incarnations.put(name, entry.incarnation());
                 left--;
             }
         }
     }
 
-    private static boolean fits(Listing listing, Map.Entry<String, Entry> each) {
-        Entry entry = each.getValue();
-        return listing.fits(entry.type(), entry.status()) && each.getKey().contains(listing.contains());
+    /** A search walks the names instead of the entries, for each of which the map would create an object. */
+    private @Nullable Entry matching(Listing listing, String name) {
+        Entry entry = name.contains(listing.contains()) ? entries.get(name) : null;
+        return entry != null && listing.fits(entry.type(), entry.status()) ? entry : null;
     }
 }
