@@ -101,7 +101,12 @@ final class KnownNodes {
         }
     }
 
-    synchronized Announcement own() {
+    Announcement own() {
+        return ownFor(others.values());
+    }
+
+    /** The announcement of this node, with the notes that these readers must see. */
+    synchronized Announcement ownFor(Collection<Announcement> readers) {
         Member local = local();
         NodeState current = state();
         if (current != NodeState.ABSENT) {
@@ -117,7 +122,7 @@ final class KnownNodes {
                 identity.nameOf(local),
                 current,
                 count,
-                settings + Releases.notes(standing != null && standing.row().marked(), others.values()),
+                settings + Releases.notes(standing != null && standing.row().marked(), readers),
                 version,
                 guard.electorate(),
                 types,

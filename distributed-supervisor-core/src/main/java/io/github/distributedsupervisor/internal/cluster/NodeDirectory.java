@@ -420,6 +420,15 @@ public class NodeDirectory {
     }
 
     /**
+     * Learns an announcement, and returns the answer to it. The answer depends on the sender alone, because another
+     * thread may already have forgotten a sender that does not take part yet.
+     */
+    public Announcement answer(Announcement sender) {
+        learn(sender);
+        return known.ownFor(List.of(sender));
+    }
+
+    /**
      * The members that this node asks for its lease: the other nodes that take part, and members that have not answered
      * yet whether they run this supervisor. Also tells {@link Authority} which members there are.
      */

@@ -64,8 +64,7 @@ public record RequestHandler(
         } else if (request instanceof MembershipRequest.Bulletin bulletin) {
             replyTo.accept(policy.confirm(bulletin));
         } else if (request instanceof MembershipRequest.Announce announce) {
-            directory.learn(announce.sender());
-            replyTo.accept(NodeReply.announced(directory.own()));
+            replyTo.accept(NodeReply.announced(directory.answer(announce.sender())));
         } else if (request instanceof MembershipRequest.Terminating terminating) {
             directory.terminating(terminating.sender(), terminating.reason(), terminating.children());
             replyTo.accept(NodeReply.ok(0));
