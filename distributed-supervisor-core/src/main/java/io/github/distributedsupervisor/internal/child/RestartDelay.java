@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.internal.child;
 import io.github.distributedsupervisor.Restart;
 import io.github.distributedsupervisor.RestartBackOff;
 import io.github.distributedsupervisor.StopReason;
+import io.github.distributedsupervisor.internal.support.BackOff;
 
 /** Decides whether and when a child is restarted. All methods are pure functions. */
 public final class RestartDelay {
@@ -31,9 +32,11 @@ public final class RestartDelay {
         if (failures <= 1) {
             return 0;
         }
-        double grown = backOff.initial().toMillis() * Math.pow(backOff.multiplier(), failures - 2.0);
-        double delay = Math.min(grown, backOff.max().toMillis());
-        return Math.round(delay * (1 - backOff.jitter() * fraction(child, failures)));
+        return new BackOff(
+                        backOff.initial().toMillis(),
+                        backOff.multiplier(),
+                        backOff.max().toMillis())
+                .millis(failures - 2, backOff.jitter() * fraction(child, failures));
     }
 
     /** A pseudorandom number from 0 to 1 that depends only on the arguments. */

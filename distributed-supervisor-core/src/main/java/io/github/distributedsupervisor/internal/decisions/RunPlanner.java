@@ -5,6 +5,7 @@ import io.github.distributedsupervisor.Schedule.Missed;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.records.StoredSpec.PastRun;
 import io.github.distributedsupervisor.internal.records.StoredSpec.PlannedRun;
+import io.github.distributedsupervisor.internal.support.BackOff;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -35,7 +36,7 @@ public final class RunPlanner {
     /** The next time of a schedule that has no further runs. */
     public static final long NEVER = Long.MAX_VALUE;
 
-    private static final long FIRST_RETRY_MILLIS = 100;
+    private static final BackOff RETRIES = BackOff.doubling(100, PlannedRun.LONGEST_RETRY_MILLIS);
 
     private RunPlanner() {}
 
@@ -146,11 +147,9 @@ public final class RunPlanner {
      */
     public static long retryDelay(PlannedRun run, int failures, @Nullable Duration asked) {
         if (asked != null) {
-            return Math.max(FIRST_RETRY_MILLIS, asked.toMillis());
+            return Math.max(RETRIES.firstMillis(), asked.toMillis());
         }
-        return run.awaitsRetry()
-                ? PlannedRun.LONGEST_RETRY_MILLIS
-                : (long) Math.min((double) PlannedRun.LONGEST_RETRY_MILLIS, FIRST_RETRY_MILLIS * Math.pow(2, failures));
+        return run.awaitsRetry() ? RETRIES.longestMillis() : RETRIES.millis(failures);
     }
 
     private static boolean isLate(PlannedRun run, long now) {

@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.internal.events;
 import io.github.distributedsupervisor.internal.calls.MessageContent;
 import io.github.distributedsupervisor.internal.child.QueueOwner;
 import io.github.distributedsupervisor.internal.child.Reception;
+import io.github.distributedsupervisor.internal.support.BackOff;
 import io.github.distributedsupervisor.internal.support.LimitedWarnings;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.transactions.EventRows;
@@ -43,7 +44,7 @@ final class EventQueue implements QueueOwner.Attempts {
 
     private static final long AFTER_FAILURE = 1_000 * MILLI;
 
-    private static final long MAX_AFTER_FAILED_DELETION = 30_000 * MILLI;
+    private static final BackOff FAILED_DELETIONS = BackOff.doubling(1_000, 30_000);
 
     /** If an event killed the node sooner after a failover, the whole listener would be quarantined instead of that event. */
     private static final long AFTER_FAILOVER = 3_000 * MILLI;
@@ -81,7 +82,7 @@ final class EventQueue implements QueueOwner.Attempts {
     private final Step reads;
     private final Step runs;
     private final Step deletions;
-    private long afterFailedDeletion = AFTER_FAILURE;
+    private int failedDeletions;
     private long failedOverAt;
     private boolean mayHaveUntried;
     private boolean mayHaveRetries;
@@ -297,7 +298,7 @@ final class EventQueue implements QueueOwner.Attempts {
             return () -> deletionFailed(outage);
         }
         return () -> {
-            afterFailedDeletion = AFTER_FAILURE;
+            failedDeletions = 0;
             finished.subList(0, events.size()).clear();
             events.forEach(event -> known.remove(event.id()));
             deletions.pause(events.size() < batch ? DELETE_PAUSE : 0);
@@ -306,8 +307,8 @@ final class EventQueue implements QueueOwner.Attempts {
 
     /** Doubles the pause, because each wait for a locked row takes a connection from the other listeners. */
     private void deletionFailed(boolean outage) {
-        afterFailedDeletion = outage ? AFTER_FAILURE : Math.min(2 * afterFailedDeletion, MAX_AFTER_FAILED_DELETION);
-        deletions.pause(afterFailedDeletion);
+        failedDeletions = outage ? 0 : failedDeletions + 1;
+        deletions.pause(FAILED_DELETIONS.millis(failedDeletions) * MILLI);
     }
 
     private void begin(StoredMessage event) {

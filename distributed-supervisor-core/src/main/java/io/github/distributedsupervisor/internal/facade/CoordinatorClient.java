@@ -9,6 +9,7 @@ import io.github.distributedsupervisor.internal.messaging.TimeoutCauses;
 import io.github.distributedsupervisor.internal.protocol.NodeReply;
 import io.github.distributedsupervisor.internal.protocol.NodeRequest;
 import io.github.distributedsupervisor.internal.protocol.NodeRequest.ChildRequest;
+import io.github.distributedsupervisor.internal.support.BackOff;
 import io.github.distributedsupervisor.internal.support.CurrentChild;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.support.Timer;
@@ -33,8 +34,7 @@ public final class CoordinatorClient {
             "no node is ready to take children: this one will be when the application has"
                     + " started, so use the supervisor from an ApplicationRunner on, or define a ChildSpec bean";
 
-    private static final long FIRST_PAUSE_MILLIS = 10;
-    private static final long LONGEST_PAUSE_MILLIS = 200;
+    private static final BackOff PAUSES = BackOff.doubling(10, 200);
 
     private final NodeDirectory directory;
     private final Transport transport;
@@ -101,7 +101,7 @@ public final class CoordinatorClient {
         private final R request;
         private final long deadline;
         private final CompletableFuture<NodeReply> result;
-        private long pause = FIRST_PAUSE_MILLIS;
+        private long pause = PAUSES.firstMillis();
 
         Asking(R request, long deadline, CompletableFuture<NodeReply> result) {
             this.request = request;
@@ -143,7 +143,7 @@ public final class CoordinatorClient {
                 return;
             }
             Duration delay = Duration.ofMillis(pause);
-            pause = Math.min(LONGEST_PAUSE_MILLIS, pause * 2);
+            pause = PAUSES.after(pause);
             timer.after(
                     delay,
                     () -> attempt(CoordinatorClient.this::send),

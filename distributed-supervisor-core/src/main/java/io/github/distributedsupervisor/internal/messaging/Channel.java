@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.internal.messaging;
 import io.github.distributedsupervisor.exception.SupervisorException;
 import io.github.distributedsupervisor.internal.protocol.Envelope;
 import io.github.distributedsupervisor.internal.protocol.Reply;
+import io.github.distributedsupervisor.internal.support.BackOff;
 import io.github.distributedsupervisor.internal.support.SharedSpace;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -30,8 +31,7 @@ import org.jspecify.annotations.Nullable;
 final class Channel {
 
     private static final int WINDOW = 1_024;
-    private static final long FIRST_PAUSE_MILLIS = 2;
-    private static final long LONGEST_PAUSE_MILLIS = 100;
+    private static final BackOff PAUSES = BackOff.doubling(2, 100);
     private static final long IDLE_NANOS = 10_000_000_000L;
     /** A message that was not refused within this time is in the mailbox. */
     private static final long REFUSAL_NANOS = 1_000_000_000L;
@@ -214,9 +214,9 @@ final class Channel {
         arrived = 0;
         String hinted = hint;
         hint = null;
-        if (hinted != null && pauseMillis <= FIRST_PAUSE_MILLIS) {
+        if (hinted != null && pauseMillis <= PAUSES.firstMillis()) {
             pauseLonger(); // until a message is accepted, because two nodes may refer to each other
-            channels.later(FIRST_PAUSE_MILLIS, () -> found(Whereabouts.Found.at(hinted), null));
+            channels.later(PAUSES.firstMillis(), () -> found(Whereabouts.Found.at(hinted), null));
             return;
         }
         channels.later(pauseMillis, () -> find().whenCompleteAsync(this::found, Runnable::run));
@@ -276,7 +276,7 @@ final class Channel {
     }
 
     private void pauseLonger() {
-        pauseMillis = pauseMillis == 0 ? FIRST_PAUSE_MILLIS : Math.min(LONGEST_PAUSE_MILLIS, pauseMillis * 2);
+        pauseMillis = PAUSES.after(pauseMillis);
     }
 
     private void transmit(Pending pending) {

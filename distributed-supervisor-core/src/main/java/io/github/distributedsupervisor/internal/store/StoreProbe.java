@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.store;
 
+import io.github.distributedsupervisor.internal.support.BackOff;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.Time;
 import java.util.ArrayList;
@@ -23,6 +24,8 @@ public final class StoreProbe {
     private static final long ASK_AGAIN_MILLIS = 500;
     /** The time between two checks doubles with so many calls that hang. */
     private static final int CALLS_FOR_DOUBLING = 8;
+
+    private static final BackOff CHECKS = BackOff.doubling(ASK_AGAIN_MILLIS, Long.MAX_VALUE);
     /** A name that no child has. Loading it is the small request that checks whether the store answers. */
     private static final List<String> NO_CHILD = List.of("distributed-supervisor-nobody");
 
@@ -115,7 +118,7 @@ public final class StoreProbe {
      * calls that have not returned.
      */
     static long askAgainMillis(int callsUnderWay) {
-        return ASK_AGAIN_MILLIS << (callsUnderWay / CALLS_FOR_DOUBLING);
+        return CHECKS.millis(callsUnderWay / CALLS_FOR_DOUBLING);
     }
 
     /** Whether the store did not answer and must not be asked again yet. */

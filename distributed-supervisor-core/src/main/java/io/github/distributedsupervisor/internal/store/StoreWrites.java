@@ -6,6 +6,7 @@ import io.github.distributedsupervisor.internal.records.RecordStoreException;
 import io.github.distributedsupervisor.internal.store.UnsavedRecords.Attempt;
 import io.github.distributedsupervisor.internal.store.UnsavedRecords.Taken;
 import io.github.distributedsupervisor.internal.store.UnsavedRecords.Waiter;
+import io.github.distributedsupervisor.internal.support.BackOff;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.support.Timer;
@@ -41,8 +42,7 @@ public final class StoreWrites {
     private static final long SLOW_MILLIS = 50;
 
     private static final long ATTEMPT_MILLIS = 10_000;
-    private static final long FIRST_RETRY_MILLIS = 250;
-    private static final int MOST_DOUBLINGS = 4;
+    private static final BackOff RETRIES = BackOff.doubling(250, 4_000);
     private static final long BEHIND_MILLIS = 3_000;
 
     /** A node that leaves waits for the end of a shorter outage, because released children start again sooner. */
@@ -262,7 +262,7 @@ public final class StoreWrites {
                 LOG.warn("{}; this is repeated until the record is saved", problem);
             }
             answer(refusal.waiters(), failure);
-            timer.after(FIRST_RETRY_MILLIS << Math.min(refusal.earlier(), MOST_DOUBLINGS), () -> {
+            timer.after(RETRIES.millis(refusal.earlier()), () -> {
                 unsaved.retry(taken);
                 saveReady();
             });

@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.transactions;
 
+import io.github.distributedsupervisor.internal.support.BackOff;
 import io.github.distributedsupervisor.internal.support.Time;
 import java.time.Duration;
 import java.time.Instant;
@@ -185,8 +186,8 @@ public record RetryRules(StoredMessage message, MessagePolicy policy, long now) 
         if (failures < 1) {
             return 0;
         }
-        double doubled = Math.scalb((double) policy.initialDelay().toMillis(), failures - 1);
+        long delay = BackOff.doubling(policy.initialDelay(), policy.maxDelay()).millis(failures - 1);
         double jitter = new SplittableRandom(message.id() * 1_000_003 + failures).nextDouble(JITTER);
-        return (long) Math.ceil(Math.min((double) policy.maxDelay().toMillis(), doubled) * (1 - jitter));
+        return (long) Math.ceil(delay * (1 - jitter));
     }
 }

@@ -10,6 +10,7 @@ import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorS
 import io.github.distributedsupervisor.boot.internal.store.JdbcClusterDatabase;
 import io.github.distributedsupervisor.exception.ChildAlreadyStartedException;
 import io.github.distributedsupervisor.exception.InvalidMessageException;
+import io.github.distributedsupervisor.internal.support.BackOff;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.operations.NodeReport;
 import io.github.distributedsupervisor.operations.NodeRole;
@@ -274,8 +275,8 @@ final class DeclaredChildren {
             return;
         }
         LOGGER.warn("Declared child {} did not start; next attempt in {}", spec, delay, cause);
-        Duration doubled = delay.multipliedBy(2);
-        Duration next = doubled.compareTo(longestDelay) > 0 ? longestDelay : doubled;
+        Duration next =
+                Duration.ofMillis(BackOff.doubling(firstDelay, longestDelay).after(delay.toMillis()));
         later(() -> attempt(spec, next), delay);
     }
 }

@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.boot.once;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.github.distributedsupervisor.internal.support.BackOff;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.UUID;
@@ -23,8 +24,7 @@ record LostRun(Instant due, int losses, long failedOverAt) {
     /** The takeover of a run that has begun takes longer, so a fast failover between two runs saves nothing. */
     private static final long TAKEOVER_MILLIS = 3_000;
 
-    private static final Duration FIRST_DELAY = Duration.ofMinutes(5);
-    private static final int MOST_DOUBLINGS = 3;
+    private static final BackOff DELAYS = BackOff.doubling(Duration.ofMinutes(5), Duration.ofMinutes(40));
 
     /** Release 0.5.0 reads a line with this mark as the first run of an unknown schedule, and drops it. */
     private static final String MARK = " PT0S ~lost ";
@@ -45,7 +45,7 @@ record LostRun(Instant due, int losses, long failedOverAt) {
         if (!run.equals(due) || losses <= LOSSES_WITHOUT_DELAY) {
             return run;
         }
-        long millis = FIRST_DELAY.toMillis() << Math.min(losses - LOSSES_WITHOUT_DELAY - 1, MOST_DOUBLINGS);
+        long millis = DELAYS.millis(losses - LOSSES_WITHOUT_DELAY - 1);
         long spread = UUID.nameUUIDFromBytes((job + losses).getBytes(UTF_8)).getLeastSignificantBits();
         return Instant.ofEpochMilli(failedOverAt + millis + Math.floorMod(spread, millis));
     }

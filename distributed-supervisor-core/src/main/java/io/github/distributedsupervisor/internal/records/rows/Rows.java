@@ -10,6 +10,7 @@ import io.github.distributedsupervisor.internal.store.StoreProbe;
 import io.github.distributedsupervisor.internal.store.StoreReader;
 import io.github.distributedsupervisor.internal.store.StoreSetup;
 import io.github.distributedsupervisor.internal.store.StoreWrites;
+import io.github.distributedsupervisor.internal.support.BackOff;
 import io.github.distributedsupervisor.internal.support.Batches;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.Portions;
@@ -43,9 +44,7 @@ final class Rows {
     private static final long CALL_MILLIS = 10_000;
 
     /** The pauses of a take whose row is locked double, and add up to half a second. A caller then still waits for the cause. */
-    private static final long FIRST_PAUSE_MILLIS = 15;
-
-    private static final long LAST_PAUSE_MILLIS = 250;
+    private static final BackOff PAUSES = BackOff.doubling(15, 250);
 
     final StoreWrites writes;
 
@@ -124,7 +123,7 @@ final class Rows {
         return explained(
                 take(
                         new RowTable.Take(RowRules.rowOf(next), read == null ? null : Version.of(read), term),
-                        FIRST_PAUSE_MILLIS),
+                        PAUSES.firstMillis()),
                 "has no confirmation that the database has saved child '" + next.name()
                         + "', so look it up before you try again");
     }
@@ -137,11 +136,11 @@ final class Rows {
                             if (taken != RowTable.Taken.LOCKED) {
                                 return CompletableFuture.completedFuture(taken == RowTable.Taken.WRITTEN);
                             }
-                            if (pauseMillis > LAST_PAUSE_MILLIS) {
+                            if (pauseMillis == PAUSES.longestMillis()) {
                                 throw locked();
                             }
                             return timer.within(pauseMillis, new CompletableFuture<>())
-                                    .thenComposeAsync(over -> take(take, 2 * pauseMillis), Runnable::run);
+                                    .thenComposeAsync(over -> take(take, PAUSES.after(pauseMillis)), Runnable::run);
                         },
                         Runnable::run);
     }

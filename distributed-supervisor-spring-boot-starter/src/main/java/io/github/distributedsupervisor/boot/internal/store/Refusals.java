@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.boot.internal.store;
 
+import io.github.distributedsupervisor.internal.support.BackOff;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -13,8 +14,8 @@ final class Refusals {
     private static final int LONGEST_TEXT = 300;
 
     private final LongSupplier millis;
-    private final BackOff writes = new BackOff(25, 800);
-    private final BackOff logins = new BackOff(125, 4_000);
+    private final Pause writes = new Pause(BackOff.doubling(25, 800));
+    private final Pause logins = new Pause(BackOff.doubling(125, 4_000));
 
     private String text = "";
     private long textMillis;
@@ -25,16 +26,14 @@ final class Refusals {
     private volatile boolean backsOff;
 
     /** A pause that doubles while its cause returns. */
-    private static final class BackOff {
+    private static final class Pause {
 
-        private final long firstMillis;
-        private final long longestMillis;
+        private final BackOff backOff;
         private long pauseMillis;
         private long sinceMillis;
 
-        BackOff(long firstMillis, long longestMillis) {
-            this.firstMillis = firstMillis;
-            this.longestMillis = longestMillis;
+        Pause(BackOff backOff) {
+            this.backOff = backOff;
         }
 
         boolean pauses(long now) {
@@ -47,7 +46,7 @@ final class Refusals {
                 return false;
             }
             boolean returns = pauseMillis > 0 && now - sinceMillis < pauseMillis + KEPT_MILLIS;
-            pauseMillis = returns ? Math.min(longestMillis, 2 * pauseMillis) : firstMillis;
+            pauseMillis = backOff.after(returns ? pauseMillis : 0);
             sinceMillis = now;
             return true;
         }
