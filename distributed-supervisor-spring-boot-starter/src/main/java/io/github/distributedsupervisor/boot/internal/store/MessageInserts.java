@@ -5,7 +5,6 @@ import io.github.distributedsupervisor.internal.store.StoreBusyException;
 import io.github.distributedsupervisor.internal.transactions.MessageTable.NewMessage;
 import java.sql.SQLException;
 import java.util.List;
-import java.util.Set;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataAccessException;
@@ -110,7 +109,8 @@ public final class MessageInserts {
             hasSent = true;
         } catch (DataAccessException | StoreBusyException e) {
             if (e.getCause() instanceof SQLException cause
-                    && Set.of(SqlFailure.BUSY, SqlFailure.REFUSED).contains(SqlFailure.of(cause))) {
+                    && SqlFailure.of(cause).isOfStatement()
+                    && SqlFailure.of(cause) != SqlFailure.DUPLICATE_KEY) {
                 throw new Sending(message.receiver()).translate(cause);
             }
             throw notSent(message, e.getCause(), e);
@@ -131,14 +131,14 @@ public final class MessageInserts {
     }
 
     private RuntimeException notSent(NewMessage message, @Nullable Throwable cause, RuntimeException otherwise) {
-        if (cause instanceof SQLException failure && SqlFailure.of(failure) == SqlFailure.DUPLICATE_KEY) {
+        if (SqlFailure.of(cause) == SqlFailure.DUPLICATE_KEY) {
             return new SupervisorException(
                     nothingSent(message) + ", because the sequence of the table '" + table
                             + "' is behind its rows, as after logical replication. Run ALTER TABLE " + table
                             + " ALTER COLUMN id RESTART WITH n, where n is above the highest id",
                     cause);
         }
-        if (cause instanceof SQLException failure && TurnFailures.lacksRights(failure)) {
+        if (SqlFailure.of(cause) == SqlFailure.NO_RIGHT) {
             return new SupervisorException(
                     nothingSent(message) + ", because the table '" + table + "' may not be written. Grant INSERT"
                             + " on it to the user, and to each role that a transaction sets",
@@ -153,6 +153,6 @@ public final class MessageInserts {
     }
 
     static boolean isDenied(@Nullable Throwable cause) {
-        return cause instanceof SQLException failure && SqlFailure.of(failure) == SqlFailure.DENIED;
+        return SqlFailure.of(cause).isDenied();
     }
 }

@@ -80,10 +80,10 @@ public record RowInTransaction(
             if (place.hasFailedElsewhere(e, handled == null ? place.child : place.message)) {
                 throw otherDatabase(child, e);
             }
-            if (TurnFailures.refusesRow(e)) {
+            if (SqlFailure.of(e).refusesRow()) {
                 throw new NotCommittedException(
                         "the database has refused to change its row: " + e.getMessage()
-                                + (TurnFailures.lacksRights(e)
+                                + (SqlFailure.of(e) == SqlFailure.NO_RIGHT
                                         ? ". The user, and each role that a transaction sets, needs SELECT and UPDATE on "
                                                 + place.child + ", and SELECT, INSERT and DELETE on " + place.message
                                         : ""),

@@ -211,15 +211,13 @@ public final class Statements {
         }
 
         private void note(RuntimeException failure) {
-            if (triesText && failure.getCause() instanceof SQLException refusal && SqlFailure.isOfText(refusal)) {
+            if (triesText && SqlFailure.of(failure.getCause()) == SqlFailure.INVALID_TEXT) {
                 return;
             }
             if ((purpose.isWrite() || purpose == Purpose.MEMBERSHIP) && !(failure instanceof DuplicateKeyException)) {
                 refusals.failed(failure);
             }
-            if (purpose.isWrite()
-                    && failure.getCause() instanceof SQLException cause
-                    && SqlFailure.of(cause).refusesAllWrites()) {
+            if (purpose.isWrite() && SqlFailure.of(failure.getCause()).refusesAllWrites()) {
                 refusals.failedForAll(failure);
             }
         }
@@ -328,8 +326,8 @@ public final class Statements {
     private boolean replaceAfter(SqlFailure failure, Place place) {
         Link link = place.link();
         boolean useless = !rollBack(link)
-                || (failure == SqlFailure.READ_ONLY && refusals.logsInAgain())
-                || (failure == SqlFailure.DENIED && connections.isWorthReplacing(link));
+                || (failure.mayBeReadOnly() && refusals.logsInAgain())
+                || (failure.isDenied() && connections.isWorthReplacing(link));
         if (!useless && failure.isAnswer()) {
             return false;
         }
@@ -405,7 +403,7 @@ public final class Statements {
         }
         return switch (SqlFailure.of(e)) {
             case DUPLICATE_KEY -> new DuplicateKeyException(e.getMessage(), e);
-            case BUSY ->
+            case LOCKED, TIMED_OUT ->
                 new StoreBusyException(
                         "another session may hold a lock on the table or the row: " + e.getMessage()
                                 + connections.hintAtUnanswered(),

@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.boot.internal.store;
 
-import java.sql.SQLException;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.springframework.dao.DataAccessException;
@@ -29,7 +28,7 @@ final class StorableText {
             try {
                 return statement.test(tried);
             } catch (DataAccessException e) {
-                if (!(e.getCause() instanceof SQLException cause && SqlFailure.isOfText(cause))) {
+                if (SqlFailure.of(e.getCause()) != SqlFailure.INVALID_TEXT) {
                     throw e;
                 }
                 tried = simpler;

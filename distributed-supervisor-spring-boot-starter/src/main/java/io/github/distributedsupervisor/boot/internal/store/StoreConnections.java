@@ -76,9 +76,7 @@ final class StoreConnections implements AutoCloseable {
     private record FailedLogin(SQLException cause, long nanos) {
         boolean delaysNext() {
             return millisSince(nanos)
-                    < (SqlFailure.of(cause) == SqlFailure.DENIED
-                            ? AFTER_DENIED_LOGIN_MILLIS
-                            : AFTER_FAILED_LOGIN_MILLIS);
+                    < (SqlFailure.of(cause).isDenied() ? AFTER_DENIED_LOGIN_MILLIS : AFTER_FAILED_LOGIN_MILLIS);
         }
     }
 

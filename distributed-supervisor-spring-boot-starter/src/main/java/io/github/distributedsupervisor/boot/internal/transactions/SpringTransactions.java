@@ -2,7 +2,7 @@ package io.github.distributedsupervisor.boot.internal.transactions;
 
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.boot.internal.store.JdbcMessageTable;
-import io.github.distributedsupervisor.boot.internal.store.TurnFailures;
+import io.github.distributedsupervisor.boot.internal.store.SqlFailure;
 import io.github.distributedsupervisor.boot.internal.store.TurnStatements;
 import io.github.distributedsupervisor.internal.transactions.ConnectionPool;
 import io.github.distributedsupervisor.internal.transactions.DurableListener;
@@ -12,7 +12,6 @@ import io.github.distributedsupervisor.internal.transactions.SeparateSqlExceptio
 import io.github.distributedsupervisor.internal.transactions.Transaction;
 import io.github.distributedsupervisor.internal.transactions.Transactions;
 import java.lang.reflect.Method;
-import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -154,8 +153,7 @@ public record SpringTransactions(
     @Override
     public Cause causeOf(Throwable failure) {
         List<Throwable> causes = causesOf(failure);
-        if (causes.stream().anyMatch(each -> each instanceof SQLException sql && TurnFailures.mayBeReadOnly(sql))
-                && methods.managers.evictReadOnly()) {
+        if (causes.stream().anyMatch(each -> SqlFailure.of(each).mayBeReadOnly()) && methods.managers.evictReadOnly()) {
             return Cause.READ_ONLY;
         }
         if (causes.stream().anyMatch(SpringTransactions::isOfDatabase)) {
@@ -185,13 +183,13 @@ public record SpringTransactions(
         return failure instanceof CannotGetJdbcConnectionException
                 || (failure instanceof CannotCreateTransactionException
                         && !(failure instanceof NestedTransactionNotSupportedException))
-                || (failure instanceof SQLException sql && TurnFailures.isPassing(sql));
+                || SqlFailure.of(failure).isPassing();
     }
 
     static boolean isConflict(Throwable failure) {
         return failure instanceof ConcurrencyFailureException
                 || failure.getClass().getName().equals(STALE_ENTITY)
-                || (failure instanceof SQLException sql && TurnFailures.isLocked(sql));
+                || SqlFailure.of(failure) == SqlFailure.LOCKED;
     }
 
     /** Hibernate has no class of its own for that. */
@@ -208,6 +206,6 @@ public record SpringTransactions(
         return failure instanceof QueryTimeoutException
                 || failure instanceof TransactionTimedOutException
                 || isTimeoutOfHibernate(failure)
-                || (failure instanceof SQLException sql && TurnFailures.isCancelled(sql));
+                || SqlFailure.of(failure) == SqlFailure.TIMED_OUT;
     }
 }

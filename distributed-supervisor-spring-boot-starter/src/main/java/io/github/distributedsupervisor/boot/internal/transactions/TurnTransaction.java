@@ -2,7 +2,7 @@ package io.github.distributedsupervisor.boot.internal.transactions;
 
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.boot.internal.pool.SilentConnections;
-import io.github.distributedsupervisor.boot.internal.store.TurnFailures;
+import io.github.distributedsupervisor.boot.internal.store.SqlFailure;
 import io.github.distributedsupervisor.boot.internal.store.TurnStatements;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.transactions.BrokenTransactionException;
@@ -121,7 +121,7 @@ final class TurnTransaction implements Transaction {
             transaction.prepare();
         } catch (RuntimeException | Error e) {
             transaction.rollBack();
-            if (isolating != null && e.getCause() instanceof SQLException sql && TurnFailures.isTooLate(sql)) {
+            if (isolating != null && SqlFailure.of(e.getCause()) == SqlFailure.TOO_LATE) {
                 queriesFirst.set(true);
                 return begin(child, method, owner, rows, outside);
             }
@@ -204,7 +204,7 @@ final class TurnTransaction implements Transaction {
         try (Statement statement = guard().target.createStatement()) {
             return !statement.execute("SELECT 1");
         } catch (SQLException e) {
-            return TurnFailures.isAborted(e); // any other failure comes again at the commit
+            return SqlFailure.of(e) == SqlFailure.ABORTED; // any other failure comes again at the commit
         }
     }
 
@@ -371,7 +371,7 @@ final class TurnTransaction implements Transaction {
         return SpringTransactions.causesOf(failure).stream()
                 .anyMatch(each ->
                         (ofJob && (SpringTransactions.isConflict(each) || SpringTransactions.isOfDatabase(each)))
-                                || (each instanceof SQLException sql && TurnFailures.isReadOnly(sql)));
+                                || SqlFailure.of(each) == SqlFailure.READ_ONLY);
     }
 
     /** Another provider of JPA than Hibernate may check its optimistic locks after the row is written. */
@@ -381,8 +381,7 @@ final class TurnTransaction implements Transaction {
             return false;
         }
         return failure instanceof OptimisticLockingFailureException
-                || SpringTransactions.causesOf(failure).stream()
-                        .anyMatch(each -> each instanceof SQLException sql && TurnFailures.isRefusal(sql));
+                || SpringTransactions.causesOf(failure).stream().anyMatch(SqlFailure::refusesCommit);
     }
 
     @Override
@@ -439,7 +438,11 @@ final class TurnTransaction implements Transaction {
         try {
             return sql.run(guard().target);
         } catch (SQLException e) {
-            throw new UncategorizedSQLException(task + TurnFailures.adviceOn(e), null, e);
+            String advice = SqlFailure.of(e) == SqlFailure.ABORTED
+                    ? ", which is impossible because the method has caught the exception of a statement. PostgreSQL commits nothing"
+                            + " after that. Avoid the error, for example with ON CONFLICT, or let the exception pass"
+                    : "";
+            throw new UncategorizedSQLException(task + advice, null, e);
         }
     }
 

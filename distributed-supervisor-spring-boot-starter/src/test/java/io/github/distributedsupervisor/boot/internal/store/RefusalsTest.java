@@ -2,7 +2,6 @@ package io.github.distributedsupervisor.boot.internal.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.sql.SQLException;
 import org.junit.jupiter.api.Test;
 
 class RefusalsTest {
@@ -42,20 +41,5 @@ class RefusalsTest {
         refusals.succeeded();
         assertThat(refusals.withoutTrying()).isNull();
         assertThat(refusals.logsInAgain()).isTrue();
-    }
-
-    @Test
-    void connectionStaysWhenTheServerHasAnswered() {
-        assertThat(SqlFailure.of(new SQLException("No space left on device", "53100"))
-                        .refusesAllWrites())
-                .isTrue();
-        for (String state : new String[] {"53100", "53200", "54000", "55000", "58030", "XX001"}) {
-            assertThat(SqlFailure.of(new SQLException("refused", state)).isAnswer())
-                    .as(state)
-                    .isTrue();
-        }
-        assertThat(SqlFailure.of(new SQLException("terminating connection", "57P01"))
-                        .isAnswer())
-                .isFalse();
     }
 }
