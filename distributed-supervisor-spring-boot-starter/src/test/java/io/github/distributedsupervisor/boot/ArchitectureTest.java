@@ -15,6 +15,7 @@ import com.tngtech.archunit.core.domain.JavaConstructorCall;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import io.github.distributedsupervisor.internal.events.ListenerType;
+import io.github.distributedsupervisor.internal.support.BackOff;
 import io.github.distributedsupervisor.internal.support.LaterAnswer;
 import io.github.distributedsupervisor.internal.support.LogText;
 import java.util.List;
@@ -77,6 +78,7 @@ class ArchitectureTest {
                         .and(resideOutsideOfPackage(ROOT + ".internal.tls"))
                         .and(resideOutsideOfPackage(ROOT + ".internal.transactions"))
                         .and(DescribedPredicate.not(JavaClass.Predicates.equivalentTo(LogText.class)))
+                        .and(DescribedPredicate.not(JavaClass.Predicates.equivalentTo(BackOff.class)))
                         .and(DescribedPredicate.not(JavaClass.Predicates.equivalentTo(ListenerType.class)))
                         .and(DescribedPredicate.not(JavaClass.Predicates.equivalentTo(LaterAnswer.class)))
                         .and(DescribedPredicate.describe(
