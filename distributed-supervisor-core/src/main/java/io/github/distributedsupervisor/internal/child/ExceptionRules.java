@@ -13,6 +13,7 @@ import io.github.distributedsupervisor.internal.support.FatalError;
 import io.github.distributedsupervisor.internal.transactions.BrokenTransactionException;
 import io.github.distributedsupervisor.internal.transactions.ChildClass;
 import io.github.distributedsupervisor.internal.transactions.DatabaseExceptions;
+import io.github.distributedsupervisor.internal.transactions.Job;
 import io.github.distributedsupervisor.internal.transactions.SeparateSqlException;
 import io.github.distributedsupervisor.internal.transactions.UnknownCommitException;
 import io.github.distributedsupervisor.internal.transactions.WorkInterruptedException;
@@ -46,8 +47,10 @@ public record ExceptionRules(Subject subject, ChildClass traits, Set<String> ofS
      *
      * @param begun false when its transaction could not begin
      * @param accepted whether an interceptor or a commit has made the exception an answer, whatever its class is
+     * @param ofJob what a job has decided about the exception; null if none has
      */
-    public record Attempt(WorkKind work, @Nullable Method method, boolean begun, boolean accepted, boolean isRetry) {}
+    public record Attempt(
+            WorkKind work, @Nullable Method method, boolean begun, boolean accepted, Job.@Nullable Decision ofJob) {}
 
     /** Recognizes conflicts, time limits and outages. */
     public interface Database {
@@ -118,15 +121,15 @@ public record ExceptionRules(Subject subject, ChildClass traits, Set<String> ofS
         return !(failure instanceof Error || failure instanceof RuntimeException);
     }
 
-    /** Without a stop, a job may have interrupted itself, so such a run is retried only once. */
     private boolean asksForRetry(Throwable failure, Attempt attempt) {
+        if (attempt.ofJob() != null) {
+            return attempt.ofJob().runsAgain();
+        }
         if (attempt.work() == WorkKind.RUN && !attempt.accepted() && postponesRun(failure)) {
             return true;
         }
         if (failure instanceof InterruptedException && subject != Subject.LISTENER) {
-            return failure instanceof WorkInterruptedException
-                    || attempt.work() == WorkKind.MESSAGE
-                    || (attempt.work() == WorkKind.RUN && !attempt.isRetry());
+            return failure instanceof WorkInterruptedException || attempt.work() == WorkKind.MESSAGE;
         }
         return failure instanceof RetryLaterException;
     }

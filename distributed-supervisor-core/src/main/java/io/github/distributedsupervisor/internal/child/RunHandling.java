@@ -11,6 +11,7 @@ import io.github.distributedsupervisor.internal.state.ChildChange;
 import io.github.distributedsupervisor.internal.support.FailureText;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.transactions.CurrentRun;
+import io.github.distributedsupervisor.internal.transactions.Job;
 import io.github.distributedsupervisor.spi.MessageObserver;
 import java.lang.reflect.Method;
 import java.time.Duration;
@@ -49,6 +50,7 @@ final class RunHandling {
         private final RunningChild.DueRun due;
         private final long firedAt;
         private ChildChange.@Nullable EndOfRun end;
+        private Job.Decision decision = Job.Decision.DONE;
         private Retry retry = Retry.NO;
         private @Nullable Duration retryAfter;
         private @Nullable String problem;
@@ -97,10 +99,17 @@ final class RunHandling {
 
         @Override
         public @Nullable Object run() throws Throwable {
-            requireHandler();
-            Instant planned = Instant.ofEpochMilli(due.scheduledFor());
+            Due run = new Due(due.name(), Instant.ofEpochMilli(due.scheduledFor()), Instant.ofEpochMilli(firedAt));
             return CurrentRun.during(ends::retriesRun, () -> {
-                parts.child().get().onSchedule(new Due(due.name(), planned, Instant.ofEpochMilli(firedAt)));
+                if (parts.child().get() instanceof Job job) {
+                    decision = job.run(run, due.isRetry());
+                } else {
+                    requireHandler();
+                    parts.child().get().onSchedule(run);
+                }
+                if (decision.failure() != null) {
+                    throw decision.failure();
+                }
                 return null;
             });
         }
@@ -122,8 +131,8 @@ final class RunHandling {
         }
 
         @Override
-        public boolean isRetry() {
-            return due.isRetry();
+        public Job.@Nullable Decision decisionOn(Throwable failure) {
+            return failure.equals(decision.failure()) ? decision : null;
         }
 
         @Override

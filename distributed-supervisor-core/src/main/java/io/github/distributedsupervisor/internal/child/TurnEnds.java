@@ -9,6 +9,7 @@ import io.github.distributedsupervisor.internal.child.TurnRules.End;
 import io.github.distributedsupervisor.internal.child.TurnRules.Instance;
 import io.github.distributedsupervisor.internal.child.TurnRules.WorkKind;
 import io.github.distributedsupervisor.internal.support.FatalError;
+import io.github.distributedsupervisor.internal.transactions.Job;
 import io.github.distributedsupervisor.internal.transactions.TypeKind;
 import io.github.distributedsupervisor.internal.transactions.WorkInterruptedException;
 import io.github.distributedsupervisor.spi.ChildFactory;
@@ -139,12 +140,13 @@ final class TurnEnds {
         // as in a bean, an exception in noRollbackFor commits
         boolean springCommits = rules.containsFailures()
                 && (commits.hasCommitted() || (open && !kind.isStored() && transactions.commitsDespite(failure)));
-        boolean accepted =
-                refused || (failure instanceof Exception && (springCommits || commits.cameAfterCommit(failure)));
+        Job.Decision ofJob = work.decisionOn(failure);
+        boolean accepted = refused
+                || ofJob != null
+                || (failure instanceof Exception && (springCommits || commits.cameAfterCommit(failure)));
         End end = rules.classify(
                 failure,
-                new ExceptionRules.Attempt(
-                        kind, work.method(), transaction != Result.NOT_BEGUN, accepted, work.isRetry()),
+                new ExceptionRules.Attempt(kind, work.method(), transaction != Result.NOT_BEGUN, accepted, ofJob),
                 // inside the transaction, each conflict rolls back, even if a business exception wraps it
                 (isExpected, chosen) -> transactions.isTransient(failure, isExpected, chosen && !open));
         boolean expected = end == End.BUSINESS_EXCEPTION || end == End.RETRY_LATER;

@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.internal.child;
 
 import io.github.distributedsupervisor.internal.child.TurnRules.WorkKind;
+import io.github.distributedsupervisor.internal.transactions.Job;
 import io.github.distributedsupervisor.internal.transactions.StoredMessage;
 import java.lang.reflect.Method;
 import org.jspecify.annotations.Nullable;
@@ -47,9 +48,9 @@ interface Work {
         return Admission.RUN;
     }
 
-    /** Whether an earlier attempt of this run has asked for a retry. */
-    default boolean isRetry() {
-        return false;
+    /** What a job has decided about this exception; null for other work, and for an exception that it has not seen. */
+    default Job.@Nullable Decision decisionOn(Throwable failure) {
+        return null;
     }
 
     /** Called when it is certain that the work is not put back. */

@@ -201,7 +201,7 @@ final class EventCall implements Transaction.Steps {
         End end = ExceptionRules.ofListener(parts.services().calls())
                 .classify(
                         failure,
-                        new ExceptionRules.Attempt(WorkKind.MESSAGE, null, stage != Stage.NOT_BEGUN, false, false),
+                        new ExceptionRules.Attempt(WorkKind.MESSAGE, null, stage != Stage.NOT_BEGUN, false, null),
                         (expected, chosen) -> stage == Stage.IN_DOUBT || (!chosen && isTransient(failure)));
         return new FailedAttempt(
                 end,

@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.boot.once;
 
 import java.lang.reflect.AccessibleObject;
 import java.lang.reflect.Method;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
@@ -83,7 +84,9 @@ final class AsyncJobInterceptor implements MethodInterceptor {
 
         @Nullable
         Object await(JobRun run) throws Throwable {
-            run.elsewhere(this::submit, this::proceed);
+            if (!run.elsewhere(this::submit, this::proceed)) {
+                throw new CancellationException("the run is put off, because the application is pausing or closing");
+            }
             Throwable thrown = failure;
             if (thrown == null) {
                 return result;

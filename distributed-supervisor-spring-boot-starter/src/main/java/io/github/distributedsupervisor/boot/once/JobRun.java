@@ -24,6 +24,7 @@ final class JobRun {
     private volatile @Nullable Throwable failure;
     private volatile boolean reported;
     private volatile boolean interrupted;
+    private volatile boolean withdrawn;
 
     JobRun(ScheduledRun due, BooleanSupplier mayBegin) {
         this.due = due;
@@ -39,16 +40,21 @@ final class JobRun {
         return due.name();
     }
 
-    /** Calls the method. Its exception goes to the scheduler's handler and is then thrown, as the result of the run. */
-    void execute(JobScheduler scheduler, Runnable method) {
+    /**
+     * Calls the method. Its exception goes to the scheduler's handler and is then thrown, as the result of the run.
+     *
+     * @return false when the method has not begun, and may not begin any more
+     */
+    boolean execute(JobScheduler scheduler, Runnable method) {
         here(() -> scheduler.execute(this, () -> callAndKeepFailure(method)));
         Throwable thrown = failure;
         if (!(thrown instanceof VirtualMachineError)) {
             requireFinished();
         }
-        if (thrown != null) {
+        if (thrown != null && !withdrawn) {
             ReflectionUtils.rethrowRuntimeException(thrown);
         }
+        return !withdrawn;
     }
 
     /** Fails an interrupted run, whose method may have cleared the flag, and returned or thrown any exception. */
@@ -72,7 +78,7 @@ final class JobRun {
     /** Whether the supervisor has caused this exception, and repeats the run. */
     boolean isRepeatedAfter(Throwable thrown) {
         return interrupted
-                || thrown instanceof RunPutOffException
+                || withdrawn
                 || thrown instanceof NotCommittedException
                 || thrown instanceof UnknownCommitException
                 || NestedExceptionUtils.getMostSpecificCause(thrown) instanceof InterruptedException;
@@ -91,16 +97,20 @@ final class JobRun {
     /**
      * Gives work to an executor and waits until it has ended.
      *
-     * @throws RunPutOffException when the work has not begun and may not begin any more
+     * @return false when the work has not begun and may not begin any more
      */
-    void elsewhere(Consumer<Runnable> executor, Runnable work) {
+    boolean elsewhere(Consumer<Runnable> executor, Runnable work) {
         try {
-            if (!new Handover(() -> here(work)).await(executor, mayBegin)) {
-                throw new RunPutOffException();
+            if (new Handover(() -> here(work)).await(executor, mayBegin)) {
+                return true;
             }
         } catch (RejectedExecutionException e) {
-            throw mayBegin.getAsBoolean() ? e : new RunPutOffException();
+            if (mayBegin.getAsBoolean()) {
+                throw e;
+            }
         }
+        withdrawn = true;
+        return false;
     }
 
     private void here(Runnable work) {

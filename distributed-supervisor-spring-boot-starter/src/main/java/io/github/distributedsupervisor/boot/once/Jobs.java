@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.scheduling.TaskScheduler;
@@ -46,16 +47,16 @@ final class Jobs implements ScheduledJob.Runner {
     }
 
     @Override
-    public void run(ScheduledRun due, Schedule schedule) {
-        run(due, schedule, schedulerOf(schedule));
+    public boolean run(ScheduledRun due, Schedule schedule) {
+        return run(due, schedule, UnaryOperator.identity());
     }
 
     /** Returns a runner whose methods run on the calling thread, which has the transaction. */
     ScheduledJob.Runner inTransaction() {
         return new ScheduledJob.Runner() {
             @Override
-            public void run(ScheduledRun due, Schedule schedule) {
-                Jobs.this.run(due, schedule, schedulerOf(schedule).inTransaction());
+            public boolean run(ScheduledRun due, Schedule schedule) {
+                return Jobs.this.run(due, schedule, JobScheduler::inTransaction);
             }
 
             @Override
@@ -66,21 +67,14 @@ final class Jobs implements ScheduledJob.Runner {
     }
 
     /** Puts the run off until Spring has chosen the scheduler, at the end of the application's start. */
-    private JobScheduler schedulerOf(Schedule schedule) {
+    private boolean run(ScheduledRun due, Schedule schedule, UnaryOperator<JobScheduler> adapted) {
         JobScheduler scheduler = schedulers.get(schedule);
-        if (scheduler == null) {
-            throw new RunPutOffException();
-        }
-        return scheduler;
-    }
-
-    private void run(ScheduledRun due, Schedule schedule, JobScheduler scheduler) {
         JobRun run = new JobRun(due, gate::isOpen);
-        if (!gate.enter(run)) {
-            throw new RunPutOffException();
+        if (scheduler == null || !gate.enter(run)) {
+            return false;
         }
         try {
-            run.execute(scheduler, schedule::run);
+            return run.execute(adapted.apply(scheduler), schedule::run);
         } finally {
             gate.leave(run);
         }

@@ -9,9 +9,8 @@ import io.github.distributedsupervisor.SupervisedChild;
 import io.github.distributedsupervisor.exception.ChildInvocationException;
 import io.github.distributedsupervisor.exception.RetryLaterException;
 import io.github.distributedsupervisor.internal.support.LogText;
+import io.github.distributedsupervisor.internal.transactions.Job;
 import io.github.distributedsupervisor.internal.transactions.JobContext;
-import io.github.distributedsupervisor.internal.transactions.NotCommittedException;
-import io.github.distributedsupervisor.internal.transactions.UnknownCommitException;
 import io.github.distributedsupervisor.internal.transactions.WorkInterruptedException;
 import java.lang.reflect.UndeclaredThrowableException;
 import java.time.Duration;
@@ -33,7 +32,7 @@ import org.springframework.core.NestedExceptionUtils;
  */
 @SupervisedChild(answers = RuntimeException.class)
 @Durable(false)
-class ScheduledJob implements Child, Stateful<String> {
+class ScheduledJob implements Child, Job, Stateful<String> {
 
     private static final Logger LOG = LogText.logger(ScheduledJob.class);
 
@@ -60,8 +59,8 @@ class ScheduledJob implements Child, Stateful<String> {
     /** Calls the method for a run. */
     interface Runner {
 
-        /** @throws RunPutOffException when no run may begin on this node now */
-        void run(ScheduledRun run, Schedule schedule);
+        /** Returns false when no run may begin on this node now. Throws the exception of the method. */
+        boolean run(ScheduledRun run, Schedule schedule);
 
         /** Runs a short action, on any thread, as soon as the zones of the schedules are known. */
         default void whenReady(Runnable action) {
@@ -71,7 +70,10 @@ class ScheduledJob implements Child, Stateful<String> {
 
     /** Calls the method directly, whenever it is due. */
     ScheduledJob(List<Schedule> schedules) {
-        this(schedules, (run, schedule) -> run.call(schedule::run));
+        this(schedules, (run, schedule) -> {
+            run.call(schedule::run);
+            return true;
+        });
     }
 
     ScheduledJob(List<Schedule> schedules, Runner runner) {
@@ -153,42 +155,59 @@ class ScheduledJob implements Child, Stateful<String> {
     }
 
     @Override
-    public void onSchedule(Due due) throws Exception {
+    public Decision run(Due due, boolean isRetry) {
         Schedule schedule = schedules.get(due.name());
         if (schedule == null) {
             if (!begun) {
                 context().remind(due.name(), Due.PUT_OFF); // a changed schedule may take this run over
             }
-            return;
+            return Decision.DONE;
         }
         running = new Running(due, schedule, System.nanoTime());
         boolean putOff = false;
         try {
-            checkLosses(due.scheduledFor());
-            runner.run(
-                    new ScheduledRun(
-                            context().name(), due.scheduledFor(), context().incarnation()),
-                    schedule);
-        } catch (RunPutOffException e) {
-            putOff = true;
-        } catch (RuntimeException e) {
-            throw retriedIfOnly(schedule, outcomeOf(e));
-        } catch (Error e) {
-            throw retriedIfOnly(schedule, new IllegalStateException(e)); // as an answer, which does not crash the child
+            putOff = savesFailover(due.scheduledFor());
+            Duration delay = putOff ? null : delayAfterLosses(due.scheduledFor());
+            if (delay != null) {
+                return Decision.runAgain(
+                        RetryLaterException.after(delay, "it may have killed " + lostRun.losses() + " nodes"));
+            }
+            ScheduledRun run = new ScheduledRun(
+                    context().name(), due.scheduledFor(), context().incarnation());
+            putOff = putOff || !runner.run(run, schedule);
+            return Decision.DONE;
+        } catch (RuntimeException | Error e) {
+            // the flag alone proves no stop, because a catch clause for several exceptions often sets it
+            Thread.interrupted();
+            return decide(e instanceof RuntimeException own ? own : new IllegalStateException(e), schedule, isRetry);
         } finally {
             planOnce(putOff);
         }
     }
 
-    /** No later run would make up for the only one of a schedule. */
-    private static Exception retriedIfOnly(Schedule schedule, Exception outcome) {
-        boolean isRetried = outcome instanceof RetryLaterException
-                || outcome instanceof InterruptedException
-                || outcome instanceof NotCommittedException
-                || outcome instanceof UnknownCommitException;
-        return schedule.runsOnce() && !isRetried
-                ? new RetryLaterException("its only run has failed: " + outcome, outcome)
-                : outcome;
+    /** Decides on a run whose method has failed. No later run would make up for the only one of a schedule. */
+    private static Decision decide(RuntimeException thrown, Schedule schedule, boolean isRetry) {
+        // the report of the run names the method's own exception
+        Exception failure =
+                thrown instanceof UndeclaredThrowableException && thrown.getCause() instanceof Exception checked
+                        ? checked
+                        : thrown;
+        if (NestedExceptionUtils.getMostSpecificCause(thrown) instanceof InterruptedException) {
+            // without a stop, the job may have interrupted itself, so such a run is retried only once
+            return new Decision(failure, failure instanceof WorkInterruptedException || !isRetry);
+        }
+        if (!(thrown instanceof RetryLaterException)) {
+            return new Decision(failure, schedule.runsOnce());
+        }
+        if (Stream.of(thrown.getSuppressed()).noneMatch(ChildInvocationException.class::isInstance)) {
+            return Decision.runAgain(thrown);
+        }
+        return new Decision(
+                new IllegalStateException(
+                        "a child that the job has called is not available: " + thrown.getMessage() + ". To repeat the"
+                                + " whole run, catch the child's RetryLaterException and throw a new one",
+                        thrown),
+                schedule.runsOnce());
     }
 
     /** Whether the current run is the only one of its schedule, and so is retried after any exception. */
@@ -197,37 +216,19 @@ class ScheduledJob implements Child, Stateful<String> {
         return run != null && run.schedule().runsOnce();
     }
 
-    /** Returns the exception that tells the supervisor whether to retry a failed run. Clears the interrupt flag. */
-    private static Exception outcomeOf(RuntimeException e) {
-        Thread.interrupted(); // the flag alone proves no stop, because a catch clause for several exceptions often
-        // sets it
-        if (NestedExceptionUtils.getMostSpecificCause(e) instanceof InterruptedException) {
-            return e.getCause() instanceof WorkInterruptedException byStop
-                    ? byStop
-                    : new InterruptedException(e.getMessage());
+    /** Saves each failover before the run is repeated. Returns whether the run must wait for that. */
+    private boolean savesFailover(Instant run) {
+        LostRun saved = lostRun;
+        lostRun = context instanceof JobContext node ? saved.before(context().name(), run, node.failedOverAt()) : saved;
+        if (lostRun.equals(saved)) {
+            return false;
         }
-        if (e instanceof RetryLaterException
-                && Stream.of(e.getSuppressed()).anyMatch(ChildInvocationException.class::isInstance)) {
-            return new IllegalStateException(
-                    "a child that the job has called is not available: " + e.getMessage() + ". To repeat the whole"
-                            + " run, catch the child's RetryLaterException and throw a new one",
-                    e);
-        }
-        // the report of the run names the method's own exception
-        return e instanceof UndeclaredThrowableException && e.getCause() instanceof Exception checked ? checked : e;
+        context().schedule(Duration.ZERO, context()::checkpoint); // outside the transaction of the run
+        return true;
     }
 
-    /** Saves each failover before the run is repeated, and delays a run that seems to kill its nodes. */
-    private void checkLosses(Instant run) {
-        if (!(context instanceof JobContext node)) {
-            return;
-        }
-        LostRun saved = lostRun;
-        lostRun = saved.before(context().name(), run, node.failedOverAt());
-        if (!lostRun.equals(saved)) {
-            context().schedule(Duration.ZERO, context()::checkpoint); // outside the transaction of the run
-            throw new RunPutOffException();
-        }
+    /** Returns the delay of a run that seems to kill its nodes, and null for any other. */
+    private @Nullable Duration delayAfterLosses(Instant run) {
         Instant notBefore = lostRun.notBefore(context().name(), run);
         Duration delay = Duration.between(context().now(), notBefore);
         if (notBefore.isAfter(run) && !delay.isNegative()) {
@@ -240,8 +241,9 @@ class ScheduledJob implements Child, Stateful<String> {
                     context().node().name(),
                     notBefore,
                     lostRun.losses());
-            throw RetryLaterException.after(delay.plusMillis(1), "it may have killed " + lostRun.losses() + " nodes");
+            return delay.plusMillis(1);
         }
+        return null;
     }
 
     /** Sets the reminder of the current run again, unless that is done. */

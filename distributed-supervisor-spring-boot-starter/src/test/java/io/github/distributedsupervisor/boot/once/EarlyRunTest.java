@@ -1,6 +1,6 @@
 package io.github.distributedsupervisor.boot.once;
 
-import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
 import java.util.List;
@@ -21,8 +21,7 @@ class EarlyRunTest {
         Jobs jobs = new Jobs();
         jobs.add(List.of(schedule));
 
-        assertThatExceptionOfType(RunPutOffException.class).isThrownBy(() -> jobs.run(due, schedule));
-        assertThatExceptionOfType(RunPutOffException.class)
-                .isThrownBy(() -> jobs.inTransaction().run(due, schedule));
+        assertThat(jobs.run(due, schedule)).isFalse();
+        assertThat(jobs.inTransaction().run(due, schedule)).isFalse();
     }
 }

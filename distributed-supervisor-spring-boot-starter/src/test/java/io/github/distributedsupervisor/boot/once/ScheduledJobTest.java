@@ -26,8 +26,16 @@ class ScheduledJobTest {
 
     private final List<Instant> runs = new ArrayList<>();
     private Runnable method = () -> {};
+    private boolean mayBegin = true;
     private final ChildProbe<ScheduledJob> job =
-            ChildProbe.of(ScheduledJob.class, arguments -> new ScheduledJob(List.of(hourly())));
+            ChildProbe.of(ScheduledJob.class, arguments -> new ScheduledJob(List.of(hourly()), this::run));
+
+    private boolean run(ScheduledRun run, Schedule schedule) {
+        if (mayBegin) {
+            run.call(schedule::run);
+        }
+        return mayBegin;
+    }
 
     @Scheduled(cron = "0 0 * * * *")
     void hourly(Object annotated) {}
@@ -120,15 +128,12 @@ class ScheduledJobTest {
 
     @Test
     void runThatIsPutOffKeepsItsTimeAndLetsTheJobMove() {
-        method = () -> {
-            throw new RunPutOffException();
-        };
+        mayBegin = false;
         job.advance(Duration.ofMinutes(10));
         job.advance(Duration.ofSeconds(1));
         job.move();
 
-        method = () -> {};
-        runs.clear();
+        mayBegin = true;
         job.advance(Duration.ofSeconds(1));
         job.advance(Duration.ofHours(1));
 
