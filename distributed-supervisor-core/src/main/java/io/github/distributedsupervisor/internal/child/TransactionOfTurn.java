@@ -63,9 +63,6 @@ final class TransactionOfTurn {
     private final Transactions.Boundary boundary;
     private final @Nullable StoredMessage received;
 
-    /** Begins {@link Transactions#ifHanging}, and returns its end. */
-    private final Supplier<Runnable> watch;
-
     private Result result = Result.NONE;
     private @Nullable Transaction transaction;
 
@@ -76,13 +73,11 @@ final class TransactionOfTurn {
             InstanceParts parts,
             CommitPolicy.Durable saves,
             Transactions.Boundary boundary,
-            @Nullable StoredMessage received,
-            Supplier<Runnable> watch) {
+            @Nullable StoredMessage received) {
         this.parts = parts;
         this.saves = saves;
         this.boundary = boundary;
         this.received = received;
-        this.watch = watch;
     }
 
     /** Calls a method with its advice. */
@@ -135,7 +130,6 @@ final class TransactionOfTurn {
                             + " and calls with @Once or @RequestKey are retried after a conflict anyway",
                     thrown);
         }
-        Runnable endOfWatch = watch.get();
         try {
             result = Result.NOT_BEGUN;
             thrown = null;
@@ -147,7 +141,6 @@ final class TransactionOfTurn {
             thrown = e;
             throw e;
         } finally {
-            endOfWatch.run();
             CurrentChild.set(InTransaction.AROUND);
         }
     }

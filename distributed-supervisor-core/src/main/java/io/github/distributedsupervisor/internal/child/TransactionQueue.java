@@ -163,12 +163,6 @@ final class TransactionQueue {
         });
     }
 
-    /** Returns what frees the current permit on any thread. */
-    Runnable releaseOfPermit() {
-        Permits.Permit current = held;
-        return current == null ? () -> {} : current::release;
-    }
-
     /** Called after each turn, and when the child gives its thread back without having used its permit. */
     void release() {
         Permits.Permit given = held;

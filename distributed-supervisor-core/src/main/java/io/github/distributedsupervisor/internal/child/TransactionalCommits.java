@@ -110,7 +110,7 @@ final class TransactionalCommits implements TurnTransactions {
         if (boundary == null) {
             watch(work.method());
         } else {
-            transaction = new TransactionOfTurn(parts, saves, boundary, received, this::watchForHang);
+            transaction = new TransactionOfTurn(parts, saves, boundary, received);
         }
         return transaction;
     }
@@ -123,20 +123,8 @@ final class TransactionalCommits implements TurnTransactions {
         Boundary after = transactions.afterMethod();
         queue.release(); // a receipt or advice may have kept the method from its own transaction
         queue.awaitToFinish(after.permits());
-        transaction = new TransactionOfTurn(parts, saves, after, received, this::watchForHang);
+        transaction = new TransactionOfTurn(parts, saves, after, received);
         return transaction;
-    }
-
-    private Runnable watchForHang() {
-        Runnable freePermit = queue.releaseOfPermit();
-        return transactions.ifHanging(() -> {
-            freePermit.run();
-            MessageInbox messages = inbox;
-            if (messages != null) {
-                messages.freePlaces();
-                parts.thread().order(messages::stop); // if the turn ever ends, its batch has no place
-            }
-        });
     }
 
     @Override

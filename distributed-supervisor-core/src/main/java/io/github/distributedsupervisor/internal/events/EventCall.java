@@ -125,14 +125,11 @@ final class EventCall implements Transaction.Steps {
                 slots == null || boundary != null ? null : slots.servicesOf(MessageTable.typeOf(parts.name()));
         Transactions.Code method = () -> CurrentEvent.during(
                 content.key().toString(), services, () -> parts.listener().invoke(target.bean(), value));
-        Runnable endOfWatch = services == null ? () -> {} : parts.transactions().ifHanging(services::freePermit);
         try {
             var unused = boundary == null ? method.run() : boundary.call(target, method, this::inTransaction);
             return inside;
         } catch (Throwable e) {
             return e;
-        } finally {
-            endOfWatch.run();
         }
     }
 

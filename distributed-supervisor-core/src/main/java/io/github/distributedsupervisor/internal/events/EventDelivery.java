@@ -96,7 +96,6 @@ final class EventDelivery {
             Function<Runnable, Permits.Permit> permits, Runnable afterTenSeconds, Supplier<Result> work) {
         CountDownLatch granted = new CountDownLatch(1);
         Permits.Permit permit = permits.apply(granted::countDown);
-        Runnable endOfWatch = parts.transactions().ifHanging(permit::release);
         try {
             boolean held = permit.acquire();
             for (int i = 0; !held && i < MAX_LOOKS && !methods.isClosed(); i++) {
@@ -109,7 +108,6 @@ final class EventDelivery {
         } catch (InterruptedException e) {
             return Result.UNCHANGED;
         } finally {
-            endOfWatch.run();
             permit.release();
         }
     }

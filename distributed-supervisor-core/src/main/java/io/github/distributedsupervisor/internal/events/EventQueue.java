@@ -70,9 +70,6 @@ final class EventQueue implements QueueOwner.Attempts {
     /** Those that may have been running when the last host was lost. */
     private final Set<Long> suspects = new HashSet<>();
 
-    /** Those whose attempts hang on dead connections, and do not count towards the concurrency. */
-    private final Set<Long> hanging = new HashSet<>();
-
     /** The events whose attempts have begun and not ended, by id. */
     private final Map<Long, StoredMessage> begun = new HashMap<>();
 
@@ -104,7 +101,7 @@ final class EventQueue implements QueueOwner.Attempts {
 
     /** One kind of work, with a limit and a time before which no more of it begins. */
     private final class Step {
-        int most;
+        final int most;
         int underWay;
         long notBefore;
         boolean alarmIsSet;
@@ -318,22 +315,10 @@ final class EventQueue implements QueueOwner.Attempts {
         Runnable freeSlot = takeSlot();
         begun.put(event.id(), event);
         runs.begin(() -> {
-            Runnable endOfWatch = parts.transactions().ifHanging(() -> {
-                freeSlot.run();
-                change(() -> hangs(event));
-            });
             EventDelivery.Result result = attempt(event, suspected);
-            endOfWatch.run();
             freeSlot.run();
             return () -> ended(event, result);
         });
-    }
-
-    /** Lets another attempt take its place. The event stays known, so it does not run twice at once. */
-    private void hangs(StoredMessage event) {
-        hanging.add(event.id());
-        runs.most++;
-        ready.ended(event);
     }
 
     private void readAgain(StoredMessage event) {
@@ -344,11 +329,7 @@ final class EventQueue implements QueueOwner.Attempts {
 
     private void ended(StoredMessage event, EventDelivery.Result result) {
         begun.remove(event.id());
-        if (hanging.remove(event.id())) {
-            runs.most--;
-        } else {
-            ready.ended(event);
-        }
+        ready.ended(event);
         switch (result) {
             case FINISHED -> finished.add(event);
             case NO_LONGER_DUE -> known.remove(event.id());

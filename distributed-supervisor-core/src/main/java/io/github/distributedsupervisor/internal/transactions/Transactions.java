@@ -77,14 +77,6 @@ public interface Transactions {
         return false;
     }
 
-    /**
-     * Frees what this thread holds if it hangs on a dead connection. The release runs on another thread, at most once,
-     * and not after this thread has run the result. The work itself may still go on.
-     */
-    default Runnable ifHanging(Runnable release) {
-        return () -> {};
-    }
-
     default ConnectionPool pool() {
         return ConnectionPool.UNKNOWN;
     }

@@ -6,14 +6,19 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import static org.mockito.ArgumentMatchers.anyString;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.when;
 
 import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.HikariPoolMXBean;
 import io.github.distributedsupervisor.boot.Clusters;
 import io.github.distributedsupervisor.boot.autoconfigure.Relay;
+import io.github.distributedsupervisor.boot.internal.pool.SilentConnections;
 import io.github.distributedsupervisor.boot.internal.store.DriverSession;
 import io.github.distributedsupervisor.boot.internal.store.Sessions;
 import io.github.distributedsupervisor.boot.internal.store.StoreDatabase;
+import io.github.distributedsupervisor.boot.internal.store.TablePlace;
 import io.github.distributedsupervisor.exception.RetryLaterException;
 import io.github.distributedsupervisor.operations.FailedMessage;
 import io.github.distributedsupervisor.operations.SupervisorOperations;
@@ -28,6 +33,7 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -35,19 +41,21 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.DirectFieldAccessor;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.health.contributor.Status;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.core.StatementCallback;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
@@ -60,7 +68,6 @@ class ServerPoolFailoverIT extends RunningPlant {
     private static final String USER = POSTGRES ? "postgres" : "root";
     private static final int POOL_SIZE = 10;
     private static final int CONCURRENCY = 4;
-    private static final boolean ABORTS = !String.valueOf(URL).startsWith("jdbc:mariadb");
     private static final List<String> WORK =
             List.of("message", "reminder", "listener", "service", "auto-commit", "transactional-job");
 
@@ -77,6 +84,9 @@ class ServerPoolFailoverIT extends RunningPlant {
         return List.of(
                 "spring.datasource.url=" + relay.url(),
                 "distributed-supervisor.messages.concurrency=2",
+                "distributed-supervisor.messages.types.third.concurrency=1",
+                "distributed-supervisor.messages.types.wide.concurrency=1",
+                "spring.threads.virtual.enabled=true", // has an effect since Java 21
                 "spring.datasource.username=" + USER,
                 "spring.datasource.hikari.maximum-pool-size=" + POOL_SIZE);
     }
@@ -103,8 +113,8 @@ class ServerPoolFailoverIT extends RunningPlant {
 
     /** The hanging work holds all places of its kind, and hanging requests hold the rest of the pool. */
     @ParameterizedTest
-    @CsvSource({"listener, false", "service, false", "auto-commit, true", "message, true"})
-    void otherWorkFlowsWhileConnectionsAreSilent(String work, boolean endsSessions) {
+    @ValueSource(strings = {"listener", "service", "auto-commit", "message"})
+    void allWorkFlowsAfterASilentFailover(String work) {
         settle();
         int hanging = work.equals("message") ? 2 : CONCURRENCY;
         Gate gate = new Gate();
@@ -113,27 +123,85 @@ class ServerPoolFailoverIT extends RunningPlant {
         }
         List<CompletableFuture<Void>> requests = gate.fillPoolBeside(hanging);
 
-        gate.failOver(endsSessions);
+        gate.failOver(true);
 
-        awaitProblem();
-        await().until(() -> !isExhausted());
+        await().until(() -> requests.stream().allMatch(CompletableFuture::isCompletedExceptionally));
         AtomicInteger others = new AtomicInteger();
         WORK.forEach(other -> submit(other, () -> {
             jdbc.execute("select 1");
             others.incrementAndGet();
         }));
-        await().until(() -> others.get() >= WORK.size());
-        assertThat(requests).noneMatch(CompletableFuture::isDone);
-
-        relay.endSilentConnections();
+        await().until(() -> others.get() >= WORK.size() && rows() == hanging);
         cluster.awaitMessages();
         assertThat(rows()).isEqualTo(hanging);
-        await().until(() -> bean(HikariDataSource.class).getMaximumPoolSize() == POOL_SIZE);
+    }
+
+    /** A server that keeps the session ends it after the limit for an idle transaction. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anEntityThatWasInATurnAnswersWithinAMinute(boolean endsSessions) {
+        settle();
+        Gate gate = new Gate();
+        String hanging = step(gate::insertRow);
+        CompletableFuture<Throwable> call = onNewThread(() -> machine.transactional(hanging));
+        await().until(() -> gate.arrived.get() == 1);
+
+        gate.failOver(endsSessions);
+
+        assertThat(await().ignoreExceptions().until(machine::count, any -> true))
+                .isZero();
+        assertThat(call.join()).isInstanceOf(RetryLaterException.class);
+        assertThat(rows()).isZero();
+    }
+
+    /** Spring's own statements hang there on MySQL, before any code of the library has the connection. */
+    @Test
+    void aTurnThatBeginsOnASilentConnectionEnds() throws Exception {
+        settle();
+        machine.transactional(step(this::insert));
+        onEachConnection("select 1", POOL_SIZE); // so the pool lends them without a test
+
+        relay.failOver(true);
+
+        var unused = onNewThread(() -> machine.transactional(step(() -> {})));
+        await().ignoreExceptions().until(() -> {
+            machine.transactional(step(() -> {}));
+            return true;
+        });
+    }
+
+    @Test
+    void aConnectionOfAnotherPoolEndsOnceATransactionHasUsedIt() throws SQLException {
+        try (Connection connection = DriverManager.getConnection(relay.url(), USER, "")) {
+            SilentConnections.inUse(() -> Optional.of(connection));
+            settle();
+
+            relay.failOver(true);
+
+            await().until(onNewThread(() -> connection.createStatement().execute("select 1"))::isDone);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "sequential:", "replication:", "loadbalance:"})
+    void theSessionIsFoundWithSeveralHosts(String mode) throws SQLException {
+        assumeTrue(mode.isEmpty() || URL.startsWith("jdbc:mariadb") || !(POSTGRES || mode.equals("sequential:")));
+        String url = URL.replaceFirst("//([^/]+)", mode + "//$1,$1");
+        try (Connection connection = DriverManager.getConnection(url, USER, "")) {
+            Long id = new JdbcTemplate(new SingleConnectionDataSource(connection, true))
+                    .queryForObject(POSTGRES ? "select pg_backend_pid()" : "select connection_id()", Long.class);
+
+            assertThat(DriverSession.of(DriverSession.physical(connection)).id())
+                    .isEqualTo(id);
+        }
+    }
+
+    private static CompletableFuture<Throwable> onNewThread(ThrowingCallable work) {
+        return CompletableFuture.supplyAsync(() -> catchThrowable(work), task -> new Thread(task).start());
     }
 
     @Test
     void transactionsEndWhenTheirSessionsAreGone() {
-        assumeTrue(ABORTS);
         settle();
         Gate gate = new Gate();
         List<String> transactions = List.of("message", "reminder", "listener", "service", "transactional-job");
@@ -155,7 +223,7 @@ class ServerPoolFailoverIT extends RunningPlant {
         Gate gate = new Gate();
         List<CompletableFuture<Void>> requests = gate.fillPoolBeside(0);
 
-        gate.failOver(true);
+        gate.failOver(false);
 
         awaitProblem();
         assertThat(requests).noneMatch(CompletableFuture::isDone);
@@ -188,11 +256,6 @@ class ServerPoolFailoverIT extends RunningPlant {
             relay.failOver(endsSessions);
             silent.complete(true);
         }
-    }
-
-    private boolean isExhausted() {
-        HikariDataSource pool = bean(HikariDataSource.class);
-        return pool.getHikariPoolMXBean().getActiveConnections() >= pool.getMaximumPoolSize();
     }
 
     private void awaitProblem() {
@@ -244,7 +307,7 @@ class ServerPoolFailoverIT extends RunningPlant {
     void aLongQueryALockWaitAndASlowProviderAreLeftAlone() throws SQLException {
         settle();
         Set<Long> ofPool = sessionsOfPool(POOL_SIZE);
-        String sleep = POSTGRES ? "select pg_sleep(25)" : "select sleep(25)";
+        String sleep = sleep(25);
         String lock = "update plant_row set subject = subject where subject = '" + id + "'";
         AtomicInteger runs = new AtomicInteger();
         AtomicInteger ends = new AtomicInteger();
@@ -284,30 +347,120 @@ class ServerPoolFailoverIT extends RunningPlant {
     }
 
     @Test
-    void aLoopOfShortStatementsIsLeftAlone() throws SQLException {
+    void aListenerWithLongQueriesStaysAlone() throws SQLException {
+        assertThatNoUpdateIsLost("wide", () -> {
+            jdbc.execute(sleep(4));
+            jdbc.execute(sleep(15));
+        });
+    }
+
+    /** The user then does not see what its own session does. */
+    @Test
+    void aListenerUnderAnotherRoleStaysAlone() throws SQLException {
+        assumeTrue(POSTGRES);
+        direct.execute("create role plant_clerk");
+        DirectFieldAccessor settings = new DirectFieldAccessor(bean(HikariDataSource.class));
+        direct.execute("grant all on all tables in schema public to plant_clerk");
+        direct.execute("grant all on all sequences in schema public to plant_clerk");
+        settings.setPropertyValue("connectionInitSql", "set role plant_clerk"); // the store runs it too
+        try {
+            assertThatNoUpdateIsLost("third", () -> jdbc.execute(sleep(17)));
+        } finally {
+            settings.setPropertyValue("connectionInitSql", null);
+            settle();
+        }
+    }
+
+    /** The loop is nearly always in the driver. Since Java 21, it runs on a virtual thread. */
+    @Test
+    void aListenerWithALoopOfShortStatementsStaysAlone() throws SQLException {
+        relay.delay(Duration.ofMillis(5));
+        try {
+            assertThatNoUpdateIsLost("wide", () -> {
+                assertThat(Thread.currentThread().toString().startsWith("Virtual"))
+                        .isEqualTo(Runtime.version().feature() >= 21);
+                long end = System.nanoTime() + Duration.ofSeconds(17).toNanos();
+                while (System.nanoTime() - end < 0) {
+                    jdbc.execute("select 1");
+                }
+            });
+        } finally {
+            relay.delay(Duration.ZERO);
+        }
+    }
+
+    /** The first of two events runs its SQL between a read and a write, and so does a request of plain Spring. */
+    private void assertThatNoUpdateIsLost(String listener, Runnable sql) throws SQLException {
         settle();
         Set<Long> ofPool = sessionsOfPool(POOL_SIZE);
         AtomicInteger runs = new AtomicInteger();
-        AtomicBoolean goesOn = new AtomicBoolean(true);
-        relay.delay(Duration.ofMillis(5));
-        try {
-            List.of("listener", "auto-commit")
-                    .forEach(work -> submit(work, () -> {
-                        runs.incrementAndGet();
-                        while (goesOn.get()) {
-                            jdbc.execute("select 1");
-                        }
-                    }));
-            await().until(() -> runs.get() == 2);
+        AtomicInteger total = new AtomicInteger();
+        String add = step(() -> {
+            int before = total.get();
+            if (runs.incrementAndGet() == 1) {
+                sql.run();
+            }
+            total.set(before + 1);
+        });
+        publish(listener, add);
+        publish(listener, add);
+        await().until(() -> runs.get() == 1);
+        CompletableFuture<Throwable> request = onNewThread(() -> jdbc.execute(sleep(4)));
 
-            endSessionsExcept(ofPool);
+        endSessionsExcept(ofPool);
 
-            await().failFast(() -> health().getDetails().containsKey("connection-pool"))
-                    .during(Duration.ofSeconds(8))
-                    .until(() -> runs.get() == 2);
+        await().until(() -> runs.get() >= 2);
+        cluster.awaitMessages();
+        assertThat(runs).hasValue(2);
+        assertThat(total).hasValue(2);
+        assertThat(request.join()).isNull();
+    }
+
+    private static String sleep(int seconds) {
+        return "select " + (POSTGRES ? "pg_sleep(" : "sleep(") + seconds + ")";
+    }
+
+    /** The store has an ordinary user, who does not see the sessions of the administrator. */
+    @Test
+    void aSessionThatMysqlHidesIsNotMissing() throws SQLException {
+        assumeTrue(!POSTGRES);
+        HikariDataSource pool = bean(HikariDataSource.class);
+        Sessions sessions = new Sessions(bean(StoreDatabase.class).statements());
+        addOrdinaryUser();
+        try (Connection hidden = DriverManager.getConnection(relay.url(), USER, "")) {
+            DriverSession alive = DriverSession.of(DriverSession.physical(hidden));
+            DriverSession gone = new DriverSession(alive.id() + 1_000_000, alive.scope(), hidden);
+            pool.setUsername("plant");
+            endSessionsExcept(Set.of(alive.id()));
+
+            assertThat(sessions.list(List.of(alive, gone)).orElseThrow().missing())
+                    .containsExactly(gone);
         } finally {
-            goesOn.set(false);
-            relay.delay(Duration.ZERO);
+            pool.setUsername(USER);
+        }
+    }
+
+    private void addOrdinaryUser() {
+        direct.execute("create user if not exists plant@'127.0.0.1'");
+        direct.execute("grant all on children.* to plant@'127.0.0.1'");
+    }
+
+    /** Only a restart can set that variable, so the connection puts its value into the query. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aReaderOfAuroraIsAReplica(boolean reader) throws SQLException {
+        assumeTrue(!POSTGRES);
+        try (Connection real = DriverManager.getConnection(URL, USER, "");
+                Statement statement = real.createStatement()) {
+            Statement replacing = mock(Statement.class);
+            when(replacing.executeQuery(anyString()))
+                    .thenAnswer(call -> statement.executeQuery(
+                            call.<String>getArgument(0).replace("@@innodb_read_only", reader ? "1" : "0")));
+            Connection connection = mock(Connection.class);
+            when(connection.getMetaData()).thenReturn(real.getMetaData());
+            when(connection.createStatement()).thenReturn(replacing);
+
+            assertThat(TablePlace.isReplica(connection)).isEqualTo(reader);
         }
     }
 
@@ -330,7 +483,8 @@ class ServerPoolFailoverIT extends RunningPlant {
     private Set<Long> sessionsOfPool(int count) throws SQLException {
         try (Connection connection = bean(HikariDataSource.class).getConnection()) {
             Set<Long> all = count > 1 ? sessionsOfPool(count - 1) : new HashSet<>();
-            all.add(Objects.requireNonNull(DriverSession.of(connection)).id());
+            all.add(Objects.requireNonNull(DriverSession.of(DriverSession.physical(connection)))
+                    .id());
             return all;
         }
     }
@@ -357,8 +511,7 @@ class ServerPoolFailoverIT extends RunningPlant {
     void connectionsToAReadOnlyMysqlAreReplaced() {
         assumeTrue(!POSTGRES);
         HikariDataSource pool = bean(HikariDataSource.class);
-        direct.execute("create user if not exists plant@'127.0.0.1'");
-        direct.execute("grant all on children.* to plant@'127.0.0.1'");
+        addOrdinaryUser();
         pool.setUsername("plant");
         settle();
         pool.setUsername(USER);

@@ -1,15 +1,18 @@
 package io.github.distributedsupervisor.boot.internal.pool;
 
+import java.sql.Connection;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeanUtils;
+import org.springframework.beans.DirectFieldAccessor;
 import org.springframework.boot.jdbc.DataSourceUnwrapper;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
-/** Calls the MXBeans of a HikariCP pool by name, because the library does not depend on it. Any thread. */
+/** Calls a HikariCP pool by reflection, because the library does not depend on it. Any thread. */
 record Hikari(DataSource source) {
 
     private static final String TYPE = "com.zaxxer.hikari.HikariDataSource";
@@ -39,8 +42,23 @@ record Hikari(DataSource source) {
         return callPool("getActiveConnections") instanceof Integer active && active >= size();
     }
 
-    void resizeBy(int connections) {
-        call(source, "setMaximumPoolSize", size() + connections);
+    /** The physical connections, also the borrowed ones. The pool has no method for that. Empty if it cannot be read. */
+    List<Connection> connections() {
+        try {
+            Object pool = call(source, "getHikariPoolMXBean");
+            if (pool == null) {
+                return List.of();
+            }
+            Object bag = Objects.requireNonNull(new DirectFieldAccessor(pool).getPropertyValue("connectionBag"));
+            return ((List<?>) Objects.requireNonNull(call(bag, "values")))
+                    .stream()
+                            .map(entry -> new DirectFieldAccessor(entry).getPropertyValue("connection"))
+                            .filter(Connection.class::isInstance)
+                            .map(Connection.class::cast)
+                            .toList();
+        } catch (RuntimeException e) {
+            return List.of();
+        }
     }
 
     private int size() {

@@ -13,13 +13,11 @@ public final class PoolProblem {
     private static final Logger LOGGER = LogText.logger(PoolProblem.class);
     static final Duration RECENT = Duration.ofSeconds(10);
 
-    private static final String SET_TIMEOUT =
-            "If this lasts, restart the application, and set socketTimeout in the URL of the database";
-
     enum Kind {
         READ_ONLY("Connections of the application's pool are read-only", "They are being replaced"),
-        SILENT("Connections of the application's pool get no answer", SET_TIMEOUT),
-        EXHAUSTED("All connections of the application's pool stay borrowed", SET_TIMEOUT);
+        EXHAUSTED(
+                "All connections of the application's pool stay borrowed",
+                "If this lasts, restart the application, and set socketTimeout in the URL of the database");
 
         private final String text;
         private final String advice;

@@ -3,52 +3,53 @@ package io.github.distributedsupervisor.boot.internal.pool;
 import io.github.distributedsupervisor.boot.internal.store.DriverSession;
 import io.github.distributedsupervisor.boot.internal.store.Sessions;
 import io.github.distributedsupervisor.internal.support.LogText;
+import java.io.IOException;
 import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.concurrent.Callable;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
- * Keeps turns and listeners that hang on silent connections from holding up other work. It judges only work during
- * which the store has lost a connection of its own, as it does in each failover. Any thread.
+ * Closes the connections of the application whose sessions the database has lost, so that the work on them fails
+ * instead of waiting. It acts only after the store has lost a connection of its own, as it does in each failover. Any thread.
  */
 public final class SilentConnections implements AutoCloseable {
 
     private static final Logger LOGGER = LogText.logger(SilentConnections.class);
-    private static final ThreadLocal<@Nullable WatchedWork> CURRENT = new ThreadLocal<>();
 
-    /** For so many checks after a loss, any work that waits has the pools renewed. */
-    private static final int CHECKS_FOR_RENEWAL = 60;
+    /** The physical connections that turns and listeners have used. This finds those of other pools than HikariCP. */
+    private static final Set<Connection> USED =
+            Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
+
+    /** For so many checks after a loss, each one may ask the server. */
+    private static final int URGENT_CHECKS = 60;
+
+    /** Later, and while the server gives no list, only one of so many does. */
+    private static final int CHECKS_PER_QUESTION = 10;
 
     private static final int CHECKS_UNTIL_EXHAUSTED = 10;
 
     private final PoolProblem problem;
-    private final Set<WatchedWork> running = ConcurrentHashMap.newKeySet();
-    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(task -> {
-        Thread thread = new Thread(null, task, "distributed-supervisor-pool", 0, false);
-        thread.setDaemon(true);
-        return thread;
-    });
-
-    /** Null while nothing is watched. */
-    private volatile @Nullable Sessions watched;
+    private final ScheduledExecutorService timer =
+            Executors.newSingleThreadScheduledExecutor(task -> daemon("distributed-supervisor-pool", task));
 
     public SilentConnections(PoolProblem problem) {
         this.problem = problem;
     }
 
-    /** Checks the running work once a second. */
+    /** Looks at the connections once a second. */
     public void watch(Sessions sessions, DataSource ofStore, DataSource ofRequests) {
         if (sessions.canBeListed()) {
             List<Hikari> pools = Stream.of(ofStore, ofRequests)
@@ -56,69 +57,36 @@ public final class SilentConnections implements AutoCloseable {
                     .flatMap(Optional::stream)
                     .distinct()
                     .toList();
-            watched = sessions;
             var unused = timer.scheduleWithFixedDelay(new Watch(sessions, pools), 1, 1, TimeUnit.SECONDS);
         }
     }
 
-    /** Runs the release if this thread hangs before it runs the result. Calls can be nested. */
-    public Runnable ifHanging(Runnable release) {
-        Sessions sessions = watched;
-        if (sessions == null) {
-            return () -> {};
-        }
-        WatchedWork outer = CURRENT.get();
-        if (outer != null) {
-            outer.add(release);
-            return () -> outer.remove(release);
-        }
-        WatchedWork work = new WatchedWork(sessions.lostByStore());
-        work.add(release);
-        CURRENT.set(work);
-        running.add(work);
-        return () -> {
-            work.remove(release);
-            running.remove(work);
-            CURRENT.remove();
-        };
-    }
-
     /**
-     * Notes the session of a transaction that watched work has begun, unless it is known.
+     * Includes the connection of this thread's transaction from now on.
      *
      * @param connection empty while the transaction has borrowed none
      */
-    public static void begun(Object transaction, Callable<Optional<Connection>> connection) {
-        WatchedWork work = CURRENT.get();
-        if (work == null || work.sessionsByTransaction.containsKey(transaction)) {
-            return;
-        }
+    public static void inUse(Callable<Optional<Connection>> connection) {
         try {
             Optional<Connection> borrowed = connection.call();
-            DriverSession session = borrowed.isEmpty() ? null : DriverSession.of(borrowed.get());
-            if (session != null) {
-                work.sessionsByTransaction.put(transaction, session);
+            Connection physical = borrowed.isEmpty() ? null : DriverSession.physical(borrowed.get());
+            if (physical != null) {
+                USED.add(physical);
             }
         } catch (Exception e) {
             LOGGER.debug("Cannot identify the session of a transaction", e);
         }
     }
 
-    public static void ended(Object transaction) {
-        WatchedWork work = CURRENT.get();
-        if (work != null) {
-            work.sessionsByTransaction.remove(transaction);
-        }
-    }
-
     private final class Watch implements Runnable {
         private final Sessions sessions;
         private final List<Hikari> pools;
+        private final KnownSessions known = new KnownSessions();
         private long losses;
-        private long checksSinceLoss;
-        private boolean mayRenew;
+        private long lossesAtRenewal;
+        private long checksSinceLoss = URGENT_CHECKS;
+        private boolean answered = true;
         private boolean exhaustedSinceLoss;
-        private int addedConnections;
 
         Watch(Sessions sessions, List<Hikari> pools) {
             this.sessions = sessions;
@@ -129,9 +97,8 @@ public final class SilentConnections implements AutoCloseable {
         public void run() {
             try {
                 noteLosses();
-                checkWork();
-                replaceHangingConnections();
                 checkExhaustion();
+                checkSessions();
             } catch (RuntimeException e) {
                 LOGGER.debug("Cannot check the connections of the application's pool", e);
             }
@@ -142,46 +109,77 @@ public final class SilentConnections implements AutoCloseable {
             boolean isNew = lost != losses;
             losses = lost;
             checksSinceLoss = isNew ? 0 : checksSinceLoss + 1;
-            mayRenew = isNew || (mayRenew && checksSinceLoss < CHECKS_FOR_RENEWAL);
             exhaustedSinceLoss |= isNew;
         }
 
-        private void checkWork() {
-            Map<WatchedWork, List<DriverSession>> waiting = running.stream()
-                    .filter(work -> (mayRenew || work.earlierLosses < losses) && work.staysInDriver())
-                    .collect(Collectors.toMap(work -> work, WatchedWork::sessions));
-            Sessions.Listing server = waiting.isEmpty() ? null : sessions.list().orElse(null);
-            if (server == null) {
-                return;
-            }
-            waiting.keySet().removeIf(work -> work.earlierLosses >= losses);
-            waiting.forEach((work, own) -> work.compare(own, server));
-            if (waiting.keySet().stream().anyMatch(work -> work.silence.isSuspect())) {
-                problem.note(PoolProblem.Kind.SILENT);
-            }
-            if (mayRenew) {
-                mayRenew = false;
-                pools.forEach(Hikari::renew); // it would take five seconds to find out about each idle connection
-            }
-        }
-
-        /** Enlarges the pools while work hangs, because they count its dead connections as borrowed. */
-        private void replaceHangingConnections() {
-            int hanging =
-                    (int) running.stream().filter(work -> work.silence.hangs()).count();
-            int change = hanging - addedConnections;
-            addedConnections = hanging;
-            if (change != 0) {
-                pools.forEach(pool -> pool.resizeBy(change));
-            }
-        }
-
-        /** Reports a pool whose connections all hang in the application's own threads. */
+        /** Reports a pool whose connections all hang, although their sessions are not known to be gone. */
         private void checkExhaustion() {
             exhaustedSinceLoss = exhaustedSinceLoss && pools.stream().anyMatch(Hikari::isExhausted);
             if (exhaustedSinceLoss && checksSinceLoss >= CHECKS_UNTIL_EXHAUSTED) {
                 problem.note(PoolProblem.Kind.EXHAUSTED);
             }
+        }
+
+        private void checkSessions() {
+            Set<DriverSession> open = openSessions();
+            long now = System.nanoTime();
+            known.see(open, losses, now);
+            if (!hasQuestion()) {
+                return;
+            }
+            answered = false;
+            Sessions.Listing listing = sessions.list(open).orElse(null);
+            if (listing == null) {
+                return;
+            }
+            answered = true;
+            noteLosses(); // the question itself may have found the first dead connection
+            List<DriverSession> gone = known.goneFrom(listing, losses, now);
+            if (lossesAtRenewal < losses) {
+                lossesAtRenewal = losses;
+                pools.forEach(Hikari::renew); // it would take five seconds to find out about each idle connection
+            }
+            if (!gone.isEmpty()) {
+                LOGGER.info("Closing {} connections whose sessions the database no longer has", gone.size());
+                // TLS waits for a thread that is blocked while it sends
+                gone.forEach(session -> daemon("distributed-supervisor-abort", () -> end(session))
+                        .start());
+            }
+        }
+
+        private boolean hasQuestion() {
+            boolean due = checksSinceLoss < URGENT_CHECKS || checksSinceLoss % CHECKS_PER_QUESTION == 0;
+            return (known.hasNew() && (answered || due))
+                    || (due && (lossesAtRenewal < losses || known.hasSuspect(losses)));
+        }
+
+        private Set<DriverSession> openSessions() {
+            List<Connection> connections = new ArrayList<>(USED);
+            pools.forEach(pool -> connections.addAll(pool.connections()));
+            Set<DriverSession> open = new HashSet<>();
+            for (Connection connection : connections) {
+                DriverSession session = DriverSession.of(connection);
+                if (session == null) {
+                    USED.remove(connection);
+                } else {
+                    open.add(session);
+                }
+            }
+            return open;
+        }
+    }
+
+    private static Thread daemon(String name, Runnable task) {
+        Thread thread = new Thread(null, task, name, 0, false);
+        thread.setDaemon(true);
+        return thread;
+    }
+
+    private static void end(DriverSession session) {
+        try {
+            session.end();
+        } catch (SQLException | IOException | RuntimeException e) {
+            LOGGER.debug("Cannot end a silent connection", e);
         }
     }
 

@@ -25,6 +25,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class MysqlDialect extends TransactionDialect {
 
+    /** Aurora marks a reader with the second variable alone. Newer versions of MariaDB have words for the first. */
+    static final String IS_PRIMARY = "(CONCAT(@@read_only) IN ('0', 'OFF') AND @@innodb_read_only = 0)";
+
     /** It ends with its transaction. After a deadlock, the next statement would silently begin another one. */
     private static final String SAVEPOINT = "distributed_supervisor_turn";
 
@@ -130,7 +133,7 @@ final class MysqlDialect extends TransactionDialect {
 
     @Override
     boolean isReplica(Connection connection) throws SQLException {
-        return "0".equals(Connector.ask(connection, "CONCAT(@@read_only) IN ('0', 'OFF')"));
+        return "0".equals(Connector.ask(connection, IS_PRIMARY));
     }
 
     @Override

@@ -49,14 +49,14 @@ final class PostgresDialect extends TransactionDialect {
         return Sql.of("SELECT 1 WHERE to_regclass(?) IS NOT NULL", table);
     }
 
+    /** Unlike a query, {@code SHOW} takes no snapshot. Its setting exists since version 14. */
     @Override
     boolean isReplica(Connection connection) throws SQLException {
-        if (connection.getMetaData().getDatabaseMajorVersion() < 14) {
-            return false;
-        }
+        boolean hasSetting = connection.getMetaData().getDatabaseMajorVersion() >= 14;
         try (Statement statement = connection.createStatement();
-                ResultSet answer = statement.executeQuery("SHOW in_hot_standby")) {
-            return answer.next() && answer.getString(1).equals("on");
+                ResultSet answer =
+                        statement.executeQuery(hasSetting ? "SHOW in_hot_standby" : "SELECT pg_is_in_recovery()")) {
+            return answer.next() && answer.getBoolean(1);
         }
     }
 

@@ -52,8 +52,8 @@ public record ManagerListener(ConfigurableTransactionManager manager) implements
         if (failure != null) {
             ended(transaction);
         } else if (transaction.isNewTransaction()) {
-            if (!transaction.isReadOnly()) { // a driver may send such a transaction to a replica
-                SilentConnections.begun(transaction, this::borrowedConnection);
+            if (!transaction.isReadOnly() && CurrentEvent.id() != null) {
+                SilentConnections.inUse(this::borrowedConnection);
             }
             LatestReads.begun(manager, transaction);
             if (hasSynchronizations(transaction) && !transaction.isReadOnly()) {
@@ -106,7 +106,6 @@ public record ManagerListener(ConfigurableTransactionManager manager) implements
     }
 
     private static void ended(TransactionExecution transaction) {
-        SilentConnections.ended(transaction);
         CurrentEvent.services().ifPresent(services -> services.ended(transaction));
     }
 }

@@ -56,6 +56,13 @@ final class SessionLimits {
         }
     }
 
+    void unlimitAnswers(Connection connection) throws SQLException {
+        if (usualMillis != null) {
+            connection.setNetworkTimeout(Runnable::run, usualMillis);
+            usualMillis = null;
+        }
+    }
+
     /** Takes them back, or ends the connection. Throws nothing, and can be repeated. */
     void restore() {
         Connection connection = limited;
@@ -65,9 +72,7 @@ final class SessionLimits {
         }
         try {
             rows.restore(connection);
-            if (usualMillis != null) {
-                connection.setNetworkTimeout(Runnable::run, usualMillis);
-            }
+            unlimitAnswers(connection);
         } catch (SQLException | RuntimeException e) {
             LOGGER.debug("The connection of a transaction is broken", e);
             abort(connection);

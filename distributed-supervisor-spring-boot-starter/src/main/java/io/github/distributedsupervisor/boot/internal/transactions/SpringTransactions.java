@@ -63,11 +63,6 @@ public record SpringTransactions(
     }
 
     @Override
-    public Runnable ifHanging(Runnable release) {
-        return methods.managers.ifHanging(release);
-    }
-
-    @Override
     public boolean whenCommitted(String receiver, Runnable action) {
         JdbcMessageTable.Sender sender = methods.sender();
         boolean inTransaction = sender.connection(receiver) != null;

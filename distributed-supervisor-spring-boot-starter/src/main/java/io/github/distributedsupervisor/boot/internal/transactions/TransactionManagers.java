@@ -2,7 +2,6 @@ package io.github.distributedsupervisor.boot.internal.transactions;
 
 import io.github.distributedsupervisor.boot.internal.pool.PoolProblem;
 import io.github.distributedsupervisor.boot.internal.pool.ReadOnlyConnections;
-import io.github.distributedsupervisor.boot.internal.pool.SilentConnections;
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
 import io.github.distributedsupervisor.boot.internal.store.Borrower;
 import io.github.distributedsupervisor.boot.internal.store.SupportedDatabases;
@@ -18,7 +17,6 @@ import java.util.IdentityHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -41,7 +39,6 @@ import org.springframework.transaction.annotation.TransactionManagementConfigure
 import org.springframework.transaction.support.AbstractPlatformTransactionManager;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.StringUtils;
-import org.springframework.util.function.SingletonSupplier;
 
 /** Finds transaction managers as Spring does, and accepts only those whose transactions can write the rows of the children. */
 public final class TransactionManagers {
@@ -56,7 +53,6 @@ public final class TransactionManagers {
     private final Set<DataSource> safe = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean warned = new AtomicBoolean();
     private final String table;
-    private final SingletonSupplier<Optional<SilentConnections>> silent;
     private final IdentityHashMap<DataSource, Permits> permits = new IdentityHashMap<>();
 
     /**
@@ -87,8 +83,6 @@ public final class TransactionManagers {
         this.beanFactory = beanFactory;
         this.ofStore = ofStore;
         this.table = table;
-        this.silent = SingletonSupplier.of(() -> Optional.ofNullable(
-                beanFactory.getBeanProvider(SilentConnections.class).getIfAvailable()));
     }
 
     /** @param who names what is transactional, at the beginning of a sentence */
@@ -238,10 +232,6 @@ public final class TransactionManagers {
         sources.add(ofStore);
         sources.add(ofRequests());
         return new ReadOnlyConnections(problem).evictFrom(sources);
-    }
-
-    Runnable ifHanging(Runnable release) {
-        return silent.obtain().map(watch -> watch.ifHanging(release)).orElse(() -> {});
     }
 
     private DataSource ofRequests() {

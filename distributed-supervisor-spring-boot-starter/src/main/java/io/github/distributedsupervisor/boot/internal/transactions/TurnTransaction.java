@@ -49,6 +49,9 @@ final class TurnTransaction implements Transaction {
     /** A job may wait for another system in its transaction, as long as a listener may. */
     private static final int JOB_SECONDS = 300;
 
+    /** How long the node waits for the answer to its first statement, which a pooler may hold back. */
+    private static final int BEGIN_SECONDS = 30;
+
     private final TransactionalMethods.Definition method;
     private final TurnStatements rows;
     private final SessionLimits limits;
@@ -152,12 +155,13 @@ final class TurnTransaction implements Transaction {
             session.afterCommit(this::committed);
         }
         onConnection("begin", connection -> {
-            if (timeoutSeconds > 0) {
-                limits.enforce(connection, timeoutSeconds);
-            }
+            limits.enforce(connection, timeoutSeconds > 0 ? timeoutSeconds : BEGIN_SECONDS);
             isolate(connection);
             limits.begin(connection, limitSeconds);
-            SilentConnections.begun(status, () -> Optional.of(connection)); // a lazy one is borrowed by now
+            if (timeoutSeconds <= 0) {
+                limits.unlimitAnswers(connection); // the statements of the method may take any time
+            }
+            SilentConnections.inUse(() -> Optional.of(connection)); // a lazy one is borrowed by now
             return true;
         });
     }

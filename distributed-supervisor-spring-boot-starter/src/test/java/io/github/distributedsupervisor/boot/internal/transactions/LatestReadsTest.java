@@ -9,7 +9,8 @@ import static org.mockito.Mockito.when;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import org.springframework.jdbc.support.JdbcTransactionManager;
@@ -19,13 +20,13 @@ import org.springframework.transaction.support.TransactionTemplate;
 class LatestReadsTest {
 
     /** The application chooses the server by a sign of its own, so the flag for read-only has no effect. */
-    private static TransactionTemplate readsFrom(boolean replica) throws SQLException {
+    private static TransactionTemplate readsFrom(boolean replica, int version, String question) throws SQLException {
         Connection connection = mock(Connection.class, RETURNS_DEEP_STUBS);
         when(connection.getMetaData().getDatabaseProductName()).thenReturn("PostgreSQL");
-        when(connection.getMetaData().getDatabaseMajorVersion()).thenReturn(17);
-        ResultSet answer = connection.createStatement().executeQuery("SHOW in_hot_standby");
+        when(connection.getMetaData().getDatabaseMajorVersion()).thenReturn(version);
+        ResultSet answer = connection.createStatement().executeQuery(question);
         when(answer.next()).thenReturn(true);
-        when(answer.getString(1)).thenReturn(replica ? "on" : "off");
+        when(answer.getBoolean(1)).thenReturn(replica);
         var manager =
                 new JdbcTransactionManager(new DelegatingDataSource(new SingleConnectionDataSource(connection, true)));
         ManagerListener.addTo(manager);
@@ -43,9 +44,10 @@ class LatestReadsTest {
         }
     }
 
-    @Test
-    void aStartingChildNeverGetsTheRowsOfAReplica() throws SQLException {
-        TransactionTemplate replica = readsFrom(true);
+    @ParameterizedTest
+    @CsvSource({"17, SHOW in_hot_standby", "13, SELECT pg_is_in_recovery()"})
+    void aStartingChildNeverGetsTheRowsOfAReplica(int version, String question) throws SQLException {
+        TransactionTemplate replica = readsFrom(true, version, question);
 
         for (int start = 0; start < 2; start++) {
             assertThatThrownBy(() -> readInStart(replica))
@@ -56,6 +58,6 @@ class LatestReadsTest {
         assertThat(replica.<String>execute(status -> "row"))
                 .as("any other code")
                 .isEqualTo("row");
-        assertThat(readInStart(readsFrom(false))).isEqualTo("row");
+        assertThat(readInStart(readsFrom(false, version, question))).isEqualTo("row");
     }
 }

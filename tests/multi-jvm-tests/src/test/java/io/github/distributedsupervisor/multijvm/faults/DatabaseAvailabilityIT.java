@@ -41,7 +41,7 @@ class DatabaseAvailabilityIT {
     private Shop begin(int replicas, Load load) throws Exception {
         if (shared == null || !shared.isSettled() || databaseHasFailed) {
             close();
-            shared = Shop.create("");
+            shared = Shop.create();
         }
         Shop shop = shared;
         shop.begin(replicas, load);
@@ -187,48 +187,18 @@ class DatabaseAvailabilityIT {
         }
     }
 
-    /** Also the work that hangs goes on. MariaDB and MySQL need the manual's {@code socketTimeout} for that. */
+    /** Also the work that hangs goes on, with the default URL of each driver. */
     @Test
     @Order(8)
     void databaseFailsOverSilently() throws Exception {
-        boolean needsTimeout = System.getProperty("mariadb.product") != null;
-        close();
-        Shop shop = Shop.create(needsTimeout ? "&socketTimeout=30000" : "");
-        shared = shop;
-        shop.begin(2, Load.STEADY);
+        Shop shop = begin(2, Load.STEADY);
         long silenced = silence(shop);
-        Outcomes outcomes = shop.end("the database fails over, and open connections fall silent"
-                + (needsTimeout ? ", with a `socketTimeout` of 30 s" : ""));
+        Outcomes outcomes = shop.end("the database fails over, and open connections fall silent");
 
         TimeLimits.check(
                 "until all work flows after a silent failover",
                 Duration.ofNanos(allBackAt(outcomes, silenced) - silenced),
                 Duration.ofMinutes(1));
-    }
-
-    /** With the default URL, new carts and further events flow, and the work that hangs survives a restart. */
-    @Test
-    @Order(10)
-    @EnabledIfSystemProperty(named = "mariadb.product", matches = ".+")
-    void otherWorkFlowsBesideSilentConnections() throws Exception {
-        Shop shop = begin(2, Load.STEADY);
-        long silenced = silence(shop);
-        long since = System.nanoTime();
-        Shop.patiently("new carts and further events")
-                .until(
-                        shop::outcomes,
-                        seen -> seen.backAt(Work.LISTENER, since).isPresent()
-                                && seen.of(Work.ENTITY)
-                                        .anyMatch(each -> each.series().equals(ShopClients.NEW)
-                                                && each.began() > since
-                                                && each.succeeded()));
-        Duration gap = Duration.ofNanos(System.nanoTime() - silenced);
-        shop.replicas.kill(shop.replicas.indexes());
-        shop.scaleTo(1);
-        shop.load(Load.NONE);
-        shop.audit();
-
-        TimeLimits.check("until other work flows with the default URL", gap, Duration.ofMinutes(1));
     }
 
     /**

@@ -32,20 +32,20 @@ final class Shop implements AutoCloseable {
     private long began;
     private boolean settled;
 
-    private Shop(FaultNetwork network, String urlParameters) throws IOException, InterruptedException {
+    private Shop(FaultNetwork network) throws IOException, InterruptedException {
         this.network = network;
         database = FaultDatabase.in(network);
         primary = database;
         database.execute(ShopApplication.SCHEMA);
         directory = Files.createTempDirectory(Files.createDirectories(Path.of("target/faults")), "availability-")
                 .toAbsolutePath();
-        replicas = new ShopReplicas(network, database.url() + urlParameters, directory);
+        replicas = new ShopReplicas(network, database.url(), directory);
     }
 
-    static Shop create(String urlParameters) throws IOException, InterruptedException {
+    static Shop create() throws IOException, InterruptedException {
         FaultNetwork network = FaultNetwork.create(ShopReplicas.ADDRESSES);
         try {
-            return new Shop(network, urlParameters);
+            return new Shop(network);
         } catch (Throwable e) {
             network.close();
             throw e;
