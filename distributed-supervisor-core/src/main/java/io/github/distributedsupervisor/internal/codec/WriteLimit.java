@@ -44,7 +44,7 @@ final class WriteLimit {
 
     /**
      * Returns what the encoder writes. If that is stopped, returns unreadable bytes above both limits. The caller knows
-     * the child and which limit applies, and refuses them like any others of that size.
+     * the child and which limit applies, and must check their size before it reads them.
      */
     static byte[] apply(SizeLimits limits, Supplier<byte[]> encoder) {
         WriteLimit current = CURRENT.get();

@@ -103,7 +103,8 @@ public record StateForms(ChildTypes types, SizeLimits limits, String node) {
 
     /** Like a save of the child, this keeps what a rollback needs of the state of another version. */
     private byte[] encode(ChildRecord record, Stateful<?> stateful, Object state, boolean durable) {
-        byte[] newest = limits.checkState(record.name(), CapturedState.tryOut(stateful, state, types.codec()));
+        byte[] newest = limits.checkState(record.name(), CapturedState.encode(stateful, state, types.codec()));
+        CapturedState.restore(stateful, newest, /* last= */ true, types.codec());
         byte[] saved = ReceiptFrame.stateOf(record.state());
         byte[] other = saved == null ? null : CapturedState.of(saved).otherThan(stateful.stateVersion(), durable);
         return new CapturedState(newest, other).toBytes(limits.state());

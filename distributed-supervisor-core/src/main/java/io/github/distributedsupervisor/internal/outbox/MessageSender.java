@@ -310,6 +310,7 @@ public record MessageSender(SendingNode parts, Duration delay) implements Durabl
             encoded = parts.types().codec() instanceof DurableCodec codec
                     ? codec.encodeDurable(arguments, ownClasses)
                     : parts.types().codec().encode(arguments);
+            parts.settings().sizeLimits().checkMessage(isEvent ? "an event" : "the arguments", receiver, encoded);
             if (arguments.length > 0) {
                 parts.types().codec().decode(encoded); // it is kept, so it must be readable
             }
@@ -320,7 +321,7 @@ public record MessageSender(SendingNode parts, Duration delay) implements Durabl
             String target = isEvent ? describeListener(type) : "child '" + receiver + "'";
             throw new InvalidMessageException(what + " cannot be sent to " + target + ": " + e.getMessage(), e);
         }
-        return parts.settings().sizeLimits().checkMessage("the arguments", receiver, encoded);
+        return encoded;
     }
 
     private void insert(MessageTable.NewMessage message, boolean creates) {

@@ -194,13 +194,11 @@ public record CapturedState(byte[] newest, byte @Nullable [] other) {
                 : new Decoded(codec.decode(content), null);
     }
 
-    /** Encodes a value as a state of this child, and restores the child from it. Throws any exception of the codec or the child. */
-    public static byte[] tryOut(Stateful<?> stateful, Object value, MessageCodec codec) {
+    /** Encodes a value as a state of this child. Throws any exception of the codec. */
+    public static byte[] encode(Stateful<?> stateful, Object value, MessageCodec codec) {
         byte[] checked =
                 codec instanceof StateCodec own ? own.encodeAndReadBack(value, typeOf(stateful), known -> false) : null;
-        byte[] state = versioned(stateful.stateVersion(), checked != null ? checked : codec.encode(value));
-        restore(stateful, state, true, codec);
-        return state;
+        return versioned(stateful.stateVersion(), checked != null ? checked : codec.encode(value));
     }
 
     /** The type that {@link Stateful#restoreState} of a child takes. */

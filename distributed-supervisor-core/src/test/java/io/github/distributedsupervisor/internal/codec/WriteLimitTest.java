@@ -49,4 +49,25 @@ class WriteLimitTest {
             assertThat(codec.encode(small)).isEqualTo(expected);
         }
     }
+
+    /** Fory may reserve more than it then writes. */
+    @Test
+    void writingDoesNotStopForAValueWithinTheLimit() {
+        DefaultCodec codec = new DefaultCodec(getClass().getClassLoader(), Set.of());
+        int size = 4 << 20;
+        for (Object value : List.of(
+                new byte[size],
+                new int[size / 4],
+                new long[size / 8],
+                List.of("x".repeat(size)),
+                List.of("\u00e9".repeat(size)),
+                List.of("\u20ac".repeat(size / 2)),
+                List.of("x".repeat(size / 2) + "\u20ac"))) {
+            codec.limitTo(SizeLimits.NONE);
+            int needed = codec.encode(value).length;
+            codec.limitTo(new SizeLimits(needed, 1));
+
+            assertThat(codec.encode(value).length).isEqualTo(needed);
+        }
+    }
 }
