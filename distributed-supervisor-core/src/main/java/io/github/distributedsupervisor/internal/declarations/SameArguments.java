@@ -35,7 +35,7 @@ public record SameArguments(MessageCodec codec) implements BiPredicate<byte[], b
                     && (asked.length != had.length
                             || IntStream.range(0, had.length)
                                     .anyMatch(
-                                            i -> !Objects.deepEquals(asked[i], had[i]) && !areSame(asked[i], had[i])));
+                                            i -> !areSame(asked[i], had[i]) && !Objects.deepEquals(asked[i], had[i])));
         } catch (RuntimeException e) {
             return false;
         }

@@ -28,7 +28,7 @@ final class Immutability {
     private static final ClassValue<Boolean> CACHE = new ClassValue<>() {
         @Override
         protected Boolean computeValue(Class<?> type) {
-            return compute(type, Set.of());
+            return compute(type, new HashSet<>());
         }
     };
 
@@ -39,25 +39,23 @@ final class Immutability {
         return CACHE.get(value.getClass());
     }
 
-    private static boolean compute(Class<?> type, Set<Class<?>> holders) {
+    /** A record that was seen before counts as immutable, because its first occurrence decides. */
+    private static boolean compute(Class<?> type, Set<Class<?>> seen) {
         Class<?> parent = type.getSuperclass();
         return type.isPrimitive()
                 || type.isEnum()
                 || (parent != null && parent.isEnum())
                 || KNOWN.contains(type)
                 || type.getName().startsWith("java.time.")
-                || (type.isRecord() && componentsAreImmutable(type, holders));
+                || (type.isRecord() && (!seen.add(type) || componentsAreImmutable(type, seen)));
     }
 
-    private static boolean componentsAreImmutable(Class<?> type, Set<Class<?>> holders) {
-        Set<Class<?>> path = new HashSet<>(holders);
-        path.add(type);
+    private static boolean componentsAreImmutable(Class<?> type, Set<Class<?>> seen) {
         for (RecordComponent component : type.getRecordComponents()) {
             Class<?> declared = component.getType();
             // when the declared type is not final, the value can be of a mutable subclass
             boolean exact = Modifier.isFinal(declared.getModifiers()) || declared.isEnum();
-            // when a record contains itself, directly or through others, only its other components count
-            if (!exact || (!path.contains(declared) && !compute(declared, path))) {
+            if (!exact || !compute(declared, seen)) {
                 return false;
             }
         }

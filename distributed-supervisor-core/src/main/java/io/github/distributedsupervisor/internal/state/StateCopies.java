@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -30,7 +31,12 @@ import org.slf4j.Logger;
 public final class StateCopies {
 
     private static final Logger LOG = LogText.logger(StateCopies.class);
+    /** How deep the search for transient values goes. */
     private static final int MAX_DEPTH = 8;
+
+    /** A state with more levels cannot be saved. */
+    private static final int DEEPEST = 100;
+
     private static final List<Object> EMPTY = List.of(
             Map.of(), Optional.empty(), Collections.emptyList(), Collections.emptySet(), Collections.emptyMap());
 
@@ -44,9 +50,15 @@ public final class StateCopies {
         }
     };
 
-    private static final ClassValue<List<Field>> COMPONENTS = new ClassValue<>() {
+    /** The fields of an object. Those of a record have the order of its constructor's parameters. */
+    private static final ClassValue<List<Field>> FIELDS = new ClassValue<>() {
         @Override
         protected List<Field> computeValue(Class<?> type) {
+            if (!type.isRecord()) {
+                return fieldsOf(type)
+                        .filter(field -> !Modifier.isStatic(field.getModifiers()))
+                        .toList();
+            }
             return Stream.of(type.getRecordComponents())
                     .flatMap(each ->
                             fieldsOf(type).filter(field -> field.getName().equals(each.getName())))
@@ -79,7 +91,7 @@ public final class StateCopies {
     /** Copies a value as a save and a restore do. Returns the value itself if it is immutable or cannot be saved. */
     @SuppressWarnings("unchecked")
     <S> S copy(S value) {
-        if (mutableParts(value, 0).findAny().isEmpty()) {
+        if (!isMutable(value)) {
             return value;
         }
         try {
@@ -99,25 +111,38 @@ public final class StateCopies {
      */
     @SuppressWarnings("unchecked")
     <S> S withoutConstants(S state, @Nullable Object constant) {
-        Predicate<Object> isConstant = part -> CONSTANTS.get(entity).contains(part)
-                || mutableParts(constant, 0).anyMatch(each -> each == part);
-        return (S) replace(state, isConstant, 0);
+        Set<Object> parts = partsOf(state, Record.class::isInstance);
+        if (parts.stream().allMatch(Record.class::isInstance)) {
+            return state;
+        }
+        Set<Object> constants = mutableParts(Stream.ofNullable(constant));
+        constants.addAll(CONSTANTS.get(entity));
+        parts.forEach(part -> constants.addAll(CONSTANTS.get(part.getClass())));
+        return parts.stream().anyMatch(constants::contains)
+                ? (S) replace(state, constants, new IdentityHashMap<>(), 0)
+                : state;
     }
 
-    private Object replace(Object value, Predicate<Object> ofHolders, int depth) {
-        if (isImmutable(value)) {
-            return value;
+    /** @param records what has become of each record so far, so that one that is shared stays shared */
+    private Object replace(Object value, Set<Object> constants, IdentityHashMap<Object, Object> records, int depth) {
+        if (!(value instanceof Record) || depth == DEEPEST) {
+            return constants.contains(value) ? copy(value) : value;
         }
-        Predicate<Object> isConstant = ofHolders.or(CONSTANTS.get(value.getClass())::contains);
-        if (!(value instanceof Record) || depth == MAX_DEPTH) {
-            return isConstant.test(value) ? copy(value) : value;
+        Object result = records.get(value);
+        if (result == null) {
+            result = withComponents(value, given -> replace(given, constants, records, depth + 1));
+            records.put(value, result);
         }
-        List<Field> fields = COMPONENTS.get(value.getClass());
+        return result;
+    }
+
+    private Object withComponents(Object value, UnaryOperator<Object> change) {
+        List<Field> fields = FIELDS.get(value.getClass());
         List<@Nullable Object> components = new ArrayList<>();
         boolean replaced = false;
         for (Field field : fields) {
             Object given = read(field, value);
-            Object own = given == null ? null : replace(given, isConstant, depth + 1);
+            Object own = given == null ? null : change.apply(given);
             components.add(own);
             replaced |= own != given;
         }
@@ -156,38 +181,41 @@ public final class StateCopies {
                         : hasTransientValue(read(field, value), seen, depth + 1));
     }
 
+    /** Returns each value that may be mutable, and for a record those of its components. */
     private static Set<Object> mutableParts(Stream<Object> values) {
-        Set<Object> parts = Collections.newSetFromMap(new IdentityHashMap<>());
-        values.flatMap(value -> mutableParts(value, 0)).forEach(parts::add);
+        Set<Object> parts = Collections.newSetFromMap(new IdentityHashMap<>(4));
+        values.flatMap(value -> partsOf(value, Record.class::isInstance).stream())
+                .filter(part -> !(part instanceof Record) && isMutable(part))
+                .forEach(parts::add);
         return parts;
     }
 
-    /** Returns the value itself if it may be mutable, and for a record those of its components. */
-    private static Stream<Object> mutableParts(@Nullable Object value, int depth) {
-        if (value == null || isImmutable(value)) {
-            return Stream.empty();
-        }
-        if (!(value instanceof Record) && depth < MAX_DEPTH && hasOnlyImmutableFields(value, depth)) {
-            return Stream.empty();
-        }
-        return value instanceof Record && depth < MAX_DEPTH
-                ? COMPONENTS.get(value.getClass()).stream()
-                        .flatMap(field -> mutableParts(read(field, value), depth + 1))
-                : Stream.of(value);
+    /** False also for an immutable class of the application, whose constants may be compared by identity. */
+    private static boolean isMutable(Object value) {
+        return !partsOf(value, StateCopies::hasOnlyFinalFields).stream().allMatch(StateCopies::hasOnlyFinalFields);
     }
 
-    /** Recognizes an immutable class of the application, whose constants may be compared by identity. */
-    private static boolean hasOnlyImmutableFields(Object value, int depth) {
+    private static boolean hasOnlyFinalFields(Object value) {
         Class<?> type = value.getClass();
-        return !type.isArray()
-                && !type.getModule().isNamed()
-                && type.getSuperclass() == Object.class
-                && fieldsOf(type)
-                        .filter(field -> !Modifier.isStatic(field.getModifiers()))
-                        .allMatch(field -> Modifier.isFinal(field.getModifiers())
-                                && mutableParts(read(field, value), depth + 1)
-                                        .findAny()
-                                        .isEmpty());
+        return value instanceof Record
+                || (!type.isArray()
+                        && !type.getModule().isNamed()
+                        && type.getSuperclass() == Object.class
+                        && FIELDS.get(type).stream().allMatch(field -> Modifier.isFinal(field.getModifiers())));
+    }
+
+    /** Returns a value and what the fields of the opened objects hold, each once, without the simple values. */
+    private static Set<Object> partsOf(Object value, Predicate<Object> opens) {
+        Set<Object> parts = Collections.newSetFromMap(new IdentityHashMap<>(4));
+        List<@Nullable Object> open = new ArrayList<>();
+        open.add(value);
+        while (!open.isEmpty()) {
+            Object next = open.remove(open.size() - 1);
+            if (next != null && !isImmutable(next) && parts.add(next) && opens.test(next)) {
+                FIELDS.get(next.getClass()).forEach(field -> open.add(read(field, next)));
+            }
+        }
+        return parts;
     }
 
     private static boolean isImmutable(Object value) {
