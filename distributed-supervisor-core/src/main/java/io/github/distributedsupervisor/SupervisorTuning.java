@@ -302,7 +302,7 @@ abstract class SupervisorTuning<B extends SupervisorTuning<B>> extends Superviso
     /**
      * Limits the memory for messages that wait for the children of this node. The same limit applies separately to the
      * messages that this node is sending. The messages of one child may use only as much memory as is still free, so a
-     * single child can fill at most half of it. Immutable messages to children of the same node are passed by
+     * single child can fill at most half of it. Small immutable messages to children of the same node are passed by
      * reference, so their size is estimated.
      *
      * @param bytes positive; by default an eighth of the maximum heap
@@ -318,9 +318,8 @@ abstract class SupervisorTuning<B extends SupervisorTuning<B>> extends Superviso
 
     /**
      * Limits the size of messages and states. Larger messages, answers and arguments are refused with a {@link
-     * MessageTooLargeException}. A larger state is refused as a checkpoint, and a child moves without it. Immutable
-     * messages to children of the same node are passed by reference and have no limit, unless their records are
-     * nested deeply.
+     * MessageTooLargeException}. The limit applies to their encoded size, also for a child of the same node. A larger
+     * state is refused as a checkpoint, and a child moves without it.
      *
      * @param newMaxMessageSize in bytes, for a message, an answer, or the arguments of a child
      * @param newMaxStateSize in bytes, for the state of a child

@@ -6,14 +6,20 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.distributedsupervisor.exception.InvalidMessageException;
 import io.github.distributedsupervisor.exception.MessageTooLargeException;
+import io.github.distributedsupervisor.internal.codec.DefaultCodec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
+import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.IntFunction;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Messages, answers, arguments and states that are too large are refused, and the child continues to run. */
 class MessageSizeTest {
@@ -79,14 +85,42 @@ class MessageSizeTest {
         }
     }
 
-    @Test
-    void immutableMessageIsLimitedOnlyBetweenNodes() {
-        ChildRef elsewhere = start("text-elsewhere-", false);
-        String large = "x".repeat(2 * MESSAGE);
-        assertTooLarge(() -> elsewhere.call(large), elsewhere, 2 * MESSAGE, MESSAGE);
-        assertThat(elsewhere.<Integer>call("size")).isZero();
+    record Note(String title, String text) {}
 
-        assertThat(start("text-here-", true).<Integer>call(large)).isZero();
+    record Folder(Note first, Note second) {}
+
+    /** Each makes an immutable value whose size grows with a number. */
+    static List<IntFunction<Object>> immutableValues() {
+        return List.of(
+                "x"::repeat,
+                "\u00e9"::repeat,
+                "\u20ac"::repeat,
+                "\ud83d\ude42"::repeat,
+                count -> new Note("", "\u20ac".repeat(count)),
+                count -> new Folder(new Note("a", "x".repeat(count)), new Note("b", "x".repeat(count))));
+    }
+
+    @ParameterizedTest
+    @MethodSource("immutableValues")
+    void immutableMessageHasTheSameLimitOnAnyNode(IntFunction<Object> value) {
+        DefaultCodec codec =
+                new DefaultCodec(getClass().getClassLoader(), Set.of(getClass().getPackageName()));
+        int most = 0;
+        for (int step = 1 << 13; step > 0; step /= 2) {
+            most += codec.encode(value.apply(most + step)).length <= MESSAGE ? step : 0;
+        }
+        Object largest = value.apply(most);
+        Object tooLarge = value.apply(most + 1);
+
+        for (boolean here : List.of(true, false)) {
+            ChildRef ref = start("immutable-" + UUID.randomUUID() + "-", here);
+
+            assertTooLarge(() -> ref.call(tooLarge), ref, MESSAGE + 1, MESSAGE);
+            assertTooLarge(() -> ref.callAsync(tooLarge).get(), ref, MESSAGE + 1, MESSAGE);
+            assertTooLarge(() -> ref.cast(tooLarge), ref, MESSAGE + 1, MESSAGE);
+            assertTooLarge(() -> ref.send(tooLarge), ref, MESSAGE + 1, MESSAGE);
+            assertThat(ref.<Object>call(largest)).isIn("taken", 0);
+        }
     }
 
     @Test
@@ -94,11 +128,11 @@ class MessageSizeTest {
         for (boolean here : List.of(true, false)) {
             ChildRef ref = start("answer-" + here + "-", here);
             assertTooLarge(() -> ref.call("give " + MESSAGE), ref, MESSAGE, MESSAGE);
+            assertTooLarge(() -> ref.call("tell " + MESSAGE), ref, MESSAGE, MESSAGE);
             assertThat(ref.<byte[]>call("give 9000")).hasSize(9_000);
+            assertThat(ref.<String>call("tell 9990")).hasSize(9_990);
             assertThat(supervisor.whereis(ref.name()).orElseThrow().restarts()).isZero();
         }
-        ChildRef elsewhere = start("immutable-answer-", false);
-        assertTooLarge(() -> elsewhere.call("tell " + MESSAGE), elsewhere, MESSAGE, MESSAGE);
     }
 
     @Test

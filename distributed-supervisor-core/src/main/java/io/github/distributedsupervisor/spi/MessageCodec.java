@@ -118,9 +118,9 @@ public interface MessageCodec {
     byte[] encode(@Nullable Object value);
 
     /**
-     * Checks that an immutable value could be sent to another node. Immutable values are passed to children of the same
-     * node without encoding. Without this check, a message could work for a child on the same node and fail for one on
-     * another node.
+     * Checks that an immutable value could be sent to another node. Small immutable values are passed to children of the
+     * same node without encoding. Without this check, a message could work for a child on the same node and fail for one
+     * on another node.
      *
      * <p>The default encodes the value. Override this if there is a faster way.
      *

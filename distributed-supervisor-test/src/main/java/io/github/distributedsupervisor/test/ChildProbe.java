@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Runs one child on the thread of the test, without Hazelcast. Time passes only when the test calls {@link #advance}.
  * The probe uses the same classes as in production for the mailbox, timers and restarts, and to capture and restore the
- * state. Messages, answers and states are always encoded and decoded, as between two nodes.
+ * state. Messages, answers and states are always encoded and decoded, as between two nodes. Their size has no limit,
+ * because a probe does not know the application's properties. {@link AutoConfigureTestSupervisor} applies them.
  *
  * <p>Each method returns when the child has nothing more to do at the current time. Not for use by several threads.
  *

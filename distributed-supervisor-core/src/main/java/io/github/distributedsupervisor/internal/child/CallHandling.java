@@ -180,7 +180,7 @@ final class CallHandling {
 
         @Override
         public void begins(boolean inTransaction) {
-            canRollBack = inTransaction || child.kind() == TurnRules.ChildKind.TRANSACTIONAL_ENTITY;
+            canRollBack = inTransaction || child.kind().isEntity();
             if (!envelope.kind().isAnswered() && envelope.kind() != Envelope.Kind.STREAM_SIGNAL) {
                 delivery.reply(Reply.Accepted.INSTANCE);
             }
@@ -266,9 +266,9 @@ final class CallHandling {
         private Reply answerOf(@Nullable Object result, boolean beforeCommit) {
             try {
                 Payload payload = Payload.of(result, services.codec());
-                payload.check(services.limits(), child.name);
                 // encoded now, because the thread that sends a held answer must not run code of the application
-                return new Reply.Answer(child.isDurable() ? payload.encoded(services.codec()) : payload);
+                Payload held = child.isDurable() ? payload.encoded(services.codec()) : payload;
+                return new Reply.Answer(held.checked(services.limits(), "the answer", child.name, services.codec()));
             } catch (InvalidMessageException e) {
                 String remedy = "Return a record or a list with the values that the caller needs";
                 if (beforeCommit) {

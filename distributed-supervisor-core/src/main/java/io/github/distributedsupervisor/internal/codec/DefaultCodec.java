@@ -10,6 +10,8 @@ import io.github.distributedsupervisor.internal.support.SavedClasses;
 import io.github.distributedsupervisor.internal.support.SizeLimits;
 import java.lang.reflect.Field;
 import java.lang.reflect.Type;
+import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -25,6 +27,9 @@ public final class DefaultCodec implements StateCodec, SavedClasses, DurableCode
 
     /** The format in which values are written. */
     public static final int FORMAT = GraphCodec.FORMAT;
+
+    /** Numbers with at most so many bits and decimal places are far below the limits of Fory. */
+    private static final int USUAL_NUMBER = 1_000;
 
     private final ForyMessageCodec earlier;
     private final AllowedTypes allowed;
@@ -77,7 +82,9 @@ public final class DefaultCodec implements StateCodec, SavedClasses, DurableCode
             return bytes;
         }
         byte[] newest = encodeNewest(Objects.requireNonNull(decode(bytes)), Purpose.MESSAGE);
-        decode(newest);
+        if (newest.length <= Math.max(limits.message(), limits.state())) { // the caller refuses a larger one
+            decode(newest);
+        }
         return newest;
     }
 
@@ -117,24 +124,38 @@ public final class DefaultCodec implements StateCodec, SavedClasses, DurableCode
 
     @Override
     public void check(Object immutable) {
-        if (!earlier.isAlwaysAllowed(immutable.getClass()) || !survivesItsConstructors(immutable, 0)) {
+        if (!earlier.isAlwaysAllowed(immutable.getClass())
+                || isLongNumber(immutable)
+                || tryConstructors(immutable, Nesting.DEEPEST) < 0) {
             encode(immutable);
         }
     }
 
-    /** Whether each record in an immutable value keeps its components when it is made again. Much faster than a copy. */
-    private static boolean survivesItsConstructors(@Nullable Object immutable, int depth) {
-        if (!(immutable instanceof Record) || depth > Nesting.DEEPEST) {
-            return true;
+    /** Fory has limits of its own for the length and the scale of a number. */
+    private static boolean isLongNumber(Object value) {
+        return value instanceof BigDecimal decimal
+                ? Math.abs((long) decimal.scale()) > USUAL_NUMBER || isLongNumber(decimal.unscaledValue())
+                : value instanceof BigInteger number && number.bitLength() > USUAL_NUMBER;
+    }
+
+    /**
+     * Checks that each record in an immutable value keeps its components when it is made again. Much faster than a copy.
+     *
+     * @param most how many records may be tried, because one that is shared is met once on each path
+     * @return how many of these are left; negative when only a copy can tell
+     */
+    private static int tryConstructors(@Nullable Object immutable, int most) {
+        if (!(immutable instanceof Record)) {
+            return most;
         }
         Layout layout = Layout.of(immutable.getClass());
+        int left = most - 1;
         for (Member member : layout.members) {
-            if (member.slot().isComposed()
-                    && !survivesItsConstructors(member.access().get(immutable), depth + 1)) {
-                return false;
+            if (left >= 0 && member.slot().isComposed()) {
+                left = tryConstructors(member.access().get(immutable), left);
             }
         }
-        return !layout.readingRunsCode || ObjectBuilder.rebuildsEqual(layout, immutable);
+        return left < 0 || (layout.readingRunsCode && !ObjectBuilder.rebuildsEqual(layout, immutable)) ? -1 : left;
     }
 
     @Override

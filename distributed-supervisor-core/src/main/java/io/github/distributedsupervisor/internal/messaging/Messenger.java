@@ -316,8 +316,7 @@ public final class Messenger {
      */
     private Payload prepared(String name, Payload payload) {
         Payload prepared = channels.whereabouts.isHere(name) ? payload : payload.encoded(codec);
-        prepared.check(limits, name);
-        return prepared;
+        return prepared.checked(limits, "a message", name, codec);
     }
 
     private MessageObserver.@Nullable Sending observe(String name, Envelope.Kind kind, Payload payload) {

@@ -4,81 +4,79 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.math.BigDecimal;
 import java.math.BigInteger;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Estimates the size of an immutable message in bytes. Such a message is passed by reference and never encoded. Only
- * its texts and big numbers can be large, so only these are added up.
+ * Estimates the size of an immutable message in bytes, without encoding it. A part counts once for each reference to it, and
+ * the counting ends at {@link #LARGE}, so its time is bounded however many parts the records share.
  */
 final class Footprint {
 
-    /**
-     * How many levels of nested records are counted. Without a limit, a linked list of records could take very long.
-     */
-    private static final int DEPTH = 4;
+    /** A message of at least this size is not measured to its end. */
+    static final long LARGE = 128 * 1024;
 
-    /** A message with more levels gets at least this size. */
-    static final long UNKNOWN = Integer.MAX_VALUE;
+    /** A message with more levels of records counts as {@link #LARGE}. */
+    private static final int DEPTH = 5;
 
-    private static final ClassValue<Field[]> LARGE = new ClassValue<>() {
+    private static final int COMPONENT = 32;
+
+    /** The size of a record without its texts and nested records, and the fields that hold those. */
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    private record Parts(long size, Field[] further) {}
+
+    private static final ClassValue<Parts> PARTS = new ClassValue<>() {
         @Override
-        protected Field[] computeValue(Class<?> type) {
-            return type.isRecord() ? largeFieldsOf(type) : new Field[0];
+        protected Parts computeValue(Class<?> type) {
+            List<Field> all = Stream.of(type.getDeclaredFields())
+                    .filter(field -> !Modifier.isStatic(field.getModifiers()))
+                    .toList();
+            Field[] further = all.stream()
+                    .filter(field ->
+                            field.getType() == String.class || field.getType().isRecord())
+                    .toArray(Field[]::new);
+            return Stream.of(further).allMatch(Field::trySetAccessible)
+                    ? new Parts((long) COMPONENT * all.size(), further)
+                    : new Parts(LARGE, new Field[0]);
         }
     };
 
     private Footprint() {}
 
-    private static Field[] largeFieldsOf(Class<?> type) {
-        List<Field> fields = new ArrayList<>();
-        for (Field field : type.getDeclaredFields()) {
-            Class<?> held = field.getType();
-            boolean large =
-                    held == String.class || held == BigInteger.class || held == BigDecimal.class || held.isRecord();
-            if (large && !Modifier.isStatic(field.getModifiers())) {
-                try {
-                    field.setAccessible(true);
-                    fields.add(field);
-                } catch (RuntimeException e) {
-                    // the module does not open the field: it counts as 0
-                }
-            }
-        }
-        return fields.toArray(Field[]::new);
-    }
-
+    /** Takes an immutable value, or the array of a call that has only such values. */
     static long of(@Nullable Object message) {
-        return of(message, DEPTH);
-    }
-
-    private static long of(@Nullable Object value, int depth) {
-        if (value instanceof String text) {
-            return text.length();
-        }
-        if (value instanceof BigInteger number) {
-            return number.bitLength() / Byte.SIZE;
-        }
-        if (value instanceof BigDecimal number) {
-            return number.unscaledValue().bitLength() / Byte.SIZE;
-        }
-        if (value == null) {
-            return 0;
-        }
-        if (depth == 0) {
-            return LARGE.get(value.getClass()).length == 0 ? 0 : UNKNOWN;
+        if (!(message instanceof Object[] call)) {
+            return add(0, message, DEPTH);
         }
         long sum = 0;
-        if (value instanceof Object[] call) {
-            for (Object part : call) {
-                sum += of(part, depth - 1);
-            }
-            return sum;
+        for (Object part : call) {
+            sum = add(sum, part, DEPTH);
         }
+        return sum;
+    }
+
+    private static long add(long before, @Nullable Object value, int depth) {
+        if (value instanceof String text) {
+            return before + text.length();
+        }
+        if (value instanceof BigInteger number) {
+            return before + number.bitLength() / Byte.SIZE;
+        }
+        if (value instanceof BigDecimal number) {
+            return add(before, number.unscaledValue(), depth);
+        }
+        if (!(value instanceof Record)) {
+            return before;
+        }
+        if (depth == 0 || before >= LARGE) {
+            return before + LARGE;
+        }
+        Parts parts = PARTS.get(value.getClass());
+        long sum = before + parts.size();
         try {
-            for (Field field : LARGE.get(value.getClass())) {
-                sum += of(field.get(value), depth - 1);
+            for (Field field : parts.further()) {
+                sum = add(sum, field.get(value), depth - 1);
             }
         } catch (IllegalAccessException e) {
             throw new IllegalStateException(e); // cannot happen: the field was made accessible

@@ -5,11 +5,17 @@ import io.github.distributedsupervisor.spi.MessageCodec;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The content of a message or an answer: the object itself if it is immutable, otherwise its encoded bytes. */
+/** The content of a message or an answer: the object itself if it is small and immutable, otherwise its encoded bytes. */
 public final class Payload {
 
     /** The estimated size of the objects that hold a message while it is sent or waits, in bytes. */
     private static final int WRAPPING = 512;
+
+    /**
+     * The encoded size of a value is at most so many times its {@link Footprint}. A character takes up to three bytes, or
+     * six as an escape of JSON, and each record comes with the names of its class and fields.
+     */
+    private static final int MOST_GROWTH = 8;
 
     /** An answer without content. */
     public static final Payload NULL = new Payload(null, null, null);
@@ -30,7 +36,7 @@ public final class Payload {
     }
 
     /**
-     * Keeps an immutable value as it is, after a check that it could also be sent to another node. Encodes any other
+     * Keeps a small immutable value as it is, after a check that it could also be sent to another node. Encodes any other
      * value now, so that later changes by the sender have no effect.
      */
     public static Payload of(@Nullable Object value, MessageCodec codec) {
@@ -40,8 +46,12 @@ public final class Payload {
         if (!Immutability.isImmutable(value)) {
             return new Payload(null, codec.encode(value), value.getClass());
         }
+        Payload kept = new Payload(value, null, null);
+        if (kept.size >= Footprint.LARGE) {
+            return kept.encoded(codec);
+        }
         codec.check(value);
-        return new Payload(value, null, null).withKnownSize(codec);
+        return kept;
     }
 
     /**
@@ -54,16 +64,16 @@ public final class Payload {
                 return new Payload(null, codec.encode(parts), parts[0]);
             }
         }
+        Payload kept = new Payload(parts, null, null);
+        if (kept.size >= Footprint.LARGE) {
+            return kept.encoded(codec);
+        }
         for (Object part : parts) {
             if (part != null) {
                 codec.check(part);
             }
         }
-        return new Payload(parts, null, null).withKnownSize(codec);
-    }
-
-    private Payload withKnownSize(MessageCodec codec) {
-        return size < Footprint.UNKNOWN ? this : encoded(codec);
+        return kept;
     }
 
     public static Payload ofBytes(byte[] bytes) {
@@ -105,11 +115,16 @@ public final class Payload {
         return size;
     }
 
-    /** Checks the size if the content is encoded. Other content is checked when it is sent to another node. */
-    public void check(SizeLimits limits, String child) {
-        if (bytes != null) {
-            limits.checkMessage("a message", child, bytes);
+    /**
+     * Returns the same content, or refuses it if it is too large for another node, wherever its receiver runs. Content that
+     * could be that large is encoded, because only its bytes tell.
+     */
+    public Payload checked(SizeLimits limits, String what, String child, MessageCodec codec) {
+        Payload measured = size * MOST_GROWTH > limits.message() ? encoded(codec) : this;
+        if (measured.bytes != null) {
+            limits.checkMessage(what, child, measured.bytes);
         }
+        return measured;
     }
 
     /** The same content, encoded. */
