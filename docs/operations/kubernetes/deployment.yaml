@@ -23,7 +23,7 @@ spec:
         runAsNonRoot: true
         seccompProfile:
           type: RuntimeDefault
-      topologySpreadConstraints: # after the loss of all pods, new ones wait for the outage tolerance
+      topologySpreadConstraints: # after the loss of all pods, workers wait for the outage tolerance
         - maxSkew: 1
           topologyKey: kubernetes.io/hostname
           whenUnsatisfiable: ScheduleAnyway

@@ -29,7 +29,7 @@ import java.lang.annotation.Target;
  *   <li><b>Reads fail while the database is down</b>, like calls that change the state. So do {@code terminateChild}
  *       and the actions of operators.
  *   <li><b>Two instances can run at once</b>, until the old node notices that it is replaced: some seconds after a
- *       network partition, and up to the outage tolerance if all old nodes are cut off from the database. The old
+ *       network partition, and for a worker up to the outage tolerance if all old nodes are cut off from the database. The old
  *       instance saves nothing. But it still runs methods, timers, reminders and listeners, calls other children, and
  *       emits the elements of {@code @Unconfirmed} streams. Do not use the attribute for a child that must be alone
  *       with a connection or a device. Before an effect outside the state, {@code context.checkpoint()} proves that the

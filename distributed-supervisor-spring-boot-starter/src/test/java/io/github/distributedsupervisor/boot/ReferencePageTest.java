@@ -28,9 +28,7 @@ class ReferencePageTest {
     private static final Pattern PARAMETER = Pattern.compile("@param (\\w+) (.*?)(?=@param|@return|$)", Pattern.DOTALL);
 
     /** The defaults that depend on the application, so that the metadata does not have them. */
-    private static final Map<String, String> CHOSEN_AT_START = Map.of(
-            "distributed-supervisor.call-timeout", "`25s`",
-            "distributed-supervisor.cluster.outage-tolerance", "`9s`, or `2m` with workers");
+    private static final Map<String, String> CHOSEN_AT_START = Map.of("distributed-supervisor.call-timeout", "`25s`");
 
     @Test
     void pageMatchesItsSources() throws IOException {

@@ -14,7 +14,7 @@ public final class SharedDatabase {
         this.database = database;
     }
 
-    /** Lets each statement of each node fail. Children run on for the outage tolerance, and then they stop. */
+    /** Lets each statement of each node fail. Entities and listeners stop after three leases, and all others after the outage tolerance. */
     public void makeUnavailable() {
         database.stop();
     }

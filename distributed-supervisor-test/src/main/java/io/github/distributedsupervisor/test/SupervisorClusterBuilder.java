@@ -100,7 +100,7 @@ public final class SupervisorClusterBuilder {
     /**
      * Lets a database in memory decide which nodes run children.
      *
-     * @param tolerance how long children run on without the database; at least three leases
+     * @param tolerance how long workers run on without the database; at least three leases
      * @return this
      * @see SupervisorClusterTest#database
      */

@@ -94,8 +94,8 @@ public @interface SupervisorClusterTest {
     boolean database() default false;
 
     /**
-     * With {@link #database}: how long children run on without the database. After the loss of all active nodes, a
-     * standby waits just as long.
+     * With {@link #database}: how long workers run on without the database. After the loss of all active nodes, they
+     * wait just as long for a successor.
      *
      * @return at least three leases
      */

@@ -108,16 +108,6 @@ public abstract class Authority implements LeaseAuthority, TakeoverAuthority, Au
         return false;
     }
 
-    /** How long the children of a dropped node may still run; 0 where that is not known. */
-    public long waitMillis() {
-        return 0;
-    }
-
-    /** Whether the start of this node lasts until it may take the children of its lost predecessors. */
-    public boolean startAwaitsTakeover() {
-        return false;
-    }
-
     // ---- what the directory sees and announces
 
     /**

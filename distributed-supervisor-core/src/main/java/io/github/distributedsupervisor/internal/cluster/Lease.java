@@ -25,7 +25,12 @@ public class Lease {
     private volatile boolean everHeld;
 
     /** A moment on both clocks. */
-    public record Moment(long nanos, long epochMillis) {}
+    public record Moment(long nanos, long epochMillis) {
+
+        public Moment minusMillis(long millis) {
+            return new Moment(nanos - TimeUnit.MILLISECONDS.toNanos(millis), epochMillis - millis);
+        }
+    }
 
     /** @param memberRuns tells whether the Hazelcast member of this node still runs; called before each message */
     public Lease(Duration length, Time time, BooleanSupplier memberRuns) {
@@ -53,7 +58,18 @@ public class Lease {
     }
 
     public boolean holds() {
-        boolean over = isOver();
+        return holdsAt(time.nanos(), time.epochMillis());
+    }
+
+    /** Whether both hold. Reads the clocks once, because it is called before each message. */
+    public boolean holdsWith(Lease other) {
+        long nanos = time.nanos();
+        long epochMillis = time.epochMillis();
+        return holdsAt(nanos, epochMillis) && other.holdsAt(nanos, epochMillis);
+    }
+
+    private boolean holdsAt(long nanos, long epochMillis) {
+        boolean over = isOverAt(nanos, epochMillis);
         if (over) {
             lapsed = true;
         }
@@ -62,12 +78,16 @@ public class Lease {
 
     /** Whether the lease has ended. */
     public boolean isOver() {
+        return isOverAt(time.nanos(), time.epochMillis());
+    }
+
+    private boolean isOverAt(long nanos, long epochMillis) {
         Moment end = until;
-        return time.nanos() - end.nanos() >= 0 || time.epochMillis() >= end.epochMillis() || !memberRuns();
+        return nanos - end.nanos() >= 0 || epochMillis >= end.epochMillis() || !memberRuns();
     }
 
     /** How long the lease still lasts if it is not renewed. */
-    long leftMillis() {
+    public long leftMillis() {
         Moment end = until;
         long byMonotonicClock = TimeUnit.NANOSECONDS.toMillis(end.nanos() - time.nanos()) + 1;
         return Math.max(0, Math.min(byMonotonicClock, end.epochMillis() - time.epochMillis()));
@@ -82,7 +102,7 @@ public class Lease {
     }
 
     /** Whether this node had a lease and has lost it. */
-    boolean isLost() {
+    public boolean isLost() {
         return everHeld && isOver();
     }
 

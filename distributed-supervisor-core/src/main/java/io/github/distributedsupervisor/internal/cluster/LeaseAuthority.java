@@ -20,6 +20,11 @@ public interface LeaseAuthority {
 
     boolean holds();
 
+    /** Whether entities and listeners may run too. They stop earlier in an outage of the database. */
+    default boolean holdsShort() {
+        return holds();
+    }
+
     /** Whether the Hazelcast member of this node still runs. */
     boolean memberRuns();
 

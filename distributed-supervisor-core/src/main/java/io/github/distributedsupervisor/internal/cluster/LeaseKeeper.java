@@ -55,6 +55,12 @@ public final class LeaseKeeper {
         /** Lets them run, again or for the first time. */
         void letRun();
 
+        /** Like {@link #stop}, for the entities and listeners alone. */
+        void stopShort();
+
+        /** Ends {@link #stopShort}, and lets those go on that have only waited. */
+        void letShortRun();
+
         /** Whether none is here. */
         boolean areGone();
 

@@ -137,11 +137,6 @@ public class NodeDirectory {
         return guard.databaseFails();
     }
 
-    /** See {@link Authority#waitMillis}. */
-    public long takeoverMillis() {
-        return guard.waitMillis();
-    }
-
     /** Throws an exception on a standby, which knows nothing about the children. */
     public void requireAccess() {
         guard.requireAccess();

@@ -38,6 +38,15 @@ public interface TakeoverAuthority {
      */
     long giveUp(Set<String> members);
 
+    /**
+     * How long a dropped node may still run a child; 0 where that is not known.
+     *
+     * @param holdMillis for how long after the drop the child may run at most
+     */
+    default long waitMillis(long holdMillis) {
+        return 0;
+    }
+
     /** Whether these answers, by member, to a question of this term allow a takeover. */
     boolean areEnough(long term, Map<String, NodeReply> answers);
 

@@ -67,7 +67,7 @@ public record ActionRunner(
     private void run(Action action) {
         if (action instanceof Action.StartAnew startAnew) {
             withWhole(startAnew.record(), control(), record -> {
-                if (host.find(record.name()) == null) {
+                if (host.find(record.name()) == null && !host.isFenced(record)) {
                     claims.claim(record, StartReason.FAILOVER, NOBODY);
                 }
             });

@@ -150,7 +150,10 @@ public final class Assignments {
         }
         Map<String, Long> ofLostNodes = new HashMap<>();
         for (Action.Assign assign : assigns) {
-            if (assign.hostDied()) {
+            long wait = context.lookup().waitMillis(assign.record());
+            if (wait > 0) {
+                checks.names(List.of(assign.name()), wait);
+            } else if (assign.hostDied()) {
                 ofLostNodes.put(assign.name(), assign.record().incarnation());
             } else {
                 pace(assign, () -> true);
@@ -171,7 +174,8 @@ public final class Assignments {
             }
             checks.names(answer.running(), STOPPING_MILLIS);
             assigns.stream()
-                    .filter(assign -> assign.hostDied() && !answer.running().contains(assign.name()))
+                    .filter(assign -> ofLostNodes.containsKey(assign.name())
+                            && !answer.running().contains(assign.name()))
                     .sorted(Comparator.comparing(assign -> !isUrgent(assign)))
                     .forEach(assign -> pace(assign, stillTrue));
         });

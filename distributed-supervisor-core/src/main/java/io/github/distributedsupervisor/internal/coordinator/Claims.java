@@ -271,7 +271,7 @@ public final class Claims {
             return Condition.NONE;
         }
         Set<String> present = context.leases().holds() ? context.takeovers().clearance(directory.members()) : null;
-        if (present == null) {
+        if (present == null || (record != null && context.lookup().waitMillis(record) > 0)) {
             return null;
         }
         return record == null || record.hostedBy(directory.self())

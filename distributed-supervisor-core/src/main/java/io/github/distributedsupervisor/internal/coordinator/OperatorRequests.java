@@ -65,7 +65,8 @@ public record OperatorRequests(
         Set<String> members = directory.members();
         return !members.contains(node)
                 && directory.view().placementOf(record.spec()) == null
-                && context.takeovers().isClear(members);
+                && context.takeovers().isClear(members)
+                && context.lookup().waitMillis(record) == 0;
     }
 
     private void here(ChildRequest.Forwarded request, HostedChild child, Consumer<NodeReply> replyTo) {

@@ -7,7 +7,6 @@ import io.github.distributedsupervisor.internal.cluster.Lease;
 import io.github.distributedsupervisor.internal.cluster.LeasePolicy;
 import io.github.distributedsupervisor.internal.decisions.ClusterView;
 import io.github.distributedsupervisor.internal.decisions.NodeState;
-import io.github.distributedsupervisor.internal.group.FailoverTime;
 import io.github.distributedsupervisor.internal.group.Group;
 import io.github.distributedsupervisor.internal.group.GroupRules;
 import io.github.distributedsupervisor.internal.group.ListChanges;
@@ -45,6 +44,7 @@ public class GroupGuard extends Authority {
     final GroupSetup setup;
     final Roles roles;
     final MapTrust trust = new MapTrust(this);
+    final ShortLease shortLease;
     /** Lasts for the outage tolerance from the last successful beat. */
     private final Lease beaten;
     /** The last announcement of each other member. */
@@ -52,7 +52,10 @@ public class GroupGuard extends Authority {
 
     private volatile Group row = Group.NONE;
     private @Nullable Set<String> proposal;
-    private long waitUntilMillis;
+    /** When this node learned the change that wrote the row. */
+    private long learnedMillis;
+    /** By when the children of all dropped nodes have stopped, if an operator has accepted their loss. */
+    private long acceptedUntilMillis = Long.MAX_VALUE;
 
     /** When this node was last outside the list, or joined another cluster. */
     private long outsideMillis = Long.MIN_VALUE;
@@ -76,7 +79,8 @@ public class GroupGuard extends Authority {
         this.changes = changes;
         this.roles = new Roles(this, time);
         this.beaten = lease.another(Duration.ofMillis(Math.min(setup.toleranceMillis(), Integer.MAX_VALUE)));
-        this.waitUntilMillis = time.millis();
+        this.shortLease =
+                new ShortLease(lease, rules.shortToleranceMillis(lease.length().toMillis(), setup.toleranceMillis()));
     }
 
     @Override
@@ -107,7 +111,8 @@ public class GroupGuard extends Authority {
                 takesChildren && !resting,
                 !beaten.isOver(),
                 lease().length().toMillis(),
-                setup.toleranceMillis());
+                setup.toleranceMillis(),
+                row.lists(setup.id()) ? shortLease.silenceMillis() : Group.FOREVER);
     }
 
     /** Whether this node wants to be listed, is not, and runs no children. */
@@ -144,7 +149,8 @@ public class GroupGuard extends Authority {
             }
             row = newer;
             proposal = null;
-            waitUntilMillis = time.millis() + newer.waitMillis(); // an author that still waits has passed that on
+            learnedMillis = time.millis(); // an author that still waits has passed that on
+            acceptedUntilMillis = Long.MAX_VALUE;
             resignIfUnlisted();
         }
         changed();
@@ -179,17 +185,29 @@ public class GroupGuard extends Authority {
     /** @param sent a moment before the statement of a successful beat */
     void beaten(Lease.Moment sent) {
         beaten.renew(sent);
+        shortLease.beaten(sent, 0);
     }
 
     @Override
-    public synchronized long waitMillis() {
-        return Math.max(0, waitUntilMillis - time.millis());
+    public boolean holdsShort() {
+        return lease().holdsWith(shortLease.lease);
     }
 
     @Override
-    public boolean startAwaitsTakeover() {
-        return setup.toleranceMillis()
-                <= FailoverTime.shortestTolerance(lease().length()).toMillis();
+    public synchronized long waitMillis(long holdMillis) {
+        long now = time.millis();
+        long wait = rules.waitMillis(row, now - learnedMillis, holdMillis);
+        return now + wait <= acceptedUntilMillis ? wait : Math.max(0, acceptedUntilMillis - now);
+    }
+
+    /** How long the workers of dropped nodes may still run, and the runs that their jobs have begun. */
+    long longWaitMillis() {
+        return waitMillis(Group.FOREVER);
+    }
+
+    /** The same for their entities and listeners, if they had the leases of the list. */
+    synchronized long shortWaitMillis() {
+        return waitMillis(row.holdMillis());
     }
 
     /** Listed nodes ask each other for their leases four times in each. */
@@ -201,7 +219,7 @@ public class GroupGuard extends Authority {
     @Override
     public synchronized boolean isFailing() {
         return roles.databaseFails()
-                || waitMillis() > 0
+                || shortWaitMillis() > 0
                 || !missing().isEmpty()
                 || peers.keySet().stream().anyMatch(this::isSilent);
     }
@@ -212,7 +230,7 @@ public class GroupGuard extends Authority {
     }
 
     synchronized void shortenWait(long mostMillis) {
-        waitUntilMillis = Math.min(waitUntilMillis, time.millis() + mostMillis);
+        acceptedUntilMillis = Math.min(acceptedUntilMillis, time.millis() + mostMillis);
     }
 
     @Override
@@ -362,9 +380,10 @@ public class GroupGuard extends Authority {
         return view.members().stream().filter(this::isListed).toList();
     }
 
+    /** Each take also waits for its own child. */
     @Override
     public long giveUp(Set<String> members) {
-        return waitMillis();
+        return shortWaitMillis();
     }
 
     @Override
@@ -414,7 +433,7 @@ public class GroupGuard extends Authority {
     /** A listed node drops the missing ones by itself, and needs this only while it waits for the outage tolerance. */
     @Override
     public int acceptLosses() {
-        if (standing().isListed() && waitMillis() <= row.holdMillis()) {
+        if (standing().isListed() && longWaitMillis() <= row.holdMillis()) {
             return 0;
         }
         int missing = missing().size();

@@ -262,7 +262,7 @@ final class GroupKeeper {
         if (guard.takeAcceptedLosses()) {
             guard.shortenWait(row.holdMillis());
         }
-        return row.waitMillis() > row.holdMillis() && guard.waitMillis() == 0;
+        return row.waitMillis() > row.holdMillis() && guard.longWaitMillis() == 0;
     }
 
     private boolean mayLeave() {
@@ -282,7 +282,7 @@ final class GroupKeeper {
 
     private void propose(Standing self, Set<String> nodes) {
         if (guard.propose(self.row(), nodes)) {
-            Group next = next(self.row(), nodes, self, guard.waitMillis() > 0, 0);
+            Group next = next(self.row(), nodes, self, guard.longWaitMillis() > 0, 0);
             call(() -> store.replace(self.row(), next), replaced -> {
                 if (replaced) {
                     guard.learn(next);
@@ -301,7 +301,7 @@ final class GroupKeeper {
                 guard.members().peers(),
                 waiting,
                 context.time().epochMillis());
-        return guard.rules.withRemainingWait(next, guard.waitMillis(), earlyMillis);
+        return guard.rules.withRemainingWait(next, guard.longWaitMillis(), earlyMillis);
     }
 
     /** Finds out why a statement has changed nothing. */

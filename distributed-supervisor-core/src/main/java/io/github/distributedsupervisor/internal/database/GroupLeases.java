@@ -48,6 +48,7 @@ final class GroupLeases extends LeasePolicy {
 
     @Override
     protected void renew(Lease.Moment asked, boolean urgent) {
+        guard.shortLease.look(children);
         Standing self = guard.standing();
         askedTerm = self.row().term();
         if (!self.isListed()) {
@@ -56,6 +57,7 @@ final class GroupLeases extends LeasePolicy {
         askedMillis = lease.time().millis();
         List<Standing> answers = new ArrayList<>();
         Consumer<Standing> count = answer -> {
+            guard.shortLease.beaten(asked, guard.rules.silenceMillis(self, answer));
             boolean agreed;
             synchronized (answers) {
                 answers.add(answer);
@@ -90,6 +92,7 @@ final class GroupLeases extends LeasePolicy {
 
     @Override
     protected void recovered() {
+        guard.shortLease.look(children);
         group.wake();
     }
 

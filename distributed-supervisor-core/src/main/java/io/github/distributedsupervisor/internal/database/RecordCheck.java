@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.database;
 
+import io.github.distributedsupervisor.internal.cluster.LeaseKeeper;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.cluster.PartitionTable;
 import io.github.distributedsupervisor.internal.records.RecordStoreException;
@@ -28,6 +29,7 @@ final class RecordCheck {
     private final Runnable onDone;
     private final AtomicBoolean underWay = new AtomicBoolean();
 
+    private long checks;
     /** Only the task that is under way uses it. */
     private int failures;
 
@@ -43,7 +45,8 @@ final class RecordCheck {
         if (!atRest || underWay.get()) {
             return;
         }
-        if (guard.waitMillis() > 0) {
+        boolean seldom = ++checks % LeaseKeeper.ROUNDS_PER_LEASE == 0; // the long wait may be for no child at all
+        if (guard.shortWaitMillis() > 0 || (seldom && guard.longWaitMillis() > 0)) {
             guard.setup.records().lookForReleased();
         }
         Consumer<Set<String>> compared =

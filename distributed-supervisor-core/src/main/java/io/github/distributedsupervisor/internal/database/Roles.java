@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.database;
 
+import io.github.distributedsupervisor.internal.group.FailoverTime;
 import io.github.distributedsupervisor.internal.group.Group;
 import io.github.distributedsupervisor.internal.group.Standing;
 import io.github.distributedsupervisor.internal.support.FailureText;
@@ -53,13 +54,13 @@ final class Roles {
     /**
      * Called when a standby has read the row.
      *
-     * @param seemsAbandoned whether nobody has beaten so far, and the wait is for the whole tolerance
+     * @param seemsAbandoned whether nobody has beaten so far
      */
     void watches(long stillMillis, long neededMillis, boolean foreign, boolean seemsAbandoned) {
         watched = new Watched(guard.term(), time.millis() - stillMillis, neededMillis, foreign);
         Standing self = guard.standing();
-        long awaited = seemsAbandoned && guard.startAwaitsTakeover()
-                ? guard.setup.toleranceMillis()
+        long awaited = seemsAbandoned
+                ? FailoverTime.shortestTolerance(guard.lease().length()).toMillis()
                 : self.row().leaseMillis();
         boolean soon = self.takesChildren() && neededMillis <= awaited;
         if (!soon
@@ -83,7 +84,7 @@ final class Roles {
         }
         if (problem != null && databaseProblem == null) {
             LOG.warn(
-                    "this node cannot reach the list of active nodes in the database: {}. Children run on while all"
+                    "this node cannot reach the list of active nodes in the database: {}. Workers and jobs that have begun run on while all"
                             + " active nodes reach each other, {}",
                     problem,
                     guard.setup.toleranceMillis() == Group.FOREVER
@@ -122,7 +123,8 @@ final class Roles {
 
     NodeRole now() {
         Standing self = guard.standing();
-        long wait = guard.waitMillis();
+        long wait = guard.shortWaitMillis();
+        long longWait = guard.longWaitMillis();
         if (!guard.isAdmitted()) {
             return standby(self);
         }
@@ -137,19 +139,23 @@ final class Roles {
                     null,
                     "runs its children, but starts no others until it can read the stored records: " + problem);
         }
+        String later = longWait <= wait
+                ? ""
+                : ". If lost nodes had workers, or jobs in a run, these start in " + seconds(longWait)
+                        + " (cluster.outage-tolerance), or when an operator accepts the loss (acceptLostNodes)";
         if (wait > 0) {
             return role(
                     NodeRole.Kind.WAITING,
                     self,
-                    wait,
+                    longWait,
                     "starts sleeping and new children, and in " + seconds(wait)
-                            + " also those that a lost node was running, when they have certainly stopped");
+                            + " also those that a lost node was running, when they have certainly stopped" + later);
         }
         return role(
                 NodeRole.Kind.ACTIVE,
                 self,
-                null,
-                "is active; the database lists " + addresses(self.row().nodes()));
+                longWait > 0 ? longWait : null,
+                "is active; the database lists " + addresses(self.row().nodes()) + later);
     }
 
     private String whyCutOff() {

@@ -83,12 +83,13 @@ final class Standby {
         long needed =
                 foreign ? Group.FOREVER : guard.rules.stillMillis(newest, accepted || (reading.oneIsDead() && !lost));
         long least = lost ? needed : Math.min(needed, guard.rules.leastStillMillis(newest));
-        guard.roles.watches(still, least, foreign, needed == least && !watch.sawBeat());
+        guard.roles.watches(still, least, foreign, !lost && !watch.sawBeat());
         if (still >= least && mayTake(self)) {
             Set<String> nodes =
                     new TreeSet<>(guard.rules.applicants(newest, guard.members().peers()));
             nodes.add(self.id());
-            Group next = keeper.next(newest, nodes, self, lost || guard.waitMillis() > 0, Math.max(0, needed - still));
+            Group next =
+                    keeper.next(newest, nodes, self, lost || guard.longWaitMillis() > 0, Math.max(0, needed - still));
             taking = true;
             keeper.write(next, () -> row.equals(Group.NONE) ? store.insert(next) : store.replaceIfStill(row, next));
         }

@@ -193,7 +193,8 @@ public final class Purge {
                 .toList();
         return replies.stream().map(change::await).allMatch(reply -> reply.status() == NodeReply.Status.NONE)
                 && members.equals(parts.directory().members())
-                && parts.context().takeovers().isClear(members);
+                && parts.context().takeovers().isClear(members)
+                && parts.context().lookup().waitMillis(record) == 0;
     }
 
     /** The events of a child outlast its tombstone. */

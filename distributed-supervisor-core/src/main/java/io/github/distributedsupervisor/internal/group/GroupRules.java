@@ -57,6 +57,36 @@ public class GroupRules {
         return answer.hasBeaten() || answer.toleranceMillis() == Group.FOREVER;
     }
 
+    /**
+     * For how long after the last beat of any listed node the entities and listeners of a node may begin something. It has
+     * stopped them half a lease later, so within a lease after a standby can have taken the list.
+     */
+    public long shortToleranceMillis(long leaseMillis, long toleranceMillis) {
+        return toleranceMillis == Group.FOREVER ? Group.FOREVER : LEASES_OF_SILENCE * leaseMillis + leaseMillis / 2;
+    }
+
+    /**
+     * How long before the question, at most, a listed node has sent a successful beat; {@link Group#FOREVER} if the answer
+     * does not tell. A node of 0.6.0 says only whether its own last beat lies within its tolerance.
+     */
+    public long silenceMillis(Standing asker, Standing answer) {
+        if (!answer.row().isSameChange(asker.row()) || !answer.row().lists(answer.id())) {
+            return Group.FOREVER;
+        }
+        return Math.min(answer.silenceMillis(), answer.hasBeaten() ? answer.toleranceMillis() : Group.FOREVER);
+    }
+
+    /**
+     * How long a node must still wait before it takes a child of a dropped host.
+     *
+     * @param row the newest row that it knows. The host was dropped before the node learned it
+     * @param knownMillis for how long it has known that row
+     * @param holdMillis how long the child may run after that drop; {@link Group#FOREVER} for as long as the row says
+     */
+    public long waitMillis(Group row, long knownMillis, long holdMillis) {
+        return Math.max(0, Math.min(row.waitMillis(), holdMillis) - knownMillis);
+    }
+
     /** The nodes that may be added to this row. One that does not know the row may still run children. */
     public Set<String> applicants(Group row, Collection<Standing> peers) {
         Set<String> applicants = new TreeSet<>();
@@ -80,7 +110,7 @@ public class GroupRules {
         return oneIsDead ? row.leaseMillis() : row.toleranceMillis();
     }
 
-    /** The same for a standby that waits for the rest of the tolerance before it takes children that have a host. */
+    /** The same for a standby that waits for the rest of the tolerance before it takes workers and jobs that run. */
     public long leastStillMillis(Group row) {
         return row.marked() && row.toleranceMillis() != Group.FOREVER
                 ? LEASES_OF_SILENCE * row.leaseMillis()

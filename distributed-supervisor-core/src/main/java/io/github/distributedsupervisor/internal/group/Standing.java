@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param hasBeaten whether it has sent a successful beat within its tolerance
  * @param leaseMillis its lease
  * @param toleranceMillis its outage tolerance
+ * @param silenceMillis how long ago, at most, a listed node has sent a successful beat; {@link Group#FOREVER} if it knows of no recent one
  */
 public record Standing(
         String id,
@@ -24,10 +25,16 @@ public record Standing(
         boolean takesChildren,
         boolean hasBeaten,
         long leaseMillis,
-        long toleranceMillis) {
+        long toleranceMillis,
+        long silenceMillis) {
 
     public Standing withoutAsking() {
-        return new Standing(id, row, proposal, false, takesChildren, hasBeaten, leaseMillis, toleranceMillis);
+        return new Standing(
+                id, row, proposal, false, takesChildren, hasBeaten, leaseMillis, toleranceMillis, silenceMillis);
+    }
+
+    public Standing withSilence(long millis) {
+        return new Standing(id, row, proposal, asks, takesChildren, hasBeaten, leaseMillis, toleranceMillis, millis);
     }
 
     /** Whether the node counts this other one, or itself, as listed. A proposal counts from before it is sent. */

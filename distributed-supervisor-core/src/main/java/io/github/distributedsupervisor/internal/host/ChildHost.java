@@ -246,7 +246,10 @@ public class ChildHost implements ProcessOwner {
 
     /** The record with which this node claims or creates a child: with the promise of its class, if that has one. */
     public ChildRecord withPromise(ChildRecord claimed) {
-        return parts.node().failsOverFast(claimed) ? records.withFastFailover(claimed) : claimed;
+        if (parts.node().failsOverFast(claimed)) {
+            return records.withFastFailover(claimed);
+        }
+        return parts.node().hasShortTolerance(claimed) ? records.withShortTolerance(claimed) : claimed;
     }
 
     /** Completes when this node had its lease at the time of the call. It may never complete. */
@@ -275,9 +278,14 @@ public class ChildHost implements ProcessOwner {
         refusesNew = false;
     }
 
+    /** Whether the child may not run here now, because other nodes may take it. */
+    public boolean isFenced(ChildRecord record) {
+        return life.fencing.stops(record);
+    }
+
     /** Starts a child whose record names this node. Replies when {@code onStart} has returned. */
     public void begin(ChildRecord record, StartReason reason, Consumer<NodeReply> replyTo) {
-        if (life.fencing.isOn()) {
+        if (isFenced(record)) {
             replyTo.accept(NodeReply.RETRY); // the child would wait here, and may run on another node
             return;
         }

@@ -97,7 +97,7 @@ final class ChildLife {
         this.time = parts.time();
         this.restarts = new CrashRestarts(parts.settings().restartBackOff(), time);
         this.departures = new Departures(time, parts.settings().drainTimeout());
-        this.fencing = new Fencing(parts.records(), parts.threads());
+        this.fencing = new Fencing(parts.records(), parts.threads(), parts.node()::hasShortTolerance);
         this.abandoned = new AbandonedChildren(events);
         this.lostStates = new LostStates(events);
         this.handOffs = new HandOffQueue(parts.threads(), name -> {
@@ -481,7 +481,7 @@ final class ChildLife {
 
     /** Its stop was given up, because it was busy for too long. */
     private void stay(HostedChild child) {
-        if (fencing.isOn()) {
+        if (fencing.stops(child.record())) {
             leave(child, departures.fencing(child), NO_REPLY);
             return;
         }

@@ -146,13 +146,13 @@ public final class ChildStops {
     }
 
     /**
-     * Moves the durable children away from a node that cannot reach the database, where they answer no call. A child
+     * Moves the durable children and the jobs away from a node that cannot reach the database, where they do nothing. A child
      * stays while it is busy, or while no other node can run it, so this is called again and again.
      */
     public void releaseDurable(ClusterView view) {
         for (HostedChild child : children.all()) {
             boolean needsDatabase = child.isTransactional()
-                    || (child.is(Stage.RUNNING) && child.process().needsDatabase());
+                    || (child.is(Stage.RUNNING) && (child.process().needsDatabase() || isIdleJob(child)));
             String target = needsDatabase ? view.placementOf(child.record().spec()) : null;
             if (target == null || target.equals(view.self())) {
                 continue;
@@ -164,6 +164,10 @@ public final class ChildStops {
                 release(child.name, child.record().incarnation(), target, false, NO_REPLY);
             }
         }
+    }
+
+    private boolean isIdleJob(HostedChild child) {
+        return parts.node().announcesRuns(child.record()) && !child.process().delaysStop();
     }
 
     /** Stops the instance of a transactional child whose last commit the database has lost. */
@@ -210,6 +214,21 @@ public final class ChildStops {
     /** Allows children to run and to start again. */
     public void endFencing() {
         life.fencing.end();
+        children.all().forEach(child -> child.process().wake());
+    }
+
+    /** Like {@link #fence}, for the entities and listeners alone. */
+    public void fenceShort(Fencing.Keeper keeper) {
+        life.fencing.beginForShort(keeper);
+        for (HostedChild child : children.all()) {
+            if (parts.node().hasShortTolerance(child.record())) {
+                var unused = life.fence(child);
+            }
+        }
+    }
+
+    public void endShortFencing() {
+        life.fencing.endForShort();
         children.all().forEach(child -> child.process().wake());
     }
 

@@ -14,6 +14,7 @@ import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.RecordEncoder;
 import io.github.distributedsupervisor.internal.records.RecordSaves;
 import io.github.distributedsupervisor.internal.records.Registry;
+import io.github.distributedsupervisor.internal.records.ShortTolerance;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.state.ChildChange;
 import io.github.distributedsupervisor.internal.support.LogText;
@@ -84,6 +85,9 @@ final class ChildWriter {
 
     /** Whether each write has the promise of {@link FastFailover}. It stays until the child leaves this node. */
     private volatile boolean fastFailover;
+
+    /** The same for {@link ShortTolerance}, which the claim decides. */
+    private final boolean shortTolerance;
 
     /** Created by the first transaction, and used only by the one that holds the record. */
     private @Nullable RecordEncoder encoder;
@@ -162,6 +166,7 @@ final class ChildWriter {
         this.record = record;
         this.services = services;
         this.fastFailover = FastFailover.isPromised(record);
+        this.shortTolerance = ShortTolerance.isPromised(record);
     }
 
     /** As it was written last. Any thread. */
@@ -205,7 +210,10 @@ final class ChildWriter {
     }
 
     private ChildRecord promised(ChildRecord changed) {
-        return fastFailover ? services.records().withFastFailover(changed) : changed;
+        if (fastFailover) {
+            return services.records().withFastFailover(changed);
+        }
+        return shortTolerance ? services.records().withShortTolerance(changed) : changed;
     }
 
     // ---- the changes of the child, on any thread

@@ -256,11 +256,25 @@ public final class DueRuns {
                 if (child.writer.isStored()) {
                     given.process().run(given);
                 } else {
-                    given.notDone();
+                    beginWhenStored(given);
                 }
             };
             child.writer.change(BetweenRuns::end, announced, () -> {});
         }
+    }
+
+    /** A repetition of the write would not help with a database that is always slow. */
+    private void beginWhenStored(GivenRun given) {
+        var unused = records.whenStored(given.child().record())
+                .whenCompleteAsync(
+                        (stored, failure) -> {
+                            if (Boolean.TRUE.equals(stored)) {
+                                given.process().run(given);
+                            } else {
+                                given.notDone();
+                            }
+                        },
+                        threads.control());
     }
 
     /** The next time of a run cannot be calculated here, for example because this JVM does not know its time zone. */

@@ -6,6 +6,7 @@ import io.github.distributedsupervisor.internal.records.RecordSaves;
 import io.github.distributedsupervisor.internal.support.ControlThread;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -17,7 +18,9 @@ public final class Fencing {
 
     private final RecordSaves records;
     private final ControlThread threads;
+    private final Predicate<ChildRecord> hasShortTolerance;
     private boolean on;
+    private boolean onForShort;
     /** Stays when the fencing ends, because a child may stop later. */
     private @Nullable Keeper keeper;
 
@@ -30,14 +33,20 @@ public final class Fencing {
         void forget(String name);
     }
 
-    Fencing(RecordSaves records, ControlThread threads) {
+    Fencing(RecordSaves records, ControlThread threads, Predicate<ChildRecord> hasShortTolerance) {
+        this.hasShortTolerance = hasShortTolerance;
         this.records = records;
         this.threads = threads;
     }
 
-    /** Whether no child may run here now. */
+    /** Whether some children may not run here now. */
     boolean isOn() {
-        return on;
+        return on || onForShort;
+    }
+
+    /** Whether this child may not run here now. */
+    boolean stops(ChildRecord record) {
+        return on || (onForShort && hasShortTolerance.test(record));
     }
 
     void begin(Keeper newKeeper) {
@@ -47,6 +56,16 @@ public final class Fencing {
 
     void end() {
         on = false;
+    }
+
+    /** Like {@link #begin}, for entities and listeners. The two begin and end independently. */
+    void beginForShort(Keeper newKeeper) {
+        keeper = newKeeper;
+        onForShort = true;
+    }
+
+    void endForShort() {
+        onForShort = false;
     }
 
     /** Keeps the state with which a fenced child has stopped. */

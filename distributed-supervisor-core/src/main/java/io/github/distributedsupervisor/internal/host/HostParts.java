@@ -62,6 +62,11 @@ public record HostParts(
         /** Whether a child acts only in its runs, and begins one only when its row says so. */
         boolean announcesRuns(ChildRecord record);
 
+        /** Whether a child is an entity or a listener, which can do nothing without the database and so stops early in an outage. */
+        default boolean hasShortTolerance(ChildRecord record) {
+            return false;
+        }
+
         /** A transactional child has come here from a lost host. */
         default void failedOver(String name) {}
 

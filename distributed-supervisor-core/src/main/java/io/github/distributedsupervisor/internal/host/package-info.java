@@ -61,7 +61,7 @@
  * none is left. {@code PoisonCheck} finds it.
  *
  * <p>When a node dies, each child that had run there for less than 2 s is a <em>suspect</em>, unless it had moved there
- * after running well, or is a job with {@code fastFailover} between two runs. The suspects are started in eight groups,
+ * after running well, or is a job between two runs. The suspects are started in eight groups,
  * one after the other. Starting one at a time would take minutes, and groups of growing size would cost more nodes.
  *
  * <p>A restart after a rollback or crash counts like such a move if the child's first start on the node is 2 s ago. A

@@ -14,6 +14,7 @@ import io.github.distributedsupervisor.internal.records.RecordLookup;
 import io.github.distributedsupervisor.internal.records.RecordLookup.Search;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.support.Timer;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
@@ -28,6 +29,9 @@ public final class RegistryWhereabouts implements Whereabouts {
 
     /** A search that never ends would hold up all later messages to that name. After this time, it begins again. */
     private static final long CONFIRMATION_MILLIS = 10_000;
+
+    private static final String MAY_STILL_RUN =
+            "a lost node may still run it, until cluster.outage-tolerance is over or an operator accepts the loss (acceptLostNodes)";
 
     private final NodeDirectory directory;
     private final RecordLookup records;
@@ -169,9 +173,13 @@ public final class RegistryWhereabouts implements Whereabouts {
         boolean there = node != null && record.phase() != Phase.STOPPING && directory.isMember(node);
         boolean takenAtOnce = FastFailover.isPromised(record) && records.searchWithoutHint(true) == Search.AT_ONCE;
         String shortage = takenAtOnce || (there && !directory.self().equals(node)) ? null : directory.shortage();
-        if (shortage != null) {
-            boolean hostIsLost = node != null && !directory.isMember(node);
-            return Found.delayedFor(hostIsLost ? directory.takeoverMillis() : 0, shortage);
+        long wait = node != null && !directory.isMember(node) ? records.waitMillis(record) : 0;
+        if (shortage != null || wait > 0) {
+            return Found.delayedFor(wait, Objects.requireNonNullElse(shortage, MAY_STILL_RUN));
+        }
+        String stopped = records.whyStoppedHere(record);
+        if (stopped != null) {
+            return Found.delayedByStore(stopped);
         }
         if (node == null || !there) {
             return isTypeKnown(record.spec().type()) ? Found.ON_ITS_WAY : Found.delayed(typeNowhere(record));

@@ -36,6 +36,7 @@ public class BackLinks implements RowNode, HostParts.Node, NodeDirectory.Load, M
     final Late<NodeParts> parts = new Late<>();
     private final Set<String> announcing;
     private final Set<String> failingOverFast;
+    private final Set<String> withShortTolerance;
 
     /** Empty in a set-up without durable messages. */
     private volatile Optional<WaitingMessages> messages = Optional.empty();
@@ -43,8 +44,10 @@ public class BackLinks implements RowNode, HostParts.Node, NodeDirectory.Load, M
     /**
      * @param announcing the types of children that act only in their runs
      * @param failingOverFast those whose class has {@code fastFailover}
+     * @param withShortTolerance those of entities and listeners
      */
-    public BackLinks(Set<String> announcing, Set<String> failingOverFast) {
+    public BackLinks(Set<String> announcing, Set<String> failingOverFast, Set<String> withShortTolerance) {
+        this.withShortTolerance = Set.copyOf(withShortTolerance);
         this.failingOverFast = Set.copyOf(failingOverFast);
         this.announcing = Set.copyOf(announcing);
     }
@@ -138,6 +141,11 @@ public class BackLinks implements RowNode, HostParts.Node, NodeDirectory.Load, M
     @Override
     public boolean failsOverFast(ChildRecord record) {
         return failingOverFast.contains(record.spec().type());
+    }
+
+    @Override
+    public boolean hasShortTolerance(ChildRecord record) {
+        return withShortTolerance.contains(record.spec().type());
     }
 
     @Override

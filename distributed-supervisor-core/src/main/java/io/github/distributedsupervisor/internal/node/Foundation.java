@@ -11,6 +11,7 @@ import io.github.distributedsupervisor.internal.messaging.Channels;
 import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.support.ThreadPools;
 import io.github.distributedsupervisor.internal.transactions.ChildClass;
+import io.github.distributedsupervisor.internal.transactions.TypeKind;
 import io.github.distributedsupervisor.spi.ChildFactory;
 import java.util.Map;
 import java.util.Set;
@@ -54,11 +55,10 @@ record Foundation(
 
         BackLinks links = new BackLinks(
                 typesWhere(plan, ChildFactory::actsOnlyInRuns),
+                typesWhere(plan, factory -> hasClass(factory, ChildClass::fastFailover)),
                 typesWhere(
                         plan,
-                        factory -> factory.childClass()
-                                .filter(found -> ChildClass.of(found).fastFailover())
-                                .isPresent()));
+                        factory -> TypeKind.of(factory) == TypeKind.LISTENER || hasClass(factory, ChildClass::entity)));
         return new Foundation(
                 plan,
                 types,
@@ -72,6 +72,10 @@ record Foundation(
                 new Late<>(),
                 new Late<>(),
                 new AtomicBoolean());
+    }
+
+    private static boolean hasClass(ChildFactory factory, Predicate<ChildClass> wanted) {
+        return factory.childClass().map(ChildClass::of).filter(wanted).isPresent();
     }
 
     private static Set<String> typesWhere(NodePlan plan, Predicate<ChildFactory> wanted) {

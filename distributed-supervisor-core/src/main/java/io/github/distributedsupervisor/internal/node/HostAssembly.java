@@ -22,6 +22,8 @@ import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.support.SharedSpace;
 import io.github.distributedsupervisor.internal.support.ThreadPools;
 import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The parts that run the children of a node. */
@@ -50,7 +52,7 @@ record HostAssembly(
                 settings.maxStreams()));
         base.watch().attach(threads.control());
         base.watch().attach(threads.timer());
-        ProcessServices services = new ProcessServices(
+        Function<BooleanSupplier, ProcessServices> withPermit = permit -> new ProcessServices(
                 base.watch().hold(threads.children()),
                 threads.timer(),
                 plan.codec(),
@@ -62,8 +64,12 @@ record HostAssembly(
                 error -> base.runtime().get().withdraw(error),
                 plan.name(),
                 observing,
-                context.guard()::holds,
+                permit,
                 calls);
+        ProcessServices usual = withPermit.apply(context.guard()::holds);
+        ProcessServices ofShort = withPermit.apply(context.guard()::holdsShort);
+        Function<ChildRecord, ProcessServices> services =
+                record -> base.links().hasShortTolerance(record) ? ofShort : usual;
         ChildHost host = new ChildHost(new HostParts(
                 cluster.records(),
                 cluster.transport()::control,
@@ -77,8 +83,12 @@ record HostAssembly(
     }
 
     private static BiFunction<ChildRecord, Mailbox, RunningChild> processes(
-            ProcessServices services, Invoker invoker, ChildTypes types, ThreadPools threads, ChildWatch watch) {
-        ChildThreads shared = new ChildThreads(services.executor(), watch.hold(threads.reserve()), false);
+            Function<ChildRecord, ProcessServices> services,
+            Invoker invoker,
+            ChildTypes types,
+            ThreadPools threads,
+            ChildWatch watch) {
+        ChildThreads shared = new ChildThreads(watch.hold(threads.children()), watch.hold(threads.reserve()), false);
         ChildThreads urgent = new ChildThreads(watch.hold(threads.urgentChildren()), task -> {}, true);
         return (record, mailbox) -> {
             InstanceMaker maker = watch.watch(record.name(), record.incarnation(), types.makerOf(record.spec()));
@@ -86,7 +96,7 @@ record HostAssembly(
                     record.name(),
                     record.incarnation(),
                     mailbox,
-                    services,
+                    services.apply(record),
                     maker,
                     invoker,
                     types.isUrgent(record.spec().type()) ? urgent : shared);

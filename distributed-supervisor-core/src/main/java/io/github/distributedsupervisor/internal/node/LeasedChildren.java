@@ -27,6 +27,18 @@ record LeasedChildren(NodeContext context, ChildHost host, UnsavedStates unsaved
     }
 
     @Override
+    public void stopShort() {
+        onControl(() -> host.stops().fenceShort(unsaved));
+    }
+
+    @Override
+    public void letShortRun() {
+        onControl(host.stops()::endShortFencing);
+        onControl(checks::all);
+        onControl(unsaved::settle);
+    }
+
+    @Override
     public boolean areGone() {
         return host.count() == 0;
     }

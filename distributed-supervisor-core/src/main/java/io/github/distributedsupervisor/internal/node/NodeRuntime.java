@@ -139,9 +139,7 @@ final class NodeRuntime implements LocalNode {
     private void awaitTakeover() {
         Authority guard = context.guard();
         long hold = Authority.holdOf(settings.lease()).toMillis();
-        if (guard.startAwaitsTakeover() && guard.waitMillis() <= hold) {
-            awaitWhile(() -> guard.waitMillis() > 0, hold);
-        }
+        awaitWhile(() -> guard.waitMillis(hold) > 0, hold);
     }
 
     private static void await(CompletableFuture<?> answers, long millis) {

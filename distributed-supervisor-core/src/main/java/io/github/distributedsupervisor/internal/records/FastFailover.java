@@ -32,9 +32,6 @@ public final class FastFailover {
 
     /** The same change with the promise, if it has a host. */
     public static ChildRecord promised(ChildRecord record) {
-        return record.host() == null || isPromised(record)
-                ? record
-                : record.change(record.phase(), record.host(), PROMISE, record.changedAt())
-                        .numbered(record.revision(), record.changeId(), record.incarnation());
+        return record.host() == null || isPromised(record) ? record : record.promising(PROMISE);
     }
 }

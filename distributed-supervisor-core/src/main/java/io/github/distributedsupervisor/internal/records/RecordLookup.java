@@ -72,4 +72,14 @@ public interface RecordLookup {
 
     /** The sleeping children that no node has in its memory. */
     SleepingChildren sleeping();
+
+    /** Why this node does not run a child whose record names it; null unless an outage of the database is the cause. */
+    default @Nullable String whyStoppedHere(ChildRecord record) {
+        return null;
+    }
+
+    /** How long a node that was dropped from the list of active nodes may still run the child of this record. */
+    default long waitMillis(ChildRecord record) {
+        return 0;
+    }
 }

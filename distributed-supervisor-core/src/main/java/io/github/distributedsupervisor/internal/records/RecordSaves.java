@@ -84,6 +84,11 @@ public interface RecordSaves {
         return record;
     }
 
+    /** The record of an entity or listener of this node: with the promise of {@link ShortTolerance}, if others can rely on it. */
+    default ChildRecord withShortTolerance(ChildRecord record) {
+        return record;
+    }
+
     /** An estimate of the memory that the sleep of this child would free, in bytes. */
     default long freedBySleep(ChildRecord record) {
         return 0;

@@ -29,6 +29,9 @@ final class WireFormat {
     /** Marks an optional field at the end of an announcement. */
     private static final byte BOTTLENECK = 1;
 
+    /** Marks the optional field after that. */
+    private static final byte SILENCE = 2;
+
     /** Follows the standing of a node whose rows own the children. A node of 0.6.0 lists only those that send it. */
     private static final int USES_ROWS = 1;
 
@@ -162,6 +165,10 @@ final class WireFormat {
             out.writeByte(BOTTLENECK);
             out.writeString(announcement.bottleneck());
         }
+        if (standing != null && standing.silenceMillis() != Group.FOREVER) {
+            out.writeByte(SILENCE);
+            out.writeLong(standing.silenceMillis());
+        }
     }
 
     private static void writeStanding(Standing standing, ObjectDataOutput out) throws IOException {
@@ -197,7 +204,8 @@ final class WireFormat {
                 in.readBoolean(),
                 in.readBoolean(),
                 in.readLong(),
-                in.readLong());
+                in.readLong(),
+                Group.FOREVER);
     }
 
     private static @Nullable Set<String> setOf(String @Nullable [] values) {
@@ -209,6 +217,11 @@ final class WireFormat {
         BufferObjectDataInput buffer = (BufferObjectDataInput) in;
         int end = buffer.position() + Integer.BYTES + buffer.readInt(buffer.position());
         return readNested(in, nested -> readAnnouncement(buffer, end));
+    }
+
+    /** Reads the mark of an optional field, if that field comes next. */
+    private static boolean follows(byte mark, BufferObjectDataInput in, int end) throws IOException {
+        return in.position() < end && in.read(in.position()) == mark && in.readByte() == mark;
     }
 
     private static Announcement readAnnouncement(BufferObjectDataInput in, int end) throws IOException {
@@ -229,7 +242,10 @@ final class WireFormat {
         if (standing != null && (in.position() >= end || in.readByte() < USES_ROWS)) {
             standing = standing.withoutAsking(); // it would run children by the records in its memory
         }
-        String bottleneck = in.position() < end && in.readByte() == BOTTLENECK ? readText(in) : "";
+        String bottleneck = follows(BOTTLENECK, in, end) ? readText(in) : "";
+        if (standing != null && follows(SILENCE, in, end)) {
+            standing = standing.withSilence(in.readLong());
+        }
         return new Announcement(
                 node, name, state, children, settings, version, electorate, types, time, format, standing, bottleneck);
     }

@@ -14,7 +14,7 @@ class GroupRulesTest {
     private final GroupRules rules = new GroupRules();
 
     private static Standing node(String id, Group row, @Nullable Set<String> proposal, boolean beaten) {
-        return new Standing(id, row, proposal, !row.lists(id), true, beaten, 3_000, 120_000);
+        return new Standing(id, row, proposal, !row.lists(id), true, beaten, 3_000, 120_000, Group.FOREVER);
     }
 
     private static Standing node(String id) {
@@ -51,7 +51,7 @@ class GroupRulesTest {
 
     @Test
     void onlyANodeThatKnowsTheRowAndHasNoChildrenIsAdded() {
-        Standing withChildren = new Standing("e", ROW, null, false, true, false, 3_000, 120_000);
+        Standing withChildren = new Standing("e", ROW, null, false, true, false, 3_000, 120_000, Group.FOREVER);
 
         assertThat(rules.applicants(
                         ROW, List.of(node("b"), node("c"), node("d", Group.NONE, null, false), withChildren)))
@@ -72,7 +72,7 @@ class GroupRulesTest {
 
     @Test
     void rowHasTheLargestSettingsOfTheOldAndTheNewNodes() {
-        Standing quick = new Standing("a", ROW, null, false, true, true, 1_000, 15_000);
+        Standing quick = new Standing("a", ROW, null, false, true, true, 1_000, 15_000, Group.FOREVER);
         Group next = rules.next(ROW, Set.of("a"), quick, List.of(), false, 0);
         Group later = rules.next(next, Set.of("a"), quick, List.of(), false, 0);
 

@@ -88,6 +88,12 @@ public enum Mitigation {
     RUN_ANNOUNCED(Mode.ROWS, 5, "a job that may be taken at once begins a run only when its row says so"),
     REST_OF_TOLERANCE(Mode.ROWS, null, "a standby that takes the list early waits for the rest of the tolerance"),
     REMAINDER_PASSED_ON(Mode.ROWS, null, "a change passes on what is left of that wait"),
+    SHORT_TOLERANCE_ENDS(Mode.ROWS, null, "entities stop when no listed node has beaten for three leases"),
+    SILENCE_AGES(Mode.ROWS, null, "a beat that another node tells of counts from when it was sent"),
+    SILENCE_TOLD(Mode.ROWS, null, "the beats of other listed nodes count for entities too"),
+    EARLY_IF_PROMISED(
+            Mode.ROWS, null, "only a child whose record promises the short tolerance is taken before the long one"),
+    HOLD_OF_HOST(Mode.ROWS, null, "such a take waits for the lease of the host, which a later list may not have"),
     READ_WRITES(Mode.ROWS, null, "a child that may be taken at once answers a read only when its row has changed"),
     COMMIT_OWNS_ROW(Mode.ROWS, null, "a transaction commits only if the row is as its host has confirmed it last"),
     UNKNOWN_ENDS_WRITES(Mode.ROWS, null, "after an unknown commit, the host writes nothing more"),

@@ -204,6 +204,18 @@ final class Referee {
         }
     }
 
+    /** A worker or a job is stopped only for the lease of its node, which lasts for the long tolerance. */
+    void fenced(SimulatedProcess process) {
+        SimulatedNode node = process.node();
+        check(
+                simulation.mode != Mode.ROWS
+                        || node.stopsEarly(process.name())
+                        || node.leasesLost() > 0
+                        || node.leaseIsOver()
+                        || node.merging(),
+                () -> "was stopped although its node has never lost its lease: " + process);
+    }
+
     /** Called when a child has crashed or stopped itself. A job does not begin again after that. */
     void endedByItself(SimulatedProcess process) {
         if (process.name().equals(SimulatedClients.JOB)) {

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** For each rule of the rows that random faults rarely need, a script that holds with it and fails without. */
 class RowRulesTest {
 
-    private static void needs(Mitigation rule, String failure, Consumer<RowScript> script) {
+    static void needs(Mitigation rule, String failure, Consumer<RowScript> script) {
         script.accept(new RowScript());
         assertThatThrownBy(() -> script.accept(new RowScript(rule))).hasMessageContaining(failure);
     }

@@ -226,6 +226,11 @@ final class SimulatedClients {
         return name.equals(ENTITY) || name.equals(NAPPER);
     }
 
+    /** Whether a child stands for an entity or a listener. The others stand for workers and jobs. */
+    static boolean hasShortTolerance(String name) {
+        return name.equals(ENTITY) || name.equals(FRAGILE) || name.equals(POISON) || name.equals(Account.NAME);
+    }
+
     /** Whether a child gets messages. The many children of a stampede get none. */
     static boolean isBusy(String name) {
         return name.length() == JOB.length() && !name.endsWith("9");

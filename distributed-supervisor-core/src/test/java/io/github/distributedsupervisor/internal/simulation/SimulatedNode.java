@@ -18,6 +18,7 @@ import io.github.distributedsupervisor.internal.database.GroupSetup;
 import io.github.distributedsupervisor.internal.decisions.NodeState;
 import io.github.distributedsupervisor.internal.group.Group;
 import io.github.distributedsupervisor.internal.group.GroupRules;
+import io.github.distributedsupervisor.internal.group.Standing;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
 import io.github.distributedsupervisor.internal.host.HostParts;
 import io.github.distributedsupervisor.internal.node.BackLinks;
@@ -95,7 +96,15 @@ final class SimulatedNode {
                 DistributedSupervisorBuilder.DEFAULT_MAX_STREAMS);
     }
 
+    /** A node of 0.6.0 has one tolerance for all its children, and neither makes a promise about it nor knows one. */
+    enum Release {
+        PRESENT,
+        ONE_SHORT_TOLERANCE,
+        ONE_LONG_TOLERANCE
+    }
+
     private final int number;
+    private final Release release;
     private final Duration lease;
     /** How long it may take to stop the children when the lease has ended, in milliseconds. */
     private final long patience;
@@ -129,6 +138,7 @@ final class SimulatedNode {
     private long endedAt;
     private boolean paused;
     private long pausedAt;
+    private long resumedAt;
     private long stoodStillAt;
     private long clockSetAt;
     private long pauses;
@@ -143,6 +153,7 @@ final class SimulatedNode {
 
     SimulatedNode(int number, Simulation simulation, SimulatedClock clock) {
         this.number = number;
+        this.release = simulation.releases.get(number % simulation.releases.size());
         this.lease = simulation.leases.get(number % simulation.leases.size());
         this.patience = Authority.marginOf(lease).toMillis();
         Settings settings = settings(lease, simulation.asIfLarge);
@@ -231,7 +242,7 @@ final class SimulatedNode {
     private final class WeakLinks extends BackLinks {
 
         WeakLinks() {
-            super(Set.of(), Set.of());
+            super(Set.of(), Set.of(), Set.of());
         }
 
         @Override
@@ -249,6 +260,11 @@ final class SimulatedNode {
         @Override
         public boolean announcesRuns(ChildRecord record) {
             return record.name().equals(SimulatedClients.ANNOUNCING);
+        }
+
+        @Override
+        public boolean hasShortTolerance(ChildRecord record) {
+            return stopsEarly(record.name());
         }
 
         /** Some nodes know the class only when they have made the object. */
@@ -280,7 +296,9 @@ final class SimulatedNode {
             case MAJORITY -> new WeakGuard(quorumSetup(), lease, time, () -> !over, simulation::uses);
             case ROWS -> {
                 GroupRules rules = new WeakRules(simulation);
-                long tolerance = simulation.forever ? Group.FOREVER : 6 * lease.toMillis();
+                long tolerance = simulation.forever
+                        ? Group.FOREVER
+                        : (release == Release.ONE_SHORT_TOLERANCE ? 3 : 6) * lease.toMillis();
                 GroupSetup setup = new GroupSetup(
                         groupId(),
                         database,
@@ -289,6 +307,18 @@ final class SimulatedNode {
                         tolerance,
                         role -> simulation.trace(this, role.kind()));
                 yield new GroupGuard(setup, rules, simulation.databaseFaults.changes(rules), time, own) {
+                    @Override
+                    public synchronized Standing standing() {
+                        return release == Release.PRESENT
+                                ? super.standing()
+                                : super.standing().withSilence(Group.FOREVER);
+                    }
+
+                    @Override
+                    public synchronized long waitMillis(long holdMillis) {
+                        return super.waitMillis(release == Release.PRESENT ? holdMillis : Group.FOREVER);
+                    }
+
                     @Override
                     public synchronized boolean mayBeOvertaken(long since, Set<String> earlier, Set<String> members) {
                         return super.mayBeOvertaken(since, earlier, members)
@@ -452,7 +482,8 @@ final class SimulatedNode {
     /** Whether it is ready and waits for no lost node. */
     boolean isActive() {
         return isReady()
-                && guard.role().map(role -> role.kind() == NodeRole.Kind.ACTIVE).orElse(true);
+                && guard.role().map(role -> role.kind() == NodeRole.Kind.ACTIVE).orElse(true)
+                && guard.waitMillis(Group.FOREVER) == 0;
     }
 
     /** Whether this is a new process that has never heard of another node. */
@@ -465,8 +496,22 @@ final class SimulatedNode {
                 && (database == null || simulation.database.row().lists(groupId()));
     }
 
+    /** Whether the child has the short tolerance here. */
+    boolean stopsEarly(String child) {
+        return simulation.mode == Mode.ROWS && release == Release.PRESENT && SimulatedClients.hasShortTolerance(child);
+    }
+
     boolean mayRun() {
         return guard.holds() || !simulation.uses(Mitigation.LEASE_CHECK);
+    }
+
+    boolean mayRun(String child) {
+        return stopsEarly(child) ? guard.holdsShort() : mayRun();
+    }
+
+    /** Whether it is paused, or has not had the two rounds since in which it stops such children. */
+    boolean mayHaveOverslept() {
+        return paused || simulation.now() - resumedAt <= lease.toMillis() / 2;
     }
 
     boolean leaseIsOver() {
@@ -580,6 +625,7 @@ final class SimulatedNode {
             return;
         }
         paused = false;
+        resumedAt = simulation.now();
         lostLeaseAt = simulation.now();
         if (clockStood && pausedAt - clockSetAt > LEASE_MILLIS) {
             clock.standStill(simulation.now() - pausedAt);

@@ -94,6 +94,7 @@ class SimulatedProcess implements RunningChild {
                 && !over
                 && !onlyEnds
                 && (node.running() || node.works())
+                && !(node.stopsEarly(name) && node.mayHaveOverslept() && !node.mayRun(name))
                 && (simulation.uses(Mitigation.LEASE_CHECK) ? !node.leaseIsOver() : !node.paused());
     }
 
@@ -152,7 +153,7 @@ class SimulatedProcess implements RunningChild {
         if (stopping || over) {
             return;
         }
-        waiting = !node.mayRun();
+        waiting = !node.mayRun(name());
         if (waiting) {
             return;
         }
@@ -206,7 +207,7 @@ class SimulatedProcess implements RunningChild {
             whenFree(this::handle);
             return;
         }
-        waiting = !node.mayRun();
+        waiting = !node.mayRun(name());
         if (!waiting) {
             handleMessage();
         }
@@ -321,6 +322,7 @@ class SimulatedProcess implements RunningChild {
             whenFree(() -> simulation.referee.stopsForGood(this));
         }
         if (reason == StopReason.FENCED) {
+            simulation.referee.fenced(this);
             if (!simulation.uses(Mitigation.STOP_WHEN_LOST) && !node.merging()) {
                 return stopped;
             }
@@ -403,7 +405,7 @@ class SimulatedProcess implements RunningChild {
             if (over || stopping || endsSoon) {
                 return; // the next instance does this run
             }
-            if (isBusy() || !node.mayRun()) {
+            if (isBusy() || !node.mayRun(name())) {
                 node.after(20, () -> run(run));
             } else {
                 runNow(run);
@@ -413,7 +415,7 @@ class SimulatedProcess implements RunningChild {
 
     void runNow(DueRun run) {
         long firedAt = node.time().epochMillis();
-        long duration = simulation.between(0, actsOnlyInRuns() ? 400 : 20);
+        long duration = durationOfRun();
         busyUntil = simulation.now() + duration;
         runsUntil = busyUntil;
         simulation.referee.runs(this, run.scheduledFor(), firedAt);
@@ -426,6 +428,19 @@ class SimulatedProcess implements RunningChild {
                     () -> owner.save(
                             this, ChildChange.ofRuns(Map.of(), run.ended(firedAt, null, null)), Confirmation.NONE));
         }
+    }
+
+    /** Some runs of a job outlast the short tolerance. */
+    private long durationOfRun() {
+        if (!actsOnlyInRuns()) {
+            return simulation.between(0, 20);
+        }
+        if (simulation.scriptedRunMillis > 0) {
+            return simulation.scriptedRunMillis;
+        }
+        return !simulation.calm() && simulation.chance(10)
+                ? simulation.between(3_000, 14_000)
+                : simulation.between(0, 400);
     }
 
     /** Whether the next instance may repeat the last run, because this one crashed or its node was cut off or ended. */

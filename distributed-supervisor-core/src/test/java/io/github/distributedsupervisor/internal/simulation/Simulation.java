@@ -14,6 +14,7 @@ import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -105,11 +106,17 @@ final class Simulation {
 
     final Scenario scenario;
     final List<String> names;
+    /** How long each run of the job takes; 0 for a random time. */
+    long scriptedRunMillis;
+
     /** How long a call of the store takes at most, at the moment. */
     long storeMillis = 10;
 
     /** New nodes get these leases in turn, as in a rolling restart that changes the setting. */
     List<Duration> leases = List.of(LEASE, LONGEST_LEASE, LEASE.dividedBy(2));
+
+    /** The same for the releases. */
+    List<SimulatedNode.Release> releases = List.of(SimulatedNode.Release.PRESENT);
 
     final Random random;
     final SimulatedNetwork network;
@@ -201,6 +208,12 @@ final class Simulation {
     void run() {
         int size = scenario.hasPoison() ? SimulatedFaults.MOST_NODES : FIRST_NODES + random.nextInt(3);
         machines = randomMachines;
+        if (mode == Mode.ROWS && chance(25)) {
+            SimulatedNode.Release[] all = SimulatedNode.Release.values();
+            releases = Stream.generate(() -> all[chance(50) ? 0 : 1 + random.nextInt(2)])
+                    .limit(5)
+                    .toList();
+        }
         if ((mode != Mode.MAJORITY || machines == 1) && !scenario.hasPoison() && chance(50)) {
             size = 2;
         }

@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.simulation;
 
+import io.github.distributedsupervisor.internal.cluster.Authority;
 import io.github.distributedsupervisor.internal.records.BetweenRuns;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Condition;
@@ -77,6 +78,13 @@ final class WeakRowRecords extends RowRecords {
         @Override
         public boolean mayRunElsewhere(@Nullable ChildRecord record, String self) {
             return super.mayRunElsewhere(record, self) && simulation.uses(Mitigation.WAIT_FOR_HOST);
+        }
+
+        @Override
+        public long holdMillis(ChildRecord record) {
+            return simulation.uses(Mitigation.EARLY_IF_PROMISED)
+                    ? super.holdMillis(record)
+                    : Authority.holdOf(Simulation.LONGEST_LEASE).toMillis();
         }
 
         @Override

@@ -260,7 +260,8 @@ class OtherVersionsTest {
     /** An earlier version reads the fields before it, and skips the rest. */
     @Test
     void bottleneckOnlyAddsToTheEndOfAnAnnouncement() throws IOException {
-        Standing standing = new Standing("id", Group.of(1, 2, "", 3, 4, 5), null, false, true, true, 6, 7);
+        Standing standing =
+                new Standing("id", Group.of(1, 2, "", 3, 4, 5), null, false, true, true, 6, 7, Group.FOREVER);
         for (Standing each : Arrays.asList(null, standing)) {
             Announcement plain = new Announcement(
                     "id", "name", NodeState.READY, 3, "", 7, Electorate.NONE, null, 0, Announcement.FORMAT, each, "");
@@ -286,10 +287,42 @@ class OtherVersionsTest {
         }
     }
 
+    /** A node of 0.6.0 takes any other mark than that of the bottleneck for the end. */
+    @Test
+    void silenceOnlyAddsToTheEndOfAnAnnouncement() throws IOException {
+        Standing old = new Standing("id", Group.of(1, 2, "id", 3, 4, 5), null, false, true, true, 6, 7, Group.FOREVER);
+        for (String bottleneck : List.of("", "the pool")) {
+            byte[] without = bytesOf(announcementOf(old, bottleneck));
+            byte[] with = bytesOf(announcementOf(old.withSilence(8), bottleneck));
+
+            assertThat(with).startsWith(without);
+            assertThat(with[without.length]).isNotEqualTo((byte) 1);
+            assertThat(standingIn(with)).isEqualTo(old.withSilence(8));
+            assertThat(standingIn(without)).isEqualTo(old);
+        }
+    }
+
+    private static Announcement announcementOf(Standing standing, String bottleneck) {
+        return new Announcement(
+                "id",
+                "name",
+                NodeState.READY,
+                3,
+                "",
+                7,
+                Electorate.NONE,
+                null,
+                0,
+                Announcement.FORMAT,
+                standing,
+                bottleneck);
+    }
+
     /** A node of 0.6.0 sends 0 or nothing with its records in memory, 1 with rows, and 2 just before it marks the list. */
     @Test
     void onlyANodeWithRowsAsksForAPlaceInTheList() throws IOException {
-        Standing asking = new Standing("id", Group.of(1, 2, Group.MARK, 3, 4, 5), null, true, true, true, 6, 7);
+        Standing asking =
+                new Standing("id", Group.of(1, 2, Group.MARK, 3, 4, 5), null, true, true, true, 6, 7, Group.FOREVER);
         Announcement announcement = new Announcement(
                 "id", "name", NodeState.READY, 3, "", 7, Electorate.NONE, null, 0, Announcement.FORMAT, asking, "");
         byte[] sent = bytesOf(announcement);

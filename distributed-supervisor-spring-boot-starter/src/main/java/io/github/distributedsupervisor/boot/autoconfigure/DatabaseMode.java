@@ -96,16 +96,12 @@ final class DatabaseMode implements CompatibleMembers, AutoCloseable {
                 known == null ? null : known.key());
     }
 
-    StartSummary.Database found() {
-        return new StartSummary.Database(kind(), tolerance());
-    }
-
-    ChosenTolerance tolerance() {
-        return ChosenTolerance.of(properties, environment, beans);
+    private long toleranceMillis() {
+        return OutageTolerance.millis(properties.cluster().outageTolerance());
     }
 
     /** Refuses a database that is not supported. */
-    private synchronized DatabaseKind kind() {
+    synchronized DatabaseKind kind() {
         if (kind == null) {
             kind = DatabaseKind.of(dataSource);
         }
@@ -145,7 +141,7 @@ final class DatabaseMode implements CompatibleMembers, AutoCloseable {
         oldData.open(
                 owners,
                 properties.lease(),
-                () -> OutageTolerance.millis(tolerance().value()),
+                this::toleranceMillis,
                 folder == null ? Successors.NONE : new LockFiles(folder),
                 () -> OldMembers.find(properties.cluster(), clusterName(), this::newMember));
     }
@@ -191,7 +187,7 @@ final class DatabaseMode implements CompatibleMembers, AutoCloseable {
                     ofTables,
                     owner,
                     own.lease(),
-                    OutageTolerance.millis(tolerance().value()),
+                    toleranceMillis(),
                     folder,
                     rows -> new SpringTransactions(methods, rows, messages),
                     messages,

@@ -23,15 +23,12 @@ record StartSummary(List<String> guarantees, List<String> risks) {
 
     private static final String ITEM = System.lineSeparator() + "  * ";
 
-    /** What a node in the database set-up has found. */
-    record Database(DatabaseKind kind, ChosenTolerance tolerance) {}
-
     /**
      * Describes a set-up.
      *
      * @param database null unless the database decides
      */
-    static StartSummary of(SupervisorProperties properties, @Nullable Database database) {
+    static StartSummary of(SupervisorProperties properties, @Nullable DatabaseKind database) {
         StartSummary summary = new StartSummary(new ArrayList<>(), new ArrayList<>());
         if (database == null) {
             summary.addWithoutDatabase();
@@ -53,9 +50,9 @@ record StartSummary(List<String> guarantees, List<String> risks) {
         return items.stream().map(item -> ITEM + LogText.of(item)).collect(Collectors.joining());
     }
 
-    private void addGuarantees(SupervisorProperties properties, Database database) {
+    private void addGuarantees(SupervisorProperties properties, DatabaseKind database) {
         guarantees.add(
-                switch (database.kind()) {
+                switch (database) {
                     case H2_IN_MEMORY ->
                         "Each child runs once in this process, and keeps its saved state until the process ends.";
                     case H2, MYSQL, POSTGRESQL ->
@@ -65,17 +62,18 @@ record StartSummary(List<String> guarantees, List<String> risks) {
                 "Calls with @Once and durable messages take effect once, and transactional children commit with their SQL.");
         long millis = properties.callTimeoutOrDefault().toMillis();
         guarantees.add("A call waits up to " + (millis % 1_000 == 0 ? millis / 1_000 + " s" : millis + " ms")
-                + " (call-timeout). Running children outlast an outage of the database for: "
-                + database.tolerance().value() + " (cluster.outage-tolerance), because "
-                + database.tolerance().reason() + ". After a crash of all nodes, a new machine waits just as long.");
+                + " (call-timeout). Workers and the runs of jobs outlast an outage of the database for: "
+                + properties.cluster().outageTolerance()
+                + " (cluster.outage-tolerance). After a crash of all nodes, only"
+                + " they wait just as long on a new machine.");
     }
 
-    private void addRisks(Database database) {
-        if (database.kind() == DatabaseKind.H2_IN_MEMORY) {
+    private void addRisks(DatabaseKind database) {
+        if (database == DatabaseKind.H2_IN_MEMORY) {
             risks.add(
                     "H2 in memory loses all children when this process ends, and serves no second process."
                             + " Set spring.datasource.url to PostgreSQL, or for development to jdbc:h2:file:./children;AUTO_SERVER=TRUE.");
-        } else if (database.kind() == DatabaseKind.H2) {
+        } else if (database == DatabaseKind.H2) {
             risks.add("H2 is for development on one machine. Set spring.datasource.url to PostgreSQL.");
         }
     }

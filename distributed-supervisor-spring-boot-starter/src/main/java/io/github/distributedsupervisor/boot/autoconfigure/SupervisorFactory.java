@@ -18,6 +18,7 @@ import io.github.distributedsupervisor.boot.internal.settings.SetUp;
 import io.github.distributedsupervisor.boot.internal.settings.SetUpRules;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
 import io.github.distributedsupervisor.boot.internal.settings.TrainingRun;
+import io.github.distributedsupervisor.boot.internal.store.DatabaseKind;
 import io.github.distributedsupervisor.boot.internal.store.JdbcClusterDatabase;
 import io.github.distributedsupervisor.boot.internal.store.LockDirectory;
 import io.github.distributedsupervisor.boot.internal.store.StoredChildren;
@@ -315,10 +316,7 @@ class SupervisorFactory {
                         supervisor.name(),
                         nameInDatabase(),
                         role.address(),
-                        beanFactory.getBeanProvider(DatabaseMode.class).stream()
-                                .map(mode -> mode.tolerance().value())
-                                .findFirst()
-                                .orElse(first.cluster().outageTolerance()),
+                        first.cluster().outageTolerance(),
                         role.kind());
                 return;
             }
@@ -352,9 +350,9 @@ class SupervisorFactory {
         if (isOfTestKit()) {
             return;
         }
-        StartSummary.Database database = setUp.isDatabase()
+        DatabaseKind database = setUp.isDatabase()
                 ? beanFactory.getBeanProvider(DatabaseMode.class).stream()
-                        .map(DatabaseMode::found)
+                        .map(DatabaseMode::kind)
                         .findFirst()
                         .orElse(null)
                 : null;

@@ -3,7 +3,6 @@ package io.github.distributedsupervisor.boot.internal;
 import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.DistributedSupervisorBuilder;
 import java.lang.reflect.Method;
-import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 
@@ -38,11 +37,4 @@ public interface OncePerClusterChildren {
      * @return whether the application's classes have it
      */
     boolean isInactive(String job);
-
-    /**
-     * Returns the names of the lifecycle beans and broker listeners, which run all the time.
-     *
-     * @return their names in the cluster
-     */
-    List<String> unscheduled();
 }

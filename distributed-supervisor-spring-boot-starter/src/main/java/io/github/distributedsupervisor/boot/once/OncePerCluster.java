@@ -53,13 +53,16 @@ import java.lang.annotation.Target;
  *   <li>{@code ScheduledTask.cancel()} throws an exception unless the context closes; call {@code SupervisorOperations.pauseSchedules} instead.
  *   <li>The bean must not be a prototype, and a method that returns nothing must not have an {@code @Async} that is woven
  *       with AspectJ.
+ *   <li>In the database set-up, a run begins only when the database has noted it, so none begins during an outage. One
+ *       that has begun continues for {@code cluster.outage-tolerance}. Between two runs, another node takes over without
+ *       waiting for a lost one.
  *   <li>Each run writes to the cluster. A run of more than 30 s logs a warning.
  *   <li>With {@code distributed-supervisor.enabled: false}, each node runs everything.
  * </ul>
  *
  * <p>A changed schedule applies as soon as a node with it has the job. With {@code fixedRate}, a run on demand starts
  * the period again. {@code /actuator/scheduledtasks} knows only the last run on its own node. A {@linkplain #transactional transactional} job
- * cannot have {@code @Async}, and does not run while the database is down. In a network partition, the losing side
+ * cannot have {@code @Async}. In a network partition, the losing side
  * interrupts a running method after 5 s. The beans of a paused process work for a moment when it continues, so use
  * {@code ScheduledRun.incarnation()} as a fencing token where necessary.
  *
@@ -130,15 +133,6 @@ public @interface OncePerCluster {
      * @return by default the name of the bean; for a method, the name of the bean, a dot and the name of the method
      */
     String value() default "";
-
-    /**
-     * For a scheduled method in an application with a database: whether each run begins only after
-     * the database has noted it. Between two runs, another node then takes over without waiting for the lease of a lost
-     * one. In return, the method does not run while the database is down. Without that setting, this has no effect.
-     *
-     * @return false by default
-     */
-    boolean fastFailover() default false;
 
     /**
      * For a scheduled method with {@code @Transactional}: whether its SQL commits together with the end of its run, and so

@@ -67,7 +67,6 @@ final class OncePerClusterBeans implements OncePerClusterChildren {
     private final Set<String> beansWithJobs = new HashSet<>();
     private final Jobs jobs = new Jobs();
     private final List<Map.Entry<Class<?>, Method>> transactional = new ArrayList<>();
-    private final Set<String> fastFailover = new HashSet<>();
     private final List<ListenerMethod> listeners = new ArrayList<>();
 
     /** The methods that have a child on this node. */
@@ -323,15 +322,7 @@ final class OncePerClusterBeans implements OncePerClusterChildren {
                     StringUtils.capitalize(found.origin()) + " has onceEver, but is not a @Scheduled method.",
                     "Remove onceEver. For work that is done once, use a method with @Scheduled(initialDelay = 0).");
         }
-        if (annotation.fastFailover() && !found.scheduled()) {
-            throw new InvalidOncePerClusterException(
-                    StringUtils.capitalize(found.origin()) + " has fastFailover, but is not a @Scheduled method.",
-                    "Remove fastFailover. What runs all the time must stop before it starts on another node.");
-        }
         String name = nameOf(annotation, defaultName, found.origin());
-        if (annotation.fastFailover()) {
-            fastFailover.add(name);
-        }
         Found earlier = byName.putIfAbsent(name, found);
         if (earlier != null) {
             throw new InvalidOncePerClusterException(
@@ -356,8 +347,8 @@ final class OncePerClusterBeans implements OncePerClusterChildren {
 
     @Override
     public void registerWith(DistributedSupervisorBuilder builder) {
-        byName.forEach((name, found) -> builder.childType(
-                TYPE + name, new UrgentChildren(found.factory(), fastFailover.contains(name), found.scheduled())));
+        byName.forEach((name, found) ->
+                builder.childType(TYPE + name, new UrgentChildren(found.factory(), found.scheduled())));
     }
 
     @Override
@@ -385,14 +376,6 @@ final class OncePerClusterBeans implements OncePerClusterChildren {
     @Override
     public boolean isInactive(String job) {
         return inactive.get().has(job);
-    }
-
-    @Override
-    public List<String> unscheduled() {
-        return byName.entrySet().stream()
-                .filter(each -> !each.getValue().scheduled())
-                .map(Map.Entry::getKey)
-                .toList();
     }
 
     /** Returns the permits of the lifecycle beans, by the names of the beans. */

@@ -7,7 +7,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Gives jobs and lifecycle beans their own threads, so that they go on while other children take all shared ones. */
-record UrgentChildren(ChildFactory factory, boolean actsOnlyInRuns, boolean plansRuns) implements TypeKind.Factory {
+record UrgentChildren(ChildFactory factory, boolean plansRuns) implements TypeKind.Factory {
 
     @Override
     public Child create(List<@Nullable Object> arguments) throws Exception {
@@ -17,6 +17,11 @@ record UrgentChildren(ChildFactory factory, boolean actsOnlyInRuns, boolean plan
     @Override
     public TypeKind kind() {
         return TypeKind.JOB;
+    }
+
+    @Override
+    public boolean actsOnlyInRuns() {
+        return plansRuns;
     }
 
     @Override

@@ -89,7 +89,7 @@ class ModeSettingsTest {
 
     @Test
     void missingTableNamesItsScript() {
-        stores.run(context -> assertThat(databaseOf(context).toleranceMillis()).isEqualTo(9_000));
+        stores.run(context -> assertThat(databaseOf(context).toleranceMillis()).isEqualTo(120_000));
         database.sql().execute("DROP TABLE supervisor_member");
 
         application

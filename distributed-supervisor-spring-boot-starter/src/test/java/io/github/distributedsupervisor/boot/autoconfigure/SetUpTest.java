@@ -24,9 +24,6 @@ import org.springframework.core.env.StandardEnvironment;
 @ExtendWith(OutputCaptureExtension.class)
 class SetUpTest {
 
-    private static final ChosenTolerance SHORT =
-            new ChosenTolerance("9s", "the application has only entities, listeners and jobs");
-
     /** Has a store, but starts no member. */
     static ApplicationContextRunner stores() {
         return new ApplicationContextRunner()
@@ -70,16 +67,16 @@ class SetUpTest {
         inFile.withPropertyValues(properties("store.initialize-schema=embedded"))
                 .run(context -> assertThat(explanation(context.getStartupFailure()))
                         .contains("needs the table 'supervised_child'"));
-        inFile.run(context -> assertThat(context.getBean(DatabaseMode.class).found())
-                .isEqualTo(new StartSummary.Database(DatabaseKind.H2, SHORT)));
+        inFile.run(context ->
+                assertThat(context.getBean(DatabaseMode.class).kind()).isEqualTo(DatabaseKind.H2));
     }
 
     @Test
     void serverWithoutSettingsHasNoRisk() {
         SupervisorProperties complete = bind(environment("cluster.name=shop"));
 
-        StartSummary onPostgres = StartSummary.of(complete, new StartSummary.Database(DatabaseKind.POSTGRESQL, SHORT));
-        StartSummary onMysql = StartSummary.of(complete, new StartSummary.Database(DatabaseKind.MYSQL, SHORT));
+        StartSummary onPostgres = StartSummary.of(complete, DatabaseKind.POSTGRESQL);
+        StartSummary onMysql = StartSummary.of(complete, DatabaseKind.MYSQL);
 
         assertThat(onPostgres.risks()).isEmpty();
         assertThat(onPostgres.guarantees()).anyMatch(line -> line.contains("transactional children commit"));

@@ -21,7 +21,6 @@ import org.springframework.context.annotation.Scope;
 import org.springframework.context.annotation.ScopedProxyMode;
 import org.springframework.context.support.DefaultLifecycleProcessor;
 import org.springframework.context.support.SimpleThreadScope;
-import org.springframework.jms.annotation.JmsListener;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
@@ -81,12 +80,6 @@ class OncePerClusterBeansTest {
     @Test
     void refusesAMethodThatIsNotScheduled() {
         refuses(NotScheduled.class, "The method send of the bean 'jobs'", "is not @Scheduled");
-    }
-
-    @Test
-    void refusesFastFailoverForWhatRunsAllTheTime() {
-        refuses(FastSession.class, "'session'", "has fastFailover, but is not a @Scheduled method");
-        refuses(FastListener.class, "receive", "has fastFailover, but is not a @Scheduled method");
     }
 
     @Test
@@ -373,21 +366,5 @@ class OncePerClusterBeansTest {
         SmartLifecycle session() {
             return new Session();
         }
-    }
-
-    static class FastSession {
-
-        @Bean
-        @OncePerCluster(fastFailover = true)
-        Session session() {
-            return new Session();
-        }
-    }
-
-    static class FastListener {
-
-        @JmsListener(destination = "orders")
-        @OncePerCluster(fastFailover = true)
-        void receive() {}
     }
 }

@@ -95,6 +95,18 @@ record RowParts(Registry map, Hints hints, Rows rows, RowRules rules, RowNode no
                 && context().takeovers().beginRead(this::members).getAsBoolean();
     }
 
+    /** How long the children of this node may run after the last renewal of its lease. */
+    long holdMillis() {
+        return context().takeovers().promiseMillis();
+    }
+
+    /** How long a dropped node may still run the child. Nobody can tell the host of an unreadable one. */
+    long waitMillis(ChildRecord record) {
+        return record.unreadable() || rules.mayRunElsewhere(record, self())
+                ? context().takeovers().waitMillis(rules.holdMillis(record))
+                : 0;
+    }
+
     long lowestIncarnation() {
         return context().takeovers().lowestIncarnation(context().time().epochMillis());
     }
@@ -130,7 +142,9 @@ record RowParts(Registry map, Hints hints, Rows rows, RowRules rules, RowNode no
                 .execute(() -> node.findEnded(incarnations, ended -> {
                     Set<String> members = members();
                     terms.complete(records.stream()
-                            .map(record -> ended.contains(record.name()) && !members.contains(record.host())
+                            .map(record -> ended.contains(record.name())
+                                            && !members.contains(record.host())
+                                            && waitMillis(record) == 0
                                     ? Optional.of(term)
                                     : Optional.<Long>empty())
                             .toList());

@@ -10,6 +10,7 @@ import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.RecordStoreException;
 import io.github.distributedsupervisor.internal.records.RecordsInMap;
 import io.github.distributedsupervisor.internal.records.Registry;
+import io.github.distributedsupervisor.internal.records.ShortTolerance;
 import io.github.distributedsupervisor.internal.records.SleepingChildren;
 import io.github.distributedsupervisor.internal.store.GroupRecords;
 import io.github.distributedsupervisor.internal.store.RepeatedRead;
@@ -223,6 +224,16 @@ public class RowRecords extends RecordsInMap implements GroupRecords {
     }
 
     @Override
+    public @Nullable String whyStoppedHere(ChildRecord record) {
+        return record.hostedBy(parts.self()) && parts.node().hosted(record.name()) == null ? whyNothingStarts() : null;
+    }
+
+    @Override
+    public long waitMillis(ChildRecord record) {
+        return parts.waitMillis(record);
+    }
+
+    @Override
     public SleepingChildren sleeping() {
         return sleeping;
     }
@@ -289,6 +300,11 @@ public class RowRecords extends RecordsInMap implements GroupRecords {
     @Override
     public ChildRecord withFastFailover(ChildRecord record) {
         return FastFailover.promised(record);
+    }
+
+    @Override
+    public ChildRecord withShortTolerance(ChildRecord record) {
+        return ShortTolerance.promised(record, parts.holdMillis());
     }
 
     @Override

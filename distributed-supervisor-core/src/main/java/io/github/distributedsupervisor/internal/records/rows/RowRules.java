@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.records.rows;
 
+import io.github.distributedsupervisor.internal.group.Group;
 import io.github.distributedsupervisor.internal.records.BetweenRuns;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.FastFailover;
@@ -7,6 +8,7 @@ import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.RecordFormat;
 import io.github.distributedsupervisor.internal.records.RecordMerge;
 import io.github.distributedsupervisor.internal.records.Records;
+import io.github.distributedsupervisor.internal.records.ShortTolerance;
 import io.github.distributedsupervisor.internal.store.RowTable;
 import io.github.distributedsupervisor.internal.store.RowTable.Version;
 import org.jspecify.annotations.Nullable;
@@ -110,6 +112,11 @@ public class RowRules {
                 && !record.hostedBy(self)
                 && !BetweenRuns.is(record)
                 && !FastFailover.isPromised(record);
+    }
+
+    /** How long the host may run the child after it was dropped. Without a promise, only the wait of the list limits that. */
+    public long holdMillis(ChildRecord record) {
+        return ShortTolerance.holdMillis(record).orElse(Group.FOREVER);
     }
 
     /** Whether a resting entry may leave the map. */

@@ -407,9 +407,9 @@ public record SupervisorProperties(
      *     default is 127.0.0.1, or any address if a Kubernetes service is given.
      * @param heartbeatTimeout Time without heartbeats after which a member is considered dead, in whole seconds. It matters only for
      *     members that hang or cannot be reached, because the end of a process is noticed at once.
-     * @param outageTolerance In the database set-up: time that children run on while no node reaches the database. A
-     *     standby waits just as long after the loss of all active nodes. At least three leases, or 'forever'.
-     *     An application with only entities, listeners and jobs gets three leases.
+     * @param outageTolerance In the database set-up: time that workers, and runs of jobs that have begun, continue while no
+     *     node reaches the database. They wait just as long for a successor after the loss of all active nodes. At least
+     *     three leases, or 'forever'.
      * @param lockDirectory Folder for the file by which other processes on this machine see that this one has died, and
      *     take over within seconds. By default a folder of this user in java.io.tmpdir. Never use a folder that is copied
      *     or that other machines share.

@@ -81,10 +81,10 @@ final class DatabaseCluster implements AutoCloseable {
     }
 
     /** The nodes that are launched from now on also run the jobs of a {@link JobNode}. */
-    void addJobs(JobNode.Failover failover) throws Exception {
+    void addJobs() throws Exception {
         database.execute(JobNode.LOCK_TABLE);
-        options.addAll(List.of(
-                "-D" + DatabaseNode.WITH_JOBS + "=" + failover, "-Dspring.task.scheduling.pool.size=" + JobNode.JOBS));
+        options.addAll(
+                List.of("-D" + DatabaseNode.WITH_JOBS + "=true", "-Dspring.task.scheduling.pool.size=" + JobNode.JOBS));
         jobs = JobNode.JOBS;
     }
 

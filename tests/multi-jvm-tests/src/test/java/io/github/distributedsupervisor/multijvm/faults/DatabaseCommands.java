@@ -80,7 +80,7 @@ final class DatabaseCommands {
         NodeRole role = supervisor.operations().role().orElseThrow();
         return role.kind() + "=1 term=" + role.term() + " listed="
                 + role.activeNodes().size() + " problem=" + (role.databaseProblem() == null ? 0 : 1) + " local="
-                + supervisor.localChildren().size();
+                + supervisor.localChildren().size() + " waits=" + (role.remaining() == null ? 0 : 1);
     }
 
     private String member() {

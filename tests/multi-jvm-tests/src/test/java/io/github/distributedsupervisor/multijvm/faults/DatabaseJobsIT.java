@@ -26,13 +26,8 @@ class DatabaseJobsIT {
     private final List<Fault> kills = new ArrayList<>();
 
     @Test
-    void eachRunHappensOnce() throws Exception {
-        runThroughFaults("jobs", JobNode.Failover.AFTER_LEASE);
-    }
-
-    @Test
-    void fastFailoverLeavesOnlyShortGaps() throws Exception {
-        JobRuns runs = runThroughFaults("fast-jobs", JobNode.Failover.FAST);
+    void eachRunHappensOnceWithOnlyShortGaps() throws Exception {
+        JobRuns runs = runThroughFaults();
         Predicate<String> own = job -> job.startsWith(JobNode.ONCE);
         TimeLimits.check("longest gap between two runs", runs.longestGapBetweenRuns(own), Duration.ofSeconds(2));
         // nobody can know that a run has ended with its process, so its repetition waits for the lease
@@ -40,9 +35,9 @@ class DatabaseJobsIT {
                 "longest gap with the runs that a kill cut off", runs.count(own).longestGap(), Duration.ofSeconds(7));
     }
 
-    private JobRuns runThroughFaults(String name, JobNode.Failover failover) throws Exception {
-        try (DatabaseCluster cluster = DatabaseCluster.create(name, 2, 20)) {
-            cluster.addJobs(failover);
+    private JobRuns runThroughFaults() throws Exception {
+        try (DatabaseCluster cluster = DatabaseCluster.create("jobs", 2, 20)) {
+            cluster.addJobs();
             cluster.start(0, 1);
             cluster.awaitActive(0, 1);
             cluster.startChildren(0);

@@ -56,13 +56,11 @@ class DatabaseNode {
             application.initializers((GenericApplicationContext context) ->
                     context.registerBean(DistributedSupervisorCustomizer.class, () -> Tally.onDemand(tallies)));
         }
-        String failover = System.getProperty(WITH_JOBS);
-        if (failover != null) {
+        if (Boolean.getBoolean(WITH_JOBS)) {
             JobLog log = new JobLog(options.directory().resolve(options.node()).toString());
             application
                     .sources(JobNode.class)
-                    .initializers((GenericApplicationContext context) ->
-                            JobNode.register(context, log, JobNode.Failover.valueOf(failover)));
+                    .initializers((GenericApplicationContext context) -> JobNode.register(context, log));
         }
         ConfigurableApplicationContext context = application.run();
         DistributedSupervisor supervisor = context.getBean(DistributedSupervisor.class);

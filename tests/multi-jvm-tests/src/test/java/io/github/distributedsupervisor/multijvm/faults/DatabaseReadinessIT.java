@@ -27,7 +27,7 @@ class DatabaseReadinessIT {
             cluster.node(1).kill();
             await().until(() -> cluster.isReady(2));
             assertThat(cluster.role(2)).containsKey("STANDBY");
-            cluster.awaitRole(2, role -> role.containsKey("WAITING")); // long before the tolerance has passed
+            cluster.awaitRole(2, role -> role.containsKey("ACTIVE")); // long before the tolerance has passed
             assertThat(cluster.isReady(2)).isTrue();
         }
     }

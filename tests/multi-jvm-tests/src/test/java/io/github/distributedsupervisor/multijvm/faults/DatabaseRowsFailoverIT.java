@@ -120,7 +120,7 @@ class DatabaseRowsFailoverIT {
             Duration untilListed = Duration.ofNanos(System.nanoTime() - started);
             Duration afterAll = untilAllAnswer(cluster, 2, started);
 
-            assertThat(cluster.role(2)).as("other children would still wait").containsKey(Kind.WAITING.name());
+            assertThat(cluster.role(2)).as("other children would still wait").containsEntry("waits", 1L);
             System.out.println("SEEN after_kill_of_one_ms=" + afterOne.toMillis() + " start_of_applications_ms="
                     + Duration.ofNanos(started - killedAll).toMillis() + " as_standby_ms=" + untilListed.toMillis()
                     + " after_that_start_ms=" + afterAll.toMillis());

@@ -53,7 +53,7 @@ class DatabaseRowsIT {
     void replacementOfTheOnlyNodeWaitsOnlyForWhatWasRunning() throws Exception {
         try (DatabaseCluster cluster = DatabaseCluster.create("rows-replacement", 2, CHILDREN)) {
             cluster.tolerate(TOLERANCE);
-            cluster.addJobs(JobNode.Failover.FAST);
+            cluster.addJobs();
             Tallies tallies = startWithSleepers(cluster, 0);
             await().until(() -> jobsBetweenRuns(cluster).size() == JobNode.JOBS);
             long killed = System.nanoTime();
@@ -63,14 +63,14 @@ class DatabaseRowsIT {
 
             cluster.start(1);
             long ready = System.nanoTime();
-            cluster.awaitRole(1, role -> role.containsKey(Kind.WAITING.name()));
+            cluster.awaitActive(1);
             assertThat(tallies.callAll(1, Tally.READ, Tally.BUSY, CHILDREN)).isEqualTo(CHILDREN);
             assertThat(tallies.callAll(1, Tally.ADD, "new", CHILDREN)).isEqualTo(CHILDREN);
             await().pollInterval(Duration.ofMillis(200))
                     .until(() -> jobsThatRan(cluster, killed), ran -> ran.containsAll(idleJobs));
             long served = System.nanoTime();
             assertThat(jobsThatRan(cluster, killed)).hasSameElementsAs(idleJobs);
-            assertThat(cluster.role(1)).containsKey(Kind.WAITING.name());
+            assertThat(cluster.role(1)).as("the running children still wait").containsEntry("waits", 1L);
 
             cluster.awaitActive(1);
             cluster.commitAll(1);

@@ -42,11 +42,6 @@ class JobNode {
 
     private final JobLog log;
 
-    enum Failover {
-        AFTER_LEASE,
-        FAST
-    }
-
     JobNode(JobLog log) {
         this.log = log;
     }
@@ -55,22 +50,18 @@ class JobNode {
     public static void main(String[] arguments) throws IOException {
         JobLog log = new JobLog(arguments[0]);
         new SpringApplicationBuilder(JobNode.class)
-                .initializers((GenericApplicationContext context) -> register(context, log, Failover.AFTER_LEASE))
+                .initializers((GenericApplicationContext context) -> register(context, log))
                 .listeners(new Leaving())
                 .run(arguments);
         Answers.serve(question -> ""); // the test has no questions
     }
 
     /** Adds the jobs to an application that has this class among its sources. */
-    static void register(GenericApplicationContext context, JobLog log, Failover failover) {
+    static void register(GenericApplicationContext context, JobLog log) {
         context.registerBean(JobLog.class, () -> log);
         for (int i = 0; i < BEANS; i++) {
             String locked = LOCKED + i;
-            if (failover == Failover.FAST) {
-                context.registerBean(ONCE + i, FastJobs.class, () -> new FastJobs(log));
-            } else {
-                context.registerBean(ONCE + i, OnceJobs.class, () -> new OnceJobs(log));
-            }
+            context.registerBean(ONCE + i, OnceJobs.class, () -> new OnceJobs(log));
             context.registerBean(
                     locked,
                     LockedJobs.class,
@@ -142,42 +133,6 @@ class JobNode {
         final void run() {
             ScheduledRun run = ScheduledRun.current().orElseThrow();
             log.run(run.name(), run.scheduledFor(), JobNode::work);
-        }
-    }
-
-    /** Spring does not inherit the schedule of a method. */
-    static class FastJobs extends OnceJobs {
-
-        FastJobs(JobLog log) {
-            super(log);
-        }
-
-        @Override
-        @Scheduled(cron = "* * * * * *", zone = "UTC")
-        @OncePerCluster(fastFailover = true)
-        void everySecond() {
-            run();
-        }
-
-        @Override
-        @Scheduled(cron = "*/3 * * * * *", zone = "UTC")
-        @OncePerCluster(fastFailover = true)
-        void everyThirdSecond() {
-            run();
-        }
-
-        @Override
-        @Scheduled(fixedRate = 1_000)
-        @OncePerCluster(fastFailover = true)
-        void atRate() {
-            run();
-        }
-
-        @Override
-        @Scheduled(fixedDelay = 700)
-        @OncePerCluster(fastFailover = true)
-        void withDelay() {
-            run();
         }
     }
 
