@@ -15,7 +15,9 @@ import com.tngtech.archunit.core.domain.JavaMethodCall;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
+import io.github.distributedsupervisor.internal.support.BackOff;
 import io.github.distributedsupervisor.internal.support.ElasticExecutor;
+import io.github.distributedsupervisor.internal.transactions.Gate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -56,20 +58,21 @@ class ArchitectureTest {
                 .resideInAPackage(DECISIONS)
                 .should()
                 .dependOnClassesThat(outside(
-                        "java.lang",
-                        "java.lang.runtime",
-                        "java.lang.invoke",
-                        "java.time",
-                        "java.util",
-                        "java.util.function",
-                        "java.util.stream",
-                        "java.nio.charset",
-                        "org.jspecify.annotations",
-                        ROOT,
-                        ROOT + ".operations",
-                        ROOT + ".spi",
-                        "..internal.records",
-                        "..internal.decisions"))),
+                                "java.lang",
+                                "java.lang.runtime",
+                                "java.lang.invoke",
+                                "java.time",
+                                "java.util",
+                                "java.util.function",
+                                "java.util.stream",
+                                "java.nio.charset",
+                                "org.jspecify.annotations",
+                                ROOT,
+                                ROOT + ".operations",
+                                ROOT + ".spi",
+                                "..internal.records",
+                                "..internal.decisions")
+                        .and(DescribedPredicate.not(JavaClass.Predicates.equivalentTo(BackOff.class))))),
         DECISIONS_KNOW_NO_CLOCK_NO_CHANCE_NO_THREAD(noClasses()
                 .that()
                 .resideInAPackage(DECISIONS)
@@ -207,7 +210,7 @@ class ArchitectureTest {
 
         assertThat(List.of(waits.size(), queues.size()))
                 .as("waits and queues; state the bound of a new one in WaitsAndQueues, then count it here")
-                .containsExactly(26, 44);
+                .containsExactly(27, 44);
     }
 
     private static DescribedPredicate<JavaCall<?>> makesQueue() {
@@ -264,17 +267,18 @@ class ArchitectureTest {
     }
 
     private static DescribedPredicate<JavaMethodCall> waits() {
-        Map<Class<?>, List<String>> waiting = Map.of(
-                Thread.class, List.of("sleep", "join"),
-                Object.class, List.of("wait"),
-                Future.class, List.of("get", "join"),
-                CountDownLatch.class, List.of("await"),
-                CyclicBarrier.class, List.of("await"),
-                Condition.class, List.of("await", "awaitUninterruptibly"),
-                Semaphore.class, List.of("acquire", "acquireUninterruptibly"),
-                BlockingQueue.class, List.of("take", "put"),
-                ExecutorService.class, List.of("awaitTermination", "invokeAll", "invokeAny", "close"),
-                ElasticExecutor.class, List.of("await"));
+        Map<Class<?>, List<String>> waiting = Map.ofEntries(
+                Map.entry(Gate.Ticket.class, List.of("await")),
+                Map.entry(Thread.class, List.of("sleep", "join")),
+                Map.entry(Object.class, List.of("wait")),
+                Map.entry(Future.class, List.of("get", "join")),
+                Map.entry(CountDownLatch.class, List.of("await")),
+                Map.entry(CyclicBarrier.class, List.of("await")),
+                Map.entry(Condition.class, List.of("await", "awaitUninterruptibly")),
+                Map.entry(Semaphore.class, List.of("acquire", "acquireUninterruptibly")),
+                Map.entry(BlockingQueue.class, List.of("take", "put")),
+                Map.entry(ExecutorService.class, List.of("awaitTermination", "invokeAll", "invokeAny", "close")),
+                Map.entry(ElasticExecutor.class, List.of("await")));
         return DescribedPredicate.describe(
                 "wait",
                 call -> waiting.entrySet().stream()

@@ -28,10 +28,11 @@ final class WaitsAndQueues {
             // another drain: as long as that
             "NodeRuntime",
             "Registry", // measuring the map, on a thread for reads: Hazelcast's call timeout
-            "ServiceTransactions", // a minute for a permit, and then for one transaction at a time
-            "EventDelivery", // a minute for a permit
+            "Gate", // as long as the caller says
+            "ServiceTransactions", // a minute for a place, and then for one transaction at a time
+            "EventDelivery", // a minute for a place
             "EventQueue", // in onStop, whose limit interrupts the methods and then abandons the child
-            "TransactionQueue", // a permit for the transaction after a method: 2 s
+            "TransactionQueue", // a place for the transaction after a method: 2 s
             "TransactionOfTurn", // a change of the host, before the row is written: 2 s
             "SplitMerge", // children to stop before a merge: 5 s
             "StoreReader"); //  up to 100 records: 10 s, then each half of them
@@ -69,7 +70,7 @@ final class WaitsAndQueues {
             "Outbox", // the messages of the channels, for a moment: 256 KB gather, and then they leave
             "MessageInbox", // one batch: 50 small messages, or a large one
             "ReadyEvents", // two batches each of new events and of retries
-            "AdmissionRule", // one entry for each instance that waits, or two pages of receivers of each type
+            "Gate", // one entry for each instance that waits, or two pages of receivers of each type
             "RecordCheck", // the records that it has taken out of the map
             "UnsavedRecords", // the newest record of each name
             "StuckChildren", // one entry for each child that had work, and for each start

@@ -27,27 +27,26 @@ import org.springframework.core.annotation.AliasFor;
  * <p>The propagations {@code REQUIRES_NEW} and {@code NESTED} count as a transaction. {@code NOT_SUPPORTED},
  * {@code SUPPORTS}, {@code NEVER} and {@code readOnly} count as none.
  *
- * <p>Listeners with the default concurrency also share two bounds on each node, so that their backlogs leave
- * connections to your requests. Each bound is half the size of the pool, plus one for a listener that would otherwise
- * get nothing:
+ * <p>The transactions of listeners take turns with those of entities and jobs. With a pool of ten connections, listeners
+ * get five, and a sixth for a listener that has none. So their backlogs leave connections to messages, calls and your
+ * requests. A listener without a transaction has two bounds instead, if it has the default concurrency:
  *
  * <ul>
- *   <li><b>Attempts.</b> An attempt stops counting after 50 to 250 ms if more than a quarter of the pool is free, so
- *       that other listeners go on beside a slow provider.
- *   <li><b>Transactions</b>, both those of the listeners and those of the services that they call. A service waits for
- *       up to a minute, which counts towards the {@code timeout}.
+ *   <li><b>The transactions of the services that it calls</b> count as its own. A service waits for up to a minute,
+ *       which counts towards the {@code timeout}.
+ *   <li><b>The attempts of all such listeners</b> on a node are at most half as many as the connections, plus one for a
+ *       listener that has none. An attempt stops counting after 50 to 250 ms if the pool has room, so that other
+ *       listeners go on beside a slow provider.
  * </ul>
  *
- * <p>SQL without a transaction has only the first bound, so use a transactional service for slow SQL that follows the
+ * <p>SQL without a transaction has only the second bound, so use a transactional service for slow SQL that follows the
  * call of a provider.
  *
- * <p>To lift both bounds for a listener, set the property {@code concurrency}, or give the attribute another value than
- * 4. Keep the sum of those values below the size of the pool if the methods use the database.
+ * <p>To lift these two bounds for a listener, set the property {@code concurrency}, or give the attribute another value
+ * than 4. Keep the sum of those values below the size of the pool if the methods use the database.
  *
- * <p><b>A method that waits inside a transaction keeps its connection.</b> Transactional listeners share half of the
- * pool and a small reserve with the entities of their node. With ten connections, six such methods of several listeners
- * make the transactions of other listeners and of messages wait, and the log says so. Calls and your own requests go
- * on. So call a slow provider outside the transaction.
+ * <p><b>A method that waits inside a transaction keeps its connection.</b> With ten connections, six such methods of
+ * several listeners make the transactions of other listeners wait. So call a slow provider outside the transaction.
  *
  * <p>The database ends a listener's transaction that has been idle for five minutes, or shortly after the
  * {@code timeout}. {@code @Transactional(timeout = …)} replaces that limit. Until then, a paused or lost node keeps the

@@ -4,8 +4,8 @@ import io.github.distributedsupervisor.internal.calls.MessageContent;
 import io.github.distributedsupervisor.internal.protocol.Payload;
 import io.github.distributedsupervisor.internal.protocol.Reply;
 import io.github.distributedsupervisor.internal.support.LogText;
+import io.github.distributedsupervisor.internal.transactions.Gate.Ticket;
 import io.github.distributedsupervisor.internal.transactions.MessageTable;
-import io.github.distributedsupervisor.internal.transactions.Permits;
 import io.github.distributedsupervisor.internal.transactions.RetryRules;
 import io.github.distributedsupervisor.internal.transactions.StoredMessage;
 import java.util.ArrayDeque;
@@ -52,9 +52,9 @@ final class MessageInbox {
     private volatile long hintExpiresAtNanos;
 
     /** Asked for with a hint, and given back at the end of the batch. */
-    private volatile Permits.@Nullable Permit place;
+    private volatile @Nullable Ticket place;
 
-    private volatile Permits.@Nullable Permit lastChance;
+    private volatile @Nullable Ticket lastChance;
 
     MessageInbox(InstanceParts parts, MessageTable table) {
         this.parts = parts;
@@ -72,7 +72,7 @@ final class MessageInbox {
 
     private void askForPlace() {
         if (place == null && !unread.isEmpty()) {
-            Permits.Permit asked = reception.place(parts.thread()::wake);
+            Ticket asked = reception.place(parts.thread()::wake);
             place = asked;
             asked.acquire();
         }
@@ -80,8 +80,8 @@ final class MessageInbox {
 
     /** Whether there is a message to handle, or a reason to read. Can be called on any thread. */
     boolean isActive() {
-        Permits.Permit own = place;
-        Permits.Permit last = lastChance;
+        Ticket own = place;
+        Ticket last = lastChance;
         return own != null && own.isGranted() && (last == null || last.isGranted());
     }
 
@@ -108,7 +108,7 @@ final class MessageInbox {
             return null;
         }
         if (lastChance == null && lossesOf(next) == RetryRules.MOST_LOSSES - 1) {
-            Permits.Permit asked = reception.lastChance(parts.thread()::wake);
+            Ticket asked = reception.lastChance(parts.thread()::wake);
             lastChance = asked;
             return asked.acquire() ? next : null;
         }
@@ -189,7 +189,7 @@ final class MessageInbox {
 
     /** Can be called on any thread, for an instance whose method may never return. */
     void freePlaces() {
-        Stream.of(place, lastChance).filter(Objects::nonNull).forEach(Permits.Permit::release);
+        Stream.of(place, lastChance).filter(Objects::nonNull).forEach(Ticket::release);
     }
 
     /** This instance takes no message for now, and asks for another hint. */

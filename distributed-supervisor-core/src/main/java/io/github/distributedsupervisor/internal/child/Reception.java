@@ -1,21 +1,16 @@
 package io.github.distributedsupervisor.internal.child;
 
-import io.github.distributedsupervisor.internal.transactions.ConnectionPool;
-import io.github.distributedsupervisor.internal.transactions.ListenerSlots;
-import io.github.distributedsupervisor.internal.transactions.Permits;
+import io.github.distributedsupervisor.internal.transactions.Gate.Ticket;
 import java.util.UUID;
 
 /** What a receiver of durable messages needs from its host. Used on the child's thread. */
 public interface Reception {
 
     /** Must be held while the child reads and handles messages. */
-    Permits.Permit place(Runnable granted);
+    Ticket place(Runnable granted);
 
     /** Must also be held for the last attempt of a message that may kill its node, so that no other one is blamed with it. */
-    Permits.Permit lastChance(Runnable granted);
-
-    /** The slots that the listeners of this node share. */
-    ListenerSlots listenerSlots(ConnectionPool pool);
+    Ticket lastChance(Runnable granted);
 
     /** Counts the memory of a child that may have woken for messages. Returns for how long the next one should sleep on. */
     long millisAfterWake();

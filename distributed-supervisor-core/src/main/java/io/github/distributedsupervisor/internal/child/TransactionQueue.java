@@ -1,13 +1,12 @@
 package io.github.distributedsupervisor.internal.child;
 
 import io.github.distributedsupervisor.internal.support.LogText;
-import io.github.distributedsupervisor.internal.transactions.Permits;
+import io.github.distributedsupervisor.internal.transactions.Gate;
+import io.github.distributedsupervisor.internal.transactions.Gate.Ticket;
+import io.github.distributedsupervisor.internal.transactions.Shares.Group;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
@@ -31,13 +30,13 @@ final class TransactionQueue {
     private volatile boolean waits;
 
     /** Null when the child has none. */
-    private Permits.@Nullable Permit held;
+    private @Nullable Ticket held;
 
     /** Null unless a message or run waits for a connection. */
     private volatile @Nullable Request request;
 
-    /** The request of each group that a call has overtaken. Its work asks with it again, and so keeps its place. */
-    private final List<Permits.Permit> overtaken = new ArrayList<>();
+    /** The request of each group that a call has overtaken. Its work asks with that ticket again, and so keeps its place. */
+    private final List<Request> overtaken = new ArrayList<>();
 
     private enum Place {
         OVERTAKABLE,
@@ -45,7 +44,7 @@ final class TransactionQueue {
         AHEAD
     }
 
-    private record Request(Permits.Permit permit, Place place) {}
+    private record Request(Ticket ticket, Place place, int overtakes) {}
 
     TransactionQueue(InstanceParts parts) {
         this.parts = parts;
@@ -57,7 +56,7 @@ final class TransactionQueue {
     }
 
     /** @param needed null for a turn without a transaction */
-    boolean passes(@Nullable Permits needed, String group) {
+    boolean passes(@Nullable Gate needed, Group group) {
         if (held != null && !held.serves(needed, group)) {
             release();
         }
@@ -75,37 +74,38 @@ final class TransactionQueue {
         return !waits;
     }
 
-    private void acquire(Permits needed, String group) {
-        Permits.Permit earlier = takeOvertaken(needed, group);
-        Permits.Permit permit = earlier != null ? earlier : needed.permit(group, this::goOn);
-        waits = !permit.acquire();
-        held = waits ? null : permit;
-        if (!waits || group.equals(Permits.CALLS)) {
+    private void acquire(Gate needed, Group group) {
+        Request earlier = takeOvertaken(needed, group);
+        Ticket ticket = earlier != null ? earlier.ticket() : needed.ticket(group, this::goOn);
+        waits = !ticket.acquire();
+        held = waits ? null : ticket;
+        if (!waits || group.equals(Group.CALLS)) {
             return;
         }
-        if (permit.withdrawals() >= MAX_OVERTAKES && permit.isNext()) {
-            request = new Request(permit, Place.AHEAD);
-            parts.services().timer().after(AHEAD_MILLIS, () -> parts.thread().order(() -> endLead(permit)));
+        int overtakes = earlier != null ? earlier.overtakes() : 0;
+        if (overtakes >= MAX_OVERTAKES && ticket.isNext()) {
+            Request ahead = new Request(ticket, Place.AHEAD, overtakes);
+            request = ahead;
+            parts.services().timer().after(AHEAD_MILLIS, () -> parts.thread().order(() -> endLead(ahead)));
         } else {
-            request = new Request(permit, Place.OVERTAKABLE);
+            request = new Request(ticket, Place.OVERTAKABLE, overtakes);
         }
     }
 
-    private void endLead(Permits.Permit permit) {
-        if (new Request(permit, Place.AHEAD).equals(request)) {
-            permit.forgetWithdrawals();
-            request = new Request(permit, Place.OVERTAKABLE);
+    private void endLead(Request ahead) {
+        if (ahead.equals(request)) {
+            request = new Request(ahead.ticket(), Place.OVERTAKABLE, 0);
         }
     }
 
-    private Permits.@Nullable Permit overtakable() {
+    private @Nullable Request overtakable() {
         Request current = request;
-        return current != null && current.place() == Place.OVERTAKABLE ? current.permit() : null;
+        return current != null && current.place() == Place.OVERTAKABLE ? current : null;
     }
 
-    private Permits.@Nullable Permit takeOvertaken(Permits needed, String group) {
+    private @Nullable Request takeOvertaken(Gate needed, Group group) {
         for (int i = 0; i < overtaken.size(); i++) {
-            if (overtaken.get(i).isFor(needed, group)) {
+            if (overtaken.get(i).ticket().isFor(needed, group)) {
                 return overtaken.remove(i);
             }
         }
@@ -114,37 +114,34 @@ final class TransactionQueue {
 
     /** Whether a message or run waits for a connection, and would let a call go first. Can be called on any thread. */
     boolean canGiveWay() {
-        Permits.Permit permit = overtakable();
-        return permit != null && !permit.isGranted();
+        Request waiting = overtakable();
+        return waiting != null && !waiting.ticket().isGranted();
     }
 
     /** Ends such a wait. Returns false if there is none. */
     boolean giveWay() {
-        Permits.Permit permit = overtakable();
-        if (permit == null || !permit.withdraw()) {
+        Request waiting = overtakable();
+        if (waiting == null || !waiting.ticket().withdraw()) {
             return false;
         }
-        overtaken.add(permit);
+        overtaken.add(new Request(waiting.ticket(), waiting.place(), waiting.overtakes() + 1));
         request = null;
         waits = false;
         return true;
     }
 
     /**
-     * Waits on this thread, because the method has run. It goes on without a permit after a while: those that have one may
+     * Waits on this thread, because the method has run. It goes on without a place after a while: those that have one may
      * wait for this thread.
      */
-    void awaitToFinish(Permits needed) {
-        CompletableFuture<Boolean> granted = new CompletableFuture<>();
-        held = needed.permit(Permits.FINISHING, permit -> granted.complete(true));
+    void awaitToFinish(Gate needed) {
+        held = needed.ticket(Group.FINISHING);
         try {
-            if (!held.acquire()) {
-                granted.get(FINISH_MILLIS, TimeUnit.MILLISECONDS);
+            if (!held.await(FINISH_MILLIS)) {
+                LOG.debug("child '{}' commits without a place", parts.name());
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-        } catch (ExecutionException | TimeoutException e) {
-            LOG.debug("child '{}' commits without a permit", parts.name(), e);
         }
     }
 
@@ -155,7 +152,7 @@ final class TransactionQueue {
     }
 
     /** Can be called on any thread. */
-    private void goOn(Permits.@Nullable Permit granted) {
+    private void goOn(@Nullable Ticket granted) {
         parts.thread().order(() -> {
             held = granted;
             request = null;
@@ -163,9 +160,9 @@ final class TransactionQueue {
         });
     }
 
-    /** Called after each turn, and when the child gives its thread back without having used its permit. */
+    /** Called after each turn, and when the child gives its thread back without having used its place. */
     void release() {
-        Permits.Permit given = held;
+        Ticket given = held;
         held = null;
         if (given != null) {
             given.release();

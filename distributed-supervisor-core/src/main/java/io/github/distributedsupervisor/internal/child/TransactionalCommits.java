@@ -7,7 +7,7 @@ import io.github.distributedsupervisor.internal.transactions.ChildClass;
 import io.github.distributedsupervisor.internal.transactions.DatabaseExceptions;
 import io.github.distributedsupervisor.internal.transactions.MessageTable;
 import io.github.distributedsupervisor.internal.transactions.NotCommittedException;
-import io.github.distributedsupervisor.internal.transactions.Permits;
+import io.github.distributedsupervisor.internal.transactions.Shares.Group;
 import io.github.distributedsupervisor.internal.transactions.StoredMessage;
 import io.github.distributedsupervisor.internal.transactions.Transactions;
 import io.github.distributedsupervisor.internal.transactions.Transactions.Boundary;
@@ -69,19 +69,19 @@ final class TransactionalCommits implements TurnTransactions {
     public boolean mayBegin(Work work) {
         Method method = work.method();
         boundary = method == null ? null : transactions.boundaryOf(parts.child().get(), type, method);
-        boolean passes = queue.passes(boundary == null ? null : boundary.permits(), groupOf(work));
+        boolean passes = queue.passes(boundary == null ? null : boundary.gate(), groupOf(work));
         received = passes ? work.durableMessage() : null;
         return passes;
     }
 
     /** Gives the messages and the runs of each type their own groups, so that no call queues behind their retries. */
-    private String groupOf(Work work) {
+    private Group groupOf(Work work) {
         if (work.durableMessage() != null) {
-            return MessageTable.typeOf(parts.name());
+            return Group.ofTurns(MessageTable.typeOf(parts.name()));
         }
         return work.kind() == TurnRules.WorkKind.RUN
-                ? "~runs of " + parts.child().maker.type()
-                : Permits.CALLS;
+                ? Group.ofTurns("~runs of " + parts.child().maker.type())
+                : Group.CALLS;
     }
 
     @Override
@@ -122,7 +122,7 @@ final class TransactionalCommits implements TurnTransactions {
         }
         Boundary after = transactions.afterMethod();
         queue.release(); // a receipt or advice may have kept the method from its own transaction
-        queue.awaitToFinish(after.permits());
+        queue.awaitToFinish(after.gate());
         transaction = new TransactionOfTurn(parts, saves, after, received);
         return transaction;
     }

@@ -14,10 +14,8 @@ import io.github.distributedsupervisor.internal.support.FatalError;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.transactions.CurrentEvent;
 import io.github.distributedsupervisor.internal.transactions.DurableListener;
-import io.github.distributedsupervisor.internal.transactions.ListenerSlots;
 import io.github.distributedsupervisor.internal.transactions.MessageTable;
 import io.github.distributedsupervisor.internal.transactions.NotCommittedException;
-import io.github.distributedsupervisor.internal.transactions.Permits;
 import io.github.distributedsupervisor.internal.transactions.ServiceTransactions;
 import io.github.distributedsupervisor.internal.transactions.StoredMessage;
 import io.github.distributedsupervisor.internal.transactions.Transaction;
@@ -67,12 +65,6 @@ final class EventCall implements Transaction.Steps {
         this.boundary = parts.transactions().boundaryOf(target, listener.beanClass(), listener.method());
     }
 
-    /** Null for a method without a transaction. */
-    @Nullable
-    Permits connections() {
-        return boundary == null ? null : boundary.permits();
-    }
-
     Stage stage() {
         return stage;
     }
@@ -120,9 +112,9 @@ final class EventCall implements Transaction.Steps {
     }
 
     private @Nullable Throwable withAdvice() {
-        ListenerSlots slots = parts.slots();
-        ServiceTransactions services =
-                slots == null || boundary != null ? null : slots.servicesOf(MessageTable.typeOf(parts.name()));
+        ServiceTransactions services = boundary == null && parts.type().followsPool()
+                ? new ServiceTransactions(parts.transactions(), parts.group())
+                : null;
         Transactions.Code method = () -> CurrentEvent.during(
                 content.key().toString(), services, () -> parts.listener().invoke(target.bean(), value));
         try {

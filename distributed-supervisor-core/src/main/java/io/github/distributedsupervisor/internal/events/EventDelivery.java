@@ -6,26 +6,17 @@ import io.github.distributedsupervisor.internal.child.ProcessServices;
 import io.github.distributedsupervisor.internal.child.Reception;
 import io.github.distributedsupervisor.internal.child.TurnRules;
 import io.github.distributedsupervisor.internal.support.FatalError;
-import io.github.distributedsupervisor.internal.support.LimitedWarnings;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.transactions.EventRows;
-import io.github.distributedsupervisor.internal.transactions.ListenerSlots;
+import io.github.distributedsupervisor.internal.transactions.Gate.Ticket;
 import io.github.distributedsupervisor.internal.transactions.MessageFailure;
-import io.github.distributedsupervisor.internal.transactions.MessageTable;
-import io.github.distributedsupervisor.internal.transactions.Permits;
 import io.github.distributedsupervisor.internal.transactions.RetryRules;
 import io.github.distributedsupervisor.internal.transactions.StoredMessage;
 import java.io.IOException;
 import java.lang.reflect.Method;
-import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Function;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
@@ -43,7 +34,7 @@ final class EventDelivery {
 
     private static final Logger LOG = LogText.logger(EventDelivery.class);
 
-    /** A wait for a permit looks this often whether the listener is stopping, and ends after a minute. */
+    /** A wait for a place looks this often whether the listener is stopping, and ends after a minute. */
     private static final long LOOK_MILLIS = 100;
 
     private static final int MAX_LOOKS = 600;
@@ -53,8 +44,6 @@ final class EventDelivery {
     private final EventRows rows;
     private final Reception reception;
     private final RunningMethods methods;
-    private final AtomicLong begunAt;
-    private final LimitedWarnings warnings;
 
     EventDelivery(ListenerParts parts, Reception reception, RunningMethods methods) {
         this.parts = parts;
@@ -62,12 +51,15 @@ final class EventDelivery {
         this.rows = parts.table().events();
         this.reception = reception;
         this.methods = methods;
-        this.warnings = new LimitedWarnings(LOG, parts.time(), 1, Duration.ofMinutes(1));
-        this.begunAt = new AtomicLong(parts.time().nanos());
     }
 
-    /** @param suspected whether it may have been running when the last host was lost */
-    Result attempt(StoredMessage beginning, boolean suspected) {
+    /**
+     * Makes the attempt.
+     *
+     * @param suspected whether it may have been running when the last host was lost
+     * @param place what it has got at the gate of the pool; null if it needs none
+     */
+    Result attempt(StoredMessage beginning, boolean suspected, @Nullable Ticket place) {
         StoredMessage event = rows.whole(beginning);
         if (event == null) {
             return Result.NO_LONGER_DUE;
@@ -76,9 +68,7 @@ final class EventDelivery {
         if (losses == 0) {
             return deliver(event, 0);
         }
-        return losses == RetryRules.MOST_LOSSES - 1
-                ? holding(reception::lastChance, () -> {}, () -> afterLoss(event, losses))
-                : afterLoss(event, losses);
+        return losses == RetryRules.MOST_LOSSES - 1 ? lastChance(event, losses, place) : afterLoss(event, losses);
     }
 
     /** Such an event is deleted at once, so that the next loss does not count against it. */
@@ -92,24 +82,31 @@ final class EventDelivery {
         return Result.NO_LONGER_DUE;
     }
 
-    private Result holding(
-            Function<Runnable, Permits.Permit> permits, Runnable afterTenSeconds, Supplier<Result> work) {
-        CountDownLatch granted = new CountDownLatch(1);
-        Permits.Permit permit = permits.apply(granted::countDown);
+    /** It gives up its place meanwhile, because a message that has the last chance may need that. */
+    private Result lastChance(StoredMessage event, int losses, @Nullable Ticket place) {
+        Ticket alone = reception.lastChance(() -> {});
         try {
-            boolean held = permit.acquire();
-            for (int i = 0; !held && i < MAX_LOOKS && !methods.isClosed(); i++) {
-                held = granted.await(LOOK_MILLIS, TimeUnit.MILLISECONDS);
-                if (i == MAX_LOOKS / 6 && methods.oldest().isEmpty()) {
-                    afterTenSeconds.run();
-                }
+            boolean givesUp = !alone.acquire() && place != null && place.isGranted();
+            if (givesUp) {
+                Objects.requireNonNull(place).release();
             }
-            return held ? work.get() : Result.UNCHANGED;
+            return await(alone) && (!givesUp || await(Objects.requireNonNull(place)))
+                    ? afterLoss(event, losses)
+                    : Result.UNCHANGED;
         } catch (InterruptedException e) {
             return Result.UNCHANGED;
         } finally {
-            permit.release();
+            alone.release();
         }
+    }
+
+    private boolean await(Ticket ticket) throws InterruptedException {
+        for (int i = 0; i < MAX_LOOKS && !methods.isClosed(); i++) {
+            if (ticket.await(LOOK_MILLIS)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private Result deliver(StoredMessage event, int losses) {
@@ -124,40 +121,10 @@ final class EventDelivery {
             return note(event, rulesFor(event).untried(LogText.explain(e)), true);
         }
         try {
-            EventCall call = new EventCall(parts, event, content, value);
-            Permits connections = call.connections();
-            long askedAt = parts.time().nanos();
-            if (connections == null) {
-                return run(event, call, losses);
-            }
-            Supplier<Result> withConnection =
-                    () -> sharing(connections, () -> isLate(askedAt) ? Result.UNCHANGED : run(event, call, losses));
-            ListenerSlots slots = parts.slots();
-            return slots == null ? withConnection.get() : sharing(slots.transactions(), withConnection);
+            return run(event, new EventCall(parts, event, content, value), losses);
         } finally {
             leaveContext.run();
         }
-    }
-
-    private Result sharing(Permits pool, Supplier<Result> work) {
-        return holding(
-                granted -> pool.permit(MessageTable.typeOf(parts.name()), permit -> granted.run()),
-                this::warnOfPool,
-                work);
-    }
-
-    private void warnOfPool() {
-        warnings.warn(parts.subject() + " has waited 10 s for a connection, because other listeners or"
-                + " entities hold their half of the pool. Call slow systems outside transactions, or enlarge the pool");
-    }
-
-    /** Attempts that have waited long for a connection would begin together, above the rate. */
-    private boolean isLate(long askedAt) {
-        long interval = parts.type().interval().toNanos();
-        long now = parts.time().nanos();
-        long last =
-                begunAt.getAndUpdate(earlier -> now - askedAt > interval && now - earlier < interval ? earlier : now);
-        return interval > 0 && now - askedAt > interval && now - last < interval;
     }
 
     private Object valueIn(MessageContent content) {

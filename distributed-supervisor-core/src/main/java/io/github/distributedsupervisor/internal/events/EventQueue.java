@@ -7,7 +7,7 @@ import io.github.distributedsupervisor.internal.support.BackOff;
 import io.github.distributedsupervisor.internal.support.LimitedWarnings;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.transactions.EventRows;
-import io.github.distributedsupervisor.internal.transactions.ListenerSlots;
+import io.github.distributedsupervisor.internal.transactions.Gate.Ticket;
 import io.github.distributedsupervisor.internal.transactions.StoredMessage;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -56,6 +56,7 @@ final class EventQueue implements QueueOwner.Attempts {
     private final RunningMethods methods;
     private final EventRows rows;
     private final EventDelivery delivery;
+    private final NextPlace nextPlace;
     private final LimitedWarnings warnings;
     private final int batch;
 
@@ -84,9 +85,6 @@ final class EventQueue implements QueueOwner.Attempts {
     private boolean mayHaveUntried;
     private boolean mayHaveRetries;
     private Stage stage = Stage.OPEN;
-
-    /** The slot for the next attempt; null until one is needed. */
-    private ListenerSlots.@Nullable Slot nextSlot;
 
     /** Begins the move that waits for the attempts; null when none waits. */
     private @Nullable Runnable move;
@@ -159,6 +157,7 @@ final class EventQueue implements QueueOwner.Attempts {
         this.warnings = new LimitedWarnings(LOG, parts.time(), 1, Duration.ofMinutes(1));
         this.methods = new RunningMethods(parts);
         this.delivery = new EventDelivery(parts, reception, methods);
+        this.nextPlace = new NextPlace(parts, () -> change(() -> {}));
         this.batch = BATCH + parts.type().concurrency();
         this.readAhead =
                 new ReadAhead(batch, parts.type().interval(), parts.time().nanos());
@@ -185,6 +184,7 @@ final class EventQueue implements QueueOwner.Attempts {
             advance();
         } catch (RejectedExecutionException e) {
             LOG.debug("the supervisor of child '{}' is closed", parts.name(), e);
+            nextPlace.release(); // the gate may outlive it
         }
     }
 
@@ -198,7 +198,7 @@ final class EventQueue implements QueueOwner.Attempts {
             stage = Stage.HELD;
             move.run();
         }
-        while (mayRun() && hasSlot()) {
+        while (mayRun() && nextPlace.ask()) {
             begin(ready.next());
         }
         // while nothing can be deleted, each further run might have to be repeated
@@ -209,9 +209,9 @@ final class EventQueue implements QueueOwner.Attempts {
             List<StoredMessage> events = List.copyOf(finished);
             deletions.begin(() -> delete(events));
         }
-        // events that have waited long for their slot are read again, and keep it
-        if (nextSlot != null && (stage != Stage.OPEN || (nextSlot.isGranted() && reads.underWay == 0 && !mayRun()))) {
-            takeSlot().run();
+        // events that have waited long for their place are read again, and keep it
+        if (stage != Stage.OPEN || (nextPlace.isReady() && reads.underWay == 0 && !mayRun())) {
+            nextPlace.release();
         }
     }
 
@@ -226,21 +226,6 @@ final class EventQueue implements QueueOwner.Attempts {
         return methods.oldest()
                 .map(call -> call.beganNanos + SHORT_METHOD - parts.time().nanos())
                 .orElse(SHORT_METHOD);
-    }
-
-    private boolean hasSlot() {
-        ListenerSlots slots = parts.slots();
-        if (slots != null && nextSlot == null) {
-            nextSlot = slots.request(parts.name(), () -> change(() -> {}));
-        }
-        return nextSlot == null || nextSlot.isGranted();
-    }
-
-    /** Returns what frees the slot. */
-    private Runnable takeSlot() {
-        ListenerSlots.Slot slot = nextSlot;
-        nextSlot = null;
-        return slot == null ? () -> {} : slot::release;
     }
 
     private void readIfNeeded() {
@@ -312,13 +297,16 @@ final class EventQueue implements QueueOwner.Attempts {
         boolean suspected = suspects.remove(event.id());
         runs.pause(parts.type().interval().toNanos());
         readAhead.attemptBegins(parts.time().nanos());
-        Runnable freeSlot = takeSlot();
+        Ticket place = nextPlace.ticket();
         begun.put(event.id(), event);
         runs.begin(() -> {
-            EventDelivery.Result result = attempt(event, suspected);
-            freeSlot.run();
+            EventDelivery.Result result = attempt(event, suspected, place);
+            if (place != null) {
+                place.release();
+            }
             return () -> ended(event, result);
         });
+        nextPlace.taken();
     }
 
     private void readAgain(StoredMessage event) {
@@ -338,9 +326,9 @@ final class EventQueue implements QueueOwner.Attempts {
         }
     }
 
-    private EventDelivery.Result attempt(StoredMessage event, boolean suspected) {
+    private EventDelivery.Result attempt(StoredMessage event, boolean suspected, @Nullable Ticket place) {
         try {
-            return delivery.attempt(event, suspected);
+            return delivery.attempt(event, suspected, place);
         } catch (Throwable e) {
             warn(e);
             return EventDelivery.Result.UNCHANGED;

@@ -6,7 +6,6 @@ import io.github.distributedsupervisor.StopReason;
 import io.github.distributedsupervisor.internal.child.ProcessOwner;
 import io.github.distributedsupervisor.internal.child.ProcessServices;
 import io.github.distributedsupervisor.internal.child.QueueOwner;
-import io.github.distributedsupervisor.internal.transactions.ListenerSlots;
 import io.github.distributedsupervisor.internal.transactions.MessageTable;
 import io.github.distributedsupervisor.internal.transactions.Transactions;
 import java.util.Objects;
@@ -30,9 +29,6 @@ final class ListenerChild implements Child, QueueOwner {
         assembly = context -> {
             Transactions transactions = host.transactions();
             MessageTable table = Objects.requireNonNull(transactions.messages());
-            ListenerSlots slots = type.sharesSlots()
-                    ? host.receptionOf(context.name(), table.policies()).listenerSlots(transactions.pool())
-                    : null;
             return new EventQueue(new ListenerParts(
                     context.name(),
                     context.incarnation(),
@@ -41,8 +37,7 @@ final class ListenerChild implements Child, QueueOwner {
                     host,
                     transactions,
                     table,
-                    services.timer().on(threads),
-                    slots));
+                    services.timer().on(threads)));
         };
     }
 

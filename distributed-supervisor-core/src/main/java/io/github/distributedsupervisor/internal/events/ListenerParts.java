@@ -6,18 +6,16 @@ import io.github.distributedsupervisor.internal.support.CurrentChild;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.support.Timer;
 import io.github.distributedsupervisor.internal.transactions.DurableListener;
-import io.github.distributedsupervisor.internal.transactions.ListenerSlots;
 import io.github.distributedsupervisor.internal.transactions.MessageTable;
+import io.github.distributedsupervisor.internal.transactions.Shares.Group;
 import io.github.distributedsupervisor.internal.transactions.Transactions;
 import java.util.Collections;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * What one instance of a listener's child works with.
  *
  * @param threads runs its methods and statements
- * @param slots null when the application has chosen the concurrency
  */
 record ListenerParts(
         String name,
@@ -27,11 +25,14 @@ record ListenerParts(
         ProcessOwner host,
         Transactions transactions,
         MessageTable table,
-        Timer threads,
-        @Nullable ListenerSlots slots) {
+        Timer threads) {
 
     DurableListener listener() {
         return type.listener();
+    }
+
+    Group group() {
+        return Group.ofListener(MessageTable.typeOf(name));
     }
 
     /** The reads of events know only the pause of the current name. Asks the database only for a renamed listener. */

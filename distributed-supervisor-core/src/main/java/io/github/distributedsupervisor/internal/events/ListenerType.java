@@ -14,14 +14,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * The type of the one child that owns a listener.
  *
- * @param sharesSlots whether the bound for all listeners of a node applies, because the concurrency is the default
+ * @param followsPool whether work outside its own transaction waits at the gate of the pool too, because the concurrency is the default
  * @param interval the least time between the beginnings of two attempts
  * @param timeout the time after which a call of the method is interrupted; null for none
  */
 public record ListenerType(
         DurableListener listener,
         int concurrency,
-        boolean sharesSlots,
+        boolean followsPool,
         Duration interval,
         @Nullable Duration timeout) implements DurableListener.Factory, TypeKind.Factory {
 

@@ -15,7 +15,7 @@
  *   <li><b>An interrupted method is not finished.</b> It may have caught the interruption and skipped work, so
  *       {@code RunningMethods} remembers each one.
  *   <li><b>The bound for all listeners follows the pool.</b> The library cannot see which methods use the database, and
- *       {@code ListenerSlots} must not let a slow provider stop the others.
+ *       {@code PoolGate} must not let a slow provider stop the others.
  *   <li><b>After a failover, the events of the first batch are suspects</b>, and their attempts are noted in advance.
  *       The listener begins 3 s late, so that an event which kills the node at once does not put the whole child into
  *       quarantine.

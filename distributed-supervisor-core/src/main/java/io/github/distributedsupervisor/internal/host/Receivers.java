@@ -1,11 +1,12 @@
 package io.github.distributedsupervisor.internal.host;
 
 import io.github.distributedsupervisor.internal.child.Reception;
-import io.github.distributedsupervisor.internal.transactions.ConnectionPool;
-import io.github.distributedsupervisor.internal.transactions.ListenerSlots;
+import io.github.distributedsupervisor.internal.transactions.Gate;
+import io.github.distributedsupervisor.internal.transactions.Gate.Ticket;
 import io.github.distributedsupervisor.internal.transactions.MessagePolicies;
 import io.github.distributedsupervisor.internal.transactions.MessageTable;
-import io.github.distributedsupervisor.internal.transactions.Permits;
+import io.github.distributedsupervisor.internal.transactions.Shares;
+import io.github.distributedsupervisor.internal.transactions.Shares.Group;
 import java.time.Duration;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
@@ -22,13 +23,10 @@ public final class Receivers {
 
     private final HostParts parts;
     private final long periodNanos;
-    private final Permits lastChances = new Permits(1);
+    private final Gate lastChances = new Gate(Shares.of(1));
 
     /** Null until the first message. */
-    private @Nullable Permits places;
-
-    /** Null until the first listener starts. */
-    private @Nullable ListenerSlots slots;
+    private @Nullable Gate places;
 
     /** When the sweeps will have made room for the children that have woken so far. */
     private long roomAtNanos;
@@ -42,7 +40,7 @@ public final class Receivers {
 
     /** Whether one more receiver of this type could wake and work here at once. */
     public synchronized boolean hasRoom(String type) {
-        return roomAtNanos - parts.time().nanos() <= 0 && (places == null || places.hasRoom(type));
+        return roomAtNanos - parts.time().nanos() <= 0 && (places == null || places.hasRoom(Group.ofTurns(type)));
     }
 
     private synchronized long millisAfterWake(long bytes) {
@@ -52,28 +50,19 @@ public final class Receivers {
         return TimeUnit.NANOSECONDS.toMillis(Math.max(0, ahead));
     }
 
-    private synchronized ListenerSlots slotsFor(ConnectionPool pool) {
-        slots = slots == null ? new ListenerSlots(pool, parts.threads().timer(), parts.time()) : slots;
-        return slots;
-    }
-
     synchronized Reception receptionOf(HostedChild child, MessagePolicies policies) {
-        Permits shared = places == null ? Permits.ofReceivers(parts.settings(), policies) : places;
+        Gate shared = places == null ? new Gate(Shares.ofReceivers(parts.settings(), policies)) : places;
+        Group type = Group.ofTurns(MessageTable.typeOf(child.name));
         places = shared;
         return new Reception() {
             @Override
-            public Permits.Permit place(Runnable granted) {
-                return shared.permit(MessageTable.typeOf(child.name), permit -> granted.run());
+            public Ticket place(Runnable granted) {
+                return shared.ticket(type, any -> granted.run());
             }
 
             @Override
-            public Permits.Permit lastChance(Runnable granted) {
-                return lastChances.permit(MessageTable.typeOf(child.name), permit -> granted.run());
-            }
-
-            @Override
-            public ListenerSlots listenerSlots(ConnectionPool pool) {
-                return slotsFor(pool);
+            public Ticket lastChance(Runnable granted) {
+                return lastChances.ticket(type, any -> granted.run());
             }
 
             @Override

@@ -7,8 +7,11 @@ import io.github.distributedsupervisor.internal.protocol.Payload;
 import io.github.distributedsupervisor.internal.protocol.Reply;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.Timer;
+import io.github.distributedsupervisor.internal.transactions.Gate;
+import io.github.distributedsupervisor.internal.transactions.Gate.Ticket;
 import io.github.distributedsupervisor.internal.transactions.MessageTable;
-import io.github.distributedsupervisor.internal.transactions.Permits;
+import io.github.distributedsupervisor.internal.transactions.Shares;
+import io.github.distributedsupervisor.internal.transactions.Shares.Group;
 import io.github.distributedsupervisor.internal.transactions.StoredMessage;
 import io.github.distributedsupervisor.spi.MessageCodec;
 import java.util.HashMap;
@@ -20,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
- * Tells receivers to read their durable messages. Such a hint holds a place of the {@code AdmissionRule} until its receiver has worked
+ * Tells receivers to read their durable messages. Such a hint holds a place of the {@link Gate} until its receiver has worked
  * through one batch, so only a few children of each type wake at once. Hints may be lost. Any thread; no method blocks.
  */
 public final class MessageDispatcher {
@@ -42,14 +45,14 @@ public final class MessageDispatcher {
     private final NodeContext context;
     private final Channels channels;
     private final Undelivered undelivered;
-    private final Permits places;
+    private final Gate places;
 
     /** Guarded by this object. */
     private final Map<String, Hint> open = new HashMap<>();
 
     private final class Hint {
         final String receiver;
-        final Permits.Permit place;
+        final Ticket place;
         volatile Timer.Task watch = () -> {};
         volatile Timer.Task watchOfStart = () -> {};
         volatile boolean closed;
@@ -62,7 +65,7 @@ public final class MessageDispatcher {
 
         Hint(String receiver) {
             this.receiver = receiver;
-            this.place = places.permit(MessageTable.typeOf(receiver), granted -> begin(this, false));
+            this.place = places.ticket(Group.ofTurns(MessageTable.typeOf(receiver)), granted -> begin(this, false));
         }
     }
 
@@ -71,7 +74,8 @@ public final class MessageDispatcher {
         this.context = parts.context();
         this.channels = channels;
         this.undelivered = undelivered;
-        this.places = Permits.ofReceivers(context.settings(), parts.table().policies());
+        this.places =
+                new Gate(Shares.ofReceivers(context.settings(), parts.table().policies()));
     }
 
     /** @param creates whether the message may create its receiver */
@@ -93,7 +97,7 @@ public final class MessageDispatcher {
     }
 
     int waiting(String type) {
-        return places.waiting(type);
+        return places.waiting(Group.ofTurns(type));
     }
 
     private void add(Hint hint, boolean isNew, boolean creates) {

@@ -8,7 +8,7 @@ import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.transactions.MessagePolicies;
 import io.github.distributedsupervisor.internal.transactions.MessagePolicy;
 import io.github.distributedsupervisor.internal.transactions.MessageTable;
-import io.github.distributedsupervisor.internal.transactions.Permits;
+import io.github.distributedsupervisor.internal.transactions.Shares;
 import java.util.Objects;
 import java.util.Set;
 import org.slf4j.Logger;
@@ -39,7 +39,7 @@ public final class PostOffice {
     private void warnIfIneffective(String key, MessagePolicy.Overrides own) {
         String property = "distributed-supervisor.messages.types." + key;
         Set<String> receivers = parts.types().receivers();
-        int most = Permits.mostReceivers(parts.context().settings());
+        int most = Shares.mostReceivers(parts.context().settings());
         if (receivers.stream().noneMatch(type -> MessagePolicies.names(key, type))) {
             LOG.warn("{} names none of the types that receive durable messages on this node: {}", property, receivers);
         } else if (Objects.requireNonNullElse(own.concurrency(), 0) > most) {

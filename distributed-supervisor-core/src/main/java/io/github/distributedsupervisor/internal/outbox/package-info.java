@@ -17,10 +17,10 @@
  *   <li><b>Notifications have no content.</b> After the commit, {@code MessageDispatcher} tells the receiver only that
  *       it should read. A notification with the message could overtake one that was lost. {@code LISTEN} would fail
  *       behind PgBouncer. The receiver answers a notification after one batch, or after one second.
- *   <li><b>One rule admits all work.</b> {@code AdmissionRule} lets groups take turns within their limits, and keeps a
- *       reserve for a group that has nothing. The rule is used in three places. On the sender, it limits the
+ *   <li><b>One rule admits all work.</b> A {@code Gate} lets groups take turns within their {@code Shares}, and keeps
+ *       places for groups that have none. The rule is used in three places. On the sender, it limits the
  *       notifications, and so the number of children that wake. On the host, it limits the receivers, because
- *       notifications from several nodes meet there. In the pool, it shares the connections among message types, calls,
+ *       notifications from several nodes meet there. In the pool, it shares the connections among message types, listeners, calls,
  *       and turns that only have to commit. A notification without an answer loses its place after 2 s, unless its node
  *       is busy with that type.
  *   <li><b>Memory sets the pace too.</b> A receiver that has just woken delays its first reply, until the node has had

@@ -35,8 +35,8 @@ public interface Transactions {
     /** A method that runs in a transaction. */
     interface Boundary {
 
-        /** One of these must be held from {@link #begin} until the transaction has ended. */
-        Permits permits();
+        /** A place of this gate must be held from {@link #begin} until the transaction has ended. */
+        Gate gate();
 
         /** Begins a transaction on this thread. */
         Transaction begin(String child);
@@ -77,8 +77,9 @@ public interface Transactions {
         return false;
     }
 
-    default ConnectionPool pool() {
-        return ConnectionPool.UNKNOWN;
+    /** The gate of the pool of a transaction manager. Without one, or if that names no pool, it is the pool of requests. */
+    default PoolGate gateOf(@Nullable Object manager) {
+        return new PoolGate(Integer.MAX_VALUE, null);
     }
 
     Cause causeOf(Throwable failure);

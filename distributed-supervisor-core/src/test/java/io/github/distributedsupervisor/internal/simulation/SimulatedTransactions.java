@@ -2,8 +2,9 @@ package io.github.distributedsupervisor.internal.simulation;
 
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.internal.records.rows.MemoryRows;
+import io.github.distributedsupervisor.internal.transactions.Gate;
 import io.github.distributedsupervisor.internal.transactions.MessageTable;
-import io.github.distributedsupervisor.internal.transactions.Permits;
+import io.github.distributedsupervisor.internal.transactions.Shares;
 import io.github.distributedsupervisor.internal.transactions.StoredChild;
 import io.github.distributedsupervisor.internal.transactions.StoredMessage;
 import io.github.distributedsupervisor.internal.transactions.Transaction;
@@ -34,7 +35,7 @@ final class SimulatedTransactions implements Transactions {
 
     private final Simulation simulation;
     private final MemoryRows.Access connection;
-    private final Permits permits = new Permits(1);
+    private final Gate gate = new Gate(Shares.of(1));
 
     SimulatedTransactions(Simulation simulation, MemoryRows.Access connection) {
         this.simulation = simulation;
@@ -55,8 +56,8 @@ final class SimulatedTransactions implements Transactions {
     private Boundary boundary(@Nullable Account account) {
         return new Boundary() {
             @Override
-            public Permits permits() {
-                return permits;
+            public Gate gate() {
+                return gate;
             }
 
             @Override

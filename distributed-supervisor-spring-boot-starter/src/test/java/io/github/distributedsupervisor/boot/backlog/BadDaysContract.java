@@ -76,7 +76,7 @@ abstract class BadDaysContract extends ShopUnderTest {
 
         mails("mail", 40, Duration.ZERO, Mail::sendInTransaction);
 
-        await().untilAsserted(() -> assertThat(requests.values()).containsExactly(5, 5));
+        await().untilAsserted(() -> assertThat(requests.values()).containsExactly(6, 6));
         call("order").deposit(1);
         aDeadlineArrives();
     }

@@ -121,14 +121,12 @@ abstract class EntityCases extends RunningPlant {
             begun.incrementAndGet();
             assertThat(provider.get()).isTrue();
         });
-        int sharedConnections = 5;
+        int sharedConnections = 6;
         IntStream.range(0, sharedConnections).forEach(i -> machine(id + i).remind(slow));
         try {
             await().until(() -> begun.get() == sharedConnections);
-            messagesTo(id + "-reserve").transactional(slow);
+            messagesTo(id + "-last").transactional(slow); // takes the last place of background work
             await().until(() -> begun.get() == sharedConnections + 1);
-            publish("required", slow); // takes the rest of the reserve
-            await().until(() -> begun.get() == sharedConnections + 2);
             Plant.Machine reminded = machine(id + "-reminded");
             Plant.Machine receiver = machine(id + "-receiver");
             reminded.remind(slow);
@@ -146,7 +144,7 @@ abstract class EntityCases extends RunningPlant {
 
         await().until(() -> machine(id + "-reminded").count() == 1);
         await().until(() -> machine(id + "-receiver").count() == 1);
-        assertThat(begun).hasValue(sharedConnections + 4);
+        assertThat(begun).hasValue(sharedConnections + 3);
     }
 
     @Test
@@ -230,12 +228,12 @@ abstract class EntityCases extends RunningPlant {
         });
         try {
             IntStream.range(0, 9).forEach(i -> machine(id + i).remind(slow));
-            await().until(() -> provider.getNumberOfDependents() >= 5);
+            await().until(() -> provider.getNumberOfDependents() >= 6);
 
             machine.transactional("");
 
             assertThat(List.of(machine.count(), provider.getNumberOfDependents()))
-                    .containsExactly(1, 5);
+                    .containsExactly(1, 6);
         } finally {
             provider.complete(true);
         }

@@ -73,6 +73,55 @@ abstract class ListenerCases extends EntityCases {
         assertThat(List.of(attempts.get(), rows())).containsExactly(2, rowsLeft);
     }
 
+    @ParameterizedTest
+    @CsvSource({"plain Spring, 5", "entities, 5", "plain Spring, 7", "entities, 7"})
+    void longCallsLeaveTheIdleConnectionsToOtherWork(String runner, int count) throws Exception {
+        CompletableFuture<Boolean> provider = new CompletableFuture<>();
+        TransactionTemplate transaction = bean(TransactionTemplate.class);
+        List<CompletableFuture<Boolean>> calls = IntStream.range(0, count)
+                .mapToObj(i -> request(
+                        runner.equals("entities")
+                                ? () -> machine(id + i).transactional(step(provider::join))
+                                : () -> transaction.execute(status -> provider.join())))
+                .toList();
+        try {
+            await().until(() -> provider.getNumberOfDependents() == count);
+
+            awaitOtherWork();
+
+            assertThat(calls).noneMatch(CompletableFuture::isDone);
+        } finally {
+            provider.complete(true);
+        }
+        calls.forEach(CompletableFuture::join);
+        cluster.awaitMessages();
+    }
+
+    @Test
+    void callsThatTakeAllPlacesLeaveConnectionsToRequestsAndToTheirInnerTransactions() {
+        TransactionTemplate inner = new TransactionTemplate(bean(PlatformTransactionManager.class));
+        inner.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
+        CompletableFuture<Boolean> provider = new CompletableFuture<>();
+        String audited = step(() -> {
+            provider.join();
+            inner.executeWithoutResult(audit -> insert());
+        });
+        List<CompletableFuture<Boolean>> calls = IntStream.range(0, 12)
+                .mapToObj(i -> request(() -> machine(id + i).transactional(audited)))
+                .toList();
+        try {
+            await().until(() -> provider.getNumberOfDependents() == 8);
+
+            inner.executeWithoutResult(first -> inner.executeWithoutResult(second -> insert()));
+
+            assertThat(provider.getNumberOfDependents()).isEqualTo(8);
+        } finally {
+            provider.complete(true);
+        }
+        calls.forEach(CompletableFuture::join);
+        assertThat(rows()).isEqualTo(13);
+    }
+
     @Test
     void listenersWithBacklogsLeaveConnectionsToRequests() {
         TransactionTemplate transaction = bean(TransactionTemplate.class);

@@ -302,5 +302,12 @@ class Plant {
         void transactional() throws Exception {
             run("transactional-job");
         }
+
+        @Scheduled(initialDelay = 2, fixedDelay = 2, timeUnit = TimeUnit.DAYS)
+        @OncePerCluster("second-job")
+        @Transactional
+        void second() throws Exception {
+            run("second-job");
+        }
     }
 }

@@ -12,6 +12,7 @@ import io.github.distributedsupervisor.test.SupervisorCluster;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.transaction.support.TransactionTemplate;
 
 /** Runs the {@link Plant} on one node, with the shipped back-off. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -163,6 +165,32 @@ abstract class RunningPlant {
 
     int rows() {
         return jdbc.queryForObject("select count(*) from plant_row where subject = ?", Integer.class, id);
+    }
+
+    /** Runs a step on a new thread, as a request does. */
+    static CompletableFuture<Boolean> request(Step step) {
+        CompletableFuture<Boolean> ended = new CompletableFuture<>();
+        new Thread(() -> {
+                    try {
+                        step.run();
+                        ended.complete(true);
+                    } catch (Exception e) {
+                        ended.completeExceptionally(e);
+                    }
+                })
+                .start();
+        return ended;
+    }
+
+    /** Inserts five rows: in a request, a call, a message, a reminder and an event, each with a transaction. */
+    void awaitOtherWork() throws Exception {
+        int before = rows();
+        bean(TransactionTemplate.class).executeWithoutResult(status -> insert());
+        machine.transactional(step(this::insert));
+        messagesTo(id + "-message").transactional(step(this::insert));
+        machine(id + "-reminder").remind(step(this::insert));
+        publish("required", step(this::insert));
+        await().until(() -> rows() == before + 5);
     }
 
     List<FailedMessage> awaitFailed(FailedMessage.Status status, int count) {

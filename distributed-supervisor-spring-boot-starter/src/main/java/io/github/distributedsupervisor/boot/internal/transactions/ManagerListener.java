@@ -40,7 +40,7 @@ public record ManagerListener(ConfigurableTransactionManager manager) implements
 
     @Override
     public void beforeBegin(TransactionExecution transaction) {
-        CurrentEvent.services().ifPresent(services -> services.begins(transaction));
+        CurrentEvent.services().ifPresent(services -> services.begins(transaction, manager));
         SkippedCleanup.begins(transaction);
         if (!TransactionSynchronizationManager.isSynchronizationActive()) {
             Sends.forgetLast();

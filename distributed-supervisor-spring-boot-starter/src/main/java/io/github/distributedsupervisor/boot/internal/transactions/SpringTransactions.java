@@ -4,10 +4,10 @@ import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.boot.internal.store.JdbcMessageTable;
 import io.github.distributedsupervisor.boot.internal.store.SqlFailure;
 import io.github.distributedsupervisor.boot.internal.store.TurnStatements;
-import io.github.distributedsupervisor.internal.transactions.ConnectionPool;
 import io.github.distributedsupervisor.internal.transactions.DurableListener;
+import io.github.distributedsupervisor.internal.transactions.Gate;
 import io.github.distributedsupervisor.internal.transactions.MessageTable;
-import io.github.distributedsupervisor.internal.transactions.Permits;
+import io.github.distributedsupervisor.internal.transactions.PoolGate;
 import io.github.distributedsupervisor.internal.transactions.SeparateSqlException;
 import io.github.distributedsupervisor.internal.transactions.Transaction;
 import io.github.distributedsupervisor.internal.transactions.Transactions;
@@ -58,8 +58,8 @@ public record SpringTransactions(
     }
 
     @Override
-    public ConnectionPool pool() {
-        return methods.pool();
+    public PoolGate gateOf(@Nullable Object manager) {
+        return methods.managers.gateOf(manager);
     }
 
     @Override
@@ -81,8 +81,8 @@ public record SpringTransactions(
             TransactionalMethods.Definition found, @Nullable Child owner, TurnStatements statements) {
         return new Boundary() {
             @Override
-            public Permits permits() {
-                return found.manager().permits();
+            public Gate gate() {
+                return found.manager().gate();
             }
 
             @Override
@@ -100,8 +100,8 @@ public record SpringTransactions(
     private record OfMethod(TransactionalMethods.Found found, Boundary plain) implements Boundary {
 
         @Override
-        public Permits permits() {
-            return plain.permits();
+        public Gate gate() {
+            return plain.gate();
         }
 
         @Override

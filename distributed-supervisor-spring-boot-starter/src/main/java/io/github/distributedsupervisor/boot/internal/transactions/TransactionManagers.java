@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.boot.internal.transactions;
 
+import io.github.distributedsupervisor.boot.internal.pool.PoolGates;
 import io.github.distributedsupervisor.boot.internal.pool.PoolProblem;
 import io.github.distributedsupervisor.boot.internal.pool.ReadOnlyConnections;
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
@@ -8,15 +9,13 @@ import io.github.distributedsupervisor.boot.internal.store.SupportedDatabases;
 import io.github.distributedsupervisor.boot.internal.store.TablePlace;
 import io.github.distributedsupervisor.boot.internal.store.Tables;
 import io.github.distributedsupervisor.internal.support.LogText;
-import io.github.distributedsupervisor.internal.transactions.ConnectionPool;
 import io.github.distributedsupervisor.internal.transactions.CurrentEvent;
-import io.github.distributedsupervisor.internal.transactions.Permits;
+import io.github.distributedsupervisor.internal.transactions.Gate;
+import io.github.distributedsupervisor.internal.transactions.PoolGate;
 import java.time.Duration;
 import java.util.HashSet;
-import java.util.IdentityHashMap;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -29,9 +28,6 @@ import org.springframework.beans.BeansException;
 import org.springframework.beans.factory.NoSuchBeanDefinitionException;
 import org.springframework.beans.factory.annotation.BeanFactoryAnnotationUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
-import org.springframework.boot.jdbc.metadata.CompositeDataSourcePoolMetadataProvider;
-import org.springframework.boot.jdbc.metadata.DataSourcePoolMetadata;
-import org.springframework.boot.jdbc.metadata.DataSourcePoolMetadataProvider;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.TransactionManager;
@@ -53,16 +49,16 @@ public final class TransactionManagers {
     private final Set<DataSource> safe = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean warned = new AtomicBoolean();
     private final String table;
-    private final IdentityHashMap<DataSource, Permits> permits = new IdentityHashMap<>();
+    private final PoolGates gates;
 
     /**
-     * @param permits shared by all managers of the data source
+     * @param gate shared by all managers of the pool
      * @param queriesFirst whether its transactions begin with a query of the application, so that only the driver can set their isolation level
      */
     record Manager(
             AbstractPlatformTransactionManager spring,
             DataSource dataSource,
-            Permits permits,
+            Gate gate,
             AtomicBoolean warned,
             AtomicBoolean queriesFirst) {
 
@@ -83,6 +79,7 @@ public final class TransactionManagers {
         this.beanFactory = beanFactory;
         this.ofStore = ofStore;
         this.table = table;
+        this.gates = new PoolGates(beanFactory);
     }
 
     /** @param who names what is transactional, at the beginning of a sentence */
@@ -103,19 +100,14 @@ public final class TransactionManagers {
     }
 
     /** For a transaction that has only statements of the library, whichever managers the application has. */
-    synchronized Manager ofStore() {
+    Manager ofStore() {
         DataSource withoutTenant = Borrower.of(ofStore);
         return new Manager(
                 new JdbcTransactionManager(withoutTenant),
                 withoutTenant,
-                permitsOf(ofStore),
+                gates.of(ofStore).transactions(),
                 warned,
                 new AtomicBoolean());
-    }
-
-    private Permits permitsOf(DataSource dataSource) {
-        return permits.computeIfAbsent(
-                dataSource, any -> Permits.ofConnections(poolOf(dataSource).size()));
     }
 
     private synchronized Manager checked(String who, TransactionManager found) {
@@ -132,7 +124,7 @@ public final class TransactionManagers {
         requireHeldConnection(who, manager);
         requireSameTable(who, dataSource);
         requireSafe(who, dataSource);
-        return new Manager(manager, dataSource, permitsOf(dataSource), warned, new AtomicBoolean());
+        return new Manager(manager, dataSource, gates.of(dataSource).transactions(), warned, new AtomicBoolean());
     }
 
     private TransactionManager beanOf(String who, @Nullable String qualifier, Class<?> type) {
@@ -238,20 +230,9 @@ public final class TransactionManagers {
         return beanFactory.getBeanProvider(DataSource.class).getIfUnique(() -> ofStore);
     }
 
-    /** The pool that requests use. The store may have another one. */
-    ConnectionPool pool() {
-        return poolOf(ofRequests());
-    }
-
-    private ConnectionPool poolOf(DataSource dataSource) {
-        DataSourcePoolMetadata pool = new CompositeDataSourcePoolMetadataProvider(beanFactory
-                        .getBeanProvider(DataSourcePoolMetadataProvider.class)
-                        .orderedStream()
-                        .toList())
-                .getDataSourcePoolMetadata(dataSource);
-        Integer most = pool == null ? null : pool.getMax();
-        return pool == null || most == null || most < 1
-                ? ConnectionPool.UNKNOWN
-                : new ConnectionPool(most, () -> Objects.requireNonNullElse(pool.getActive(), 0));
+    /** Without a manager, it is that of the pool that requests use. The store may have another one. */
+    PoolGate gateOf(@Nullable Object manager) {
+        DataSource source = manager == null ? null : dataSourceOf(manager);
+        return gates.of(source == null ? ofRequests() : source);
     }
 }

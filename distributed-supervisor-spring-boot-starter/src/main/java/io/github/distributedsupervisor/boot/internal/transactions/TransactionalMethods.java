@@ -6,7 +6,6 @@ import io.github.distributedsupervisor.boot.DurableEventListener;
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
 import io.github.distributedsupervisor.boot.internal.store.JdbcMessageTable;
 import io.github.distributedsupervisor.internal.transactions.ChildClass;
-import io.github.distributedsupervisor.internal.transactions.ConnectionPool;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.Map;
@@ -156,10 +155,6 @@ public final class TransactionalMethods {
     boolean isReadOnly(Class<?> type, Method method) {
         TransactionAttribute attribute = attributes.obtain().getTransactionAttribute(method, type);
         return attribute != null && attribute.isReadOnly();
-    }
-
-    ConnectionPool pool() {
-        return managers.pool();
     }
 
     /** Null unless the method has a transaction that may write. */

@@ -1,9 +1,9 @@
 package io.github.distributedsupervisor.test.internal.transactions;
 
 import io.github.distributedsupervisor.Child;
-import io.github.distributedsupervisor.internal.transactions.ConnectionPool;
+import io.github.distributedsupervisor.internal.transactions.Gate;
 import io.github.distributedsupervisor.internal.transactions.NotCommittedException;
-import io.github.distributedsupervisor.internal.transactions.Permits;
+import io.github.distributedsupervisor.internal.transactions.PoolGate;
 import io.github.distributedsupervisor.internal.transactions.SeparateSqlException;
 import io.github.distributedsupervisor.internal.transactions.StoredChild;
 import io.github.distributedsupervisor.internal.transactions.StoredMessage;
@@ -60,8 +60,8 @@ public record MemoryTransactions(Transactions application, RowLocks rows, Memory
     private Boundary withRow(Boundary found) {
         return new Boundary() {
             @Override
-            public Permits permits() {
-                return found.permits();
+            public Gate gate() {
+                return found.gate();
             }
 
             @Override
@@ -94,8 +94,8 @@ public record MemoryTransactions(Transactions application, RowLocks rows, Memory
     }
 
     @Override
-    public ConnectionPool pool() {
-        return application.pool();
+    public PoolGate gateOf(@Nullable Object manager) {
+        return application.gateOf(manager);
     }
 
     @Override

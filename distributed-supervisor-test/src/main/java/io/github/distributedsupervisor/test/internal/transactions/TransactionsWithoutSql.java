@@ -2,7 +2,8 @@ package io.github.distributedsupervisor.test.internal.transactions;
 
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.Stateful;
-import io.github.distributedsupervisor.internal.transactions.Permits;
+import io.github.distributedsupervisor.internal.transactions.Gate;
+import io.github.distributedsupervisor.internal.transactions.Shares;
 import io.github.distributedsupervisor.internal.transactions.StoredChild;
 import io.github.distributedsupervisor.internal.transactions.Transaction;
 import io.github.distributedsupervisor.internal.transactions.TransactionAnnotation;
@@ -42,7 +43,7 @@ public final class TransactionsWithoutSql implements Transactions {
             "org.springframework.transaction.TransactionTimedOutException",
             "jakarta.persistence.OptimisticLockException");
 
-    private final Permits permits = new Permits(Integer.MAX_VALUE);
+    private final Gate gate = new Gate(Shares.of(Integer.MAX_VALUE));
 
     @Override
     public void check(Child child, Class<?> type) {
@@ -71,7 +72,7 @@ public final class TransactionsWithoutSql implements Transactions {
     public @Nullable Boundary boundaryOf(Child child, Class<?> type, Method method) {
         return annotationOf(type, method)
                 .filter(TransactionAnnotation::beginsTransaction)
-                .map(annotation -> new Empty(annotation, permits))
+                .map(annotation -> new Empty(annotation, gate))
                 .orElse(null);
     }
 
@@ -82,7 +83,7 @@ public final class TransactionsWithoutSql implements Transactions {
 
     @Override
     public Boundary afterMethod() {
-        return new Empty(null, permits);
+        return new Empty(null, gate);
     }
 
     /** A mock may throw what a database would. */
@@ -108,7 +109,7 @@ public final class TransactionsWithoutSql implements Transactions {
     }
 
     /** It has no state, so it is its own beginning. */
-    private record Empty(@Nullable TransactionAnnotation annotation, Permits permits) implements Boundary, Transaction {
+    private record Empty(@Nullable TransactionAnnotation annotation, Gate gate) implements Boundary, Transaction {
 
         @Override
         public Transaction begin(String child) {

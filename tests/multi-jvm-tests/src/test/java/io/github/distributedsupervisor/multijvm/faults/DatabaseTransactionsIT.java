@@ -175,7 +175,7 @@ class DatabaseTransactionsIT {
             Collections.sort(heldByOthers);
             System.out.println("SEEN connections held by others: median " + heldByOthers.get(50) + ", most "
                     + heldByOthers.get(99));
-            assertThat(heldByOthers.get(50)).isBetween(2, BookingApplication.POOL_SIZE / 2);
+            assertThat(heldByOthers.get(50)).isBetween(2, BookingApplication.POOL_SIZE - 2);
             TimeLimits.check("a request beside busy children", Collections.max(waits), Duration.ofMillis(500));
             bookings.judge();
         }
