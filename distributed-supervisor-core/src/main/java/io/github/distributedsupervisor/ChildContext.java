@@ -2,6 +2,7 @@ package io.github.distributedsupervisor;
 
 import io.github.distributedsupervisor.exception.MessageTooLargeException;
 import io.github.distributedsupervisor.exception.SupervisorException;
+import io.github.distributedsupervisor.exception.TooManyRemindersException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -142,11 +143,14 @@ public interface ChildContext {
      * <p>A call in {@link Child#onStart} or the constructor keeps a reminder of that name that is
      * pending from before the start. To move that one, {@linkplain #cancelReminder cancel} it first.
      *
+     * <p>Each save of the child writes all its reminders, and each run ends with a save. So one child suits up to about
+     * 1,000 reminders. For more, send {@linkplain DurableMessages#after delayed messages}.
+     *
      * @param name replaces the reminder of that name
      * @param delay the time from now
      * @throws SupervisorException when the cluster did not confirm in time; the reminder may or may not be set
-     * @throws IllegalStateException when this is not called on the child's own thread, or the child has 10,000 other
-     *     reminders
+     * @throws TooManyRemindersException when the child has 10,000 other reminders
+     * @throws IllegalStateException when this is not called on the child's own thread
      */
     void remind(String name, Duration delay);
 
@@ -157,8 +161,8 @@ public interface ChildContext {
      * @param name replaces the reminder of that name
      * @param due the {@linkplain #now time of the cluster}, which becomes {@link Due#scheduledFor}
      * @throws SupervisorException when the cluster did not confirm in time; the reminder may or may not be set
-     * @throws IllegalStateException when this is not called on the child's own thread, or the child has 10,000 other
-     *     reminders
+     * @throws TooManyRemindersException when the child has 10,000 other reminders
+     * @throws IllegalStateException when this is not called on the child's own thread
      */
     void remind(String name, Instant due);
 

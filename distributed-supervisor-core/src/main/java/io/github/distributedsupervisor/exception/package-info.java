@@ -11,6 +11,7 @@
  *   <tr><td>an unknown child type <td>{@code ChildStartException}; no class is loaded by that name
  *   <tr><td>a forbidden class, damaged bytes <td>{@code InvalidMessageException}
  *   <tr><td>too large or too many messages <td>{@code MessageTooLargeException}, {@code MailboxFullException}
+ *   <tr><td>more than 10,000 reminders of one child <td>{@code TooManyRemindersException}
  *   <tr><td>a request that does not match the record's node or incarnation <td>refused; nothing changes
  *   <tr><td>a request of a kind that only a newer version knows <td>an error at once
  *   <tr><td>an {@code Error} in a child, such as a stack overflow <td>a crash of that child

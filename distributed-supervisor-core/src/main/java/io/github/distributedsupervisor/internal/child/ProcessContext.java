@@ -10,6 +10,7 @@ import io.github.distributedsupervisor.Schedule;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.SupervisorNode;
 import io.github.distributedsupervisor.exception.SupervisorException;
+import io.github.distributedsupervisor.exception.TooManyRemindersException;
 import io.github.distributedsupervisor.internal.state.ChildChange;
 import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.transactions.JobContext;
@@ -160,12 +161,11 @@ final class ProcessContext implements ChildContext, JobContext {
 
     @Override
     public void remind(String name, Instant due) {
-        Map<String, Long> present = reminders.all();
-        if (present.size() >= MOST_REMINDERS && !present.containsKey(name)) {
-            throw new IllegalStateException("child '" + name() + "' already has " + MOST_REMINDERS
-                    + " reminders; cancel some, or spread them over several children");
+        Long pending = reminders.dueOf(Schedule.checkName(name));
+        if (pending == null && reminders.count() >= MOST_REMINDERS) {
+            throw new TooManyRemindersException(name(), reminders.count(), MOST_REMINDERS);
         }
-        if (!keepsPending(Schedule.checkName(name), present.get(name))) {
+        if (!keepsPending(name, pending)) {
             plan(name, due.toEpochMilli());
         }
     }
@@ -184,7 +184,7 @@ final class ProcessContext implements ChildContext, JobContext {
 
     @Override
     public boolean cancelReminder(String name) {
-        boolean present = reminders.all().containsKey(name);
+        boolean present = reminders.dueOf(name) != null;
         if (present) {
             plan(name, null);
         }

@@ -42,7 +42,7 @@ public interface ProcessOwner {
 
     /**
      * When the reminders of a child are due, by name, in epoch millis, after all changes that were given to {@link #save}.
-     * Can be called on any thread.
+     * Returns the same map while nothing changes, so nobody may modify it. Can be called on any thread.
      */
     Map<String, Long> reminders(RunningChild process);
 

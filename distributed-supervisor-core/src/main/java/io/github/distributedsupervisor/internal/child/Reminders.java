@@ -28,22 +28,49 @@ final class Reminders {
     private ChildChange.@Nullable EndOfRun endOfRun;
     private int changes;
 
+    /** The host's reminders with the changes applied, so that a turn copies them only once. Null when it is outdated. */
+    private @Nullable View view;
+
+    private record View(Map<String, Long> ofHost, Map<String, Long> seen) {}
+
     Reminders(OwnerLink owner) {
         this.owner = owner;
     }
 
     /** When they are due, by name, in epoch millis. */
     synchronized Map<String, Long> all() {
-        Map<String, Long> all = owner.reminders();
+        return new HashMap<>(seen());
+    }
+
+    /** In epoch millis; null when there is no such reminder. */
+    synchronized @Nullable Long dueOf(String name) {
+        return seen().get(name);
+    }
+
+    synchronized int count() {
+        return seen().size();
+    }
+
+    @SuppressWarnings("ReferenceEquality") // the host returns the same map while nothing changes
+    private Map<String, Long> seen() {
+        Map<String, Long> ofHost = owner.reminders();
         if (running == null && changed.isEmpty()) {
-            return all;
+            return ofHost;
         }
-        Map<String, Long> seen = new HashMap<>(all);
-        if (running != null) {
-            seen.compute(running, (name, saved) -> runningDue);
+        if (view == null || view.ofHost() != ofHost) {
+            view = new View(ofHost, new HashMap<>(ofHost));
+            if (running != null) {
+                show(running, runningDue);
+            }
+            changed.forEach(this::show);
         }
-        changed.forEach((name, due) -> seen.compute(name, (same, saved) -> due));
-        return seen;
+        return view.seen();
+    }
+
+    private void show(String name, @Nullable Long due) {
+        if (view != null) {
+            view.seen().compute(name, (same, before) -> due);
+        }
     }
 
     /**
@@ -64,6 +91,7 @@ final class Reminders {
         } else {
             return ChildChange.ofRuns(Collections.singletonMap(name, due), null);
         }
+        show(name, due);
         return ChildChange.NONE;
     }
 
@@ -85,6 +113,7 @@ final class Reminders {
         running = run.isReminder() ? run.name() : null;
         runningDue = run.scheduledFor();
         again = null;
+        view = null;
     }
 
     /** When the child has set the running reminder again; null when it has not. */
@@ -97,6 +126,7 @@ final class Reminders {
         endOfRun = end;
         running = end == null ? null : running;
         runningDue = again;
+        view = null;
     }
 
     /** Whether a turn has set or cancelled another reminder than the one that runs. */
@@ -119,6 +149,7 @@ final class Reminders {
             changed = Map.of();
             running = endOfRun == null ? running : null;
             endOfRun = null;
+            view = null;
             return change;
         }
     }

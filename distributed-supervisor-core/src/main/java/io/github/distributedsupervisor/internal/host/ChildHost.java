@@ -527,7 +527,7 @@ public class ChildHost implements ProcessOwner {
     @Override
     public Map<String, Long> reminders(RunningChild process) {
         HostedChild child = children.find(process.name());
-        return child == null ? Map.of() : RunPlanner.reminders(child.writer.plannedSpec());
+        return child == null ? Map.of() : child.writer.plannedReminders();
     }
 
     @Override

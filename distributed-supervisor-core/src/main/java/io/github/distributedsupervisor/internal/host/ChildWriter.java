@@ -25,6 +25,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -92,6 +93,9 @@ final class ChildWriter {
     /** Created by the first transaction, and used only by the one that holds the record. */
     private @Nullable RecordEncoder encoder;
 
+    /** Null until the child asks for them, and again when a write changes or ends. Guarded by this object. */
+    private @Nullable Map<String, Long> plannedReminders;
+
     private sealed interface Write {}
 
     /** Runs on the control thread, and must end with {@link #next}. */
@@ -118,7 +122,7 @@ final class ChildWriter {
 
         @Override
         public boolean write(ChildChange change, Transaction transaction) {
-            own.change = change;
+            plan(own, change);
             written = Registry.resultOf(record, promised(applied(change, record)));
             encoder = encoder == null ? new RecordEncoder() : encoder;
             return transaction.write(encoder.toStored(written));
@@ -183,6 +187,19 @@ final class ChildWriter {
         return planned;
     }
 
+    /** See {@link ProcessOwner#reminders}. Any thread. */
+    synchronized Map<String, Long> plannedReminders() {
+        if (plannedReminders == null) {
+            plannedReminders = RunPlanner.reminders(plannedSpec());
+        }
+        return plannedReminders;
+    }
+
+    private synchronized void plan(ByChild write, ChildChange change) {
+        write.change = change;
+        plannedReminders = null;
+    }
+
     private synchronized List<ChildChange> unwritten() {
         List<ChildChange> changes = new ArrayList<>(2);
         for (Write write : writes == null ? List.<Write>of() : writes) {
@@ -242,7 +259,7 @@ final class ChildWriter {
                 write = new ByChild(process);
                 begins = add(write);
             }
-            write.change = write.change.then(change);
+            plan(write, write.change.then(change));
             confirmed = waiter.apply(write);
         }
         if (begins) {
@@ -455,6 +472,7 @@ final class ChildWriter {
         Write next;
         synchronized (this) {
             Objects.requireNonNull(writes).remove();
+            plannedReminders = null;
             next = writes.peek();
             writes = next == null ? null : writes;
         }
