@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor;
 
+import static io.github.distributedsupervisor.internal.transactions.MessageTable.Types.NONE_HALTED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.distributedsupervisor.internal.transactions.MessageFailure;
@@ -39,7 +40,7 @@ public abstract class MessageDeliveryContract {
         return new MessageFailure(1, retryAt, "down");
     }
 
-    final boolean fail(StoredMessage message, long retryAt) {
+    protected final boolean fail(StoredMessage message, long retryAt) {
         return table().fail(message, until(retryAt), MessageTable.ANY_INCARNATION);
     }
 
@@ -112,8 +113,8 @@ public abstract class MessageDeliveryContract {
         fail(send("a:4"), 51);
         send("a:4");
 
-        assertThat(table().readyHeads(50, "", 2)).containsExactly(new Head("a:1", 0), new Head("a:2", 50));
-        assertThat(table().readyHeads(50, "a:2", 9))
+        assertThat(table().readyHeads(50, "", 2, NONE_HALTED)).containsExactly(new Head("a:1", 0), new Head("a:2", 50));
+        assertThat(table().readyHeads(50, "a:2", 9, NONE_HALTED))
                 .filteredOn(head -> head.retryAt() <= 50)
                 .containsExactly(new Head("a:3", 0));
     }

@@ -2,6 +2,7 @@ package io.github.distributedsupervisor;
 
 import static io.github.distributedsupervisor.internal.transactions.MessageFailure.NEVER;
 import static io.github.distributedsupervisor.internal.transactions.MessageFailure.REFUSED;
+import static io.github.distributedsupervisor.internal.transactions.MessageTable.Types.NONE_HALTED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.distributedsupervisor.internal.calls.MessageContent;
@@ -96,7 +97,9 @@ public abstract class MessageTableContract extends MessageDeliveryContract {
         table().releaseDelayed(49);
         assertThat(due("a:events")).containsExactly(other.id());
         table().releaseDelayed(50);
-        assertThat(table().readyHeads(20, "", 9)).as("when released early").hasSize(1);
+        assertThat(table().readyHeads(20, "", 9, NONE_HALTED))
+                .as("when released early")
+                .hasSize(1);
         assertThat(ids(events.due("a:events", Set.of(), true, 1))).containsExactly(failed.id());
         assertThat(ids(events.due("a:events", Set.of(), false, 9))).containsExactly(other.id());
         assertThat(ids(events.due("a:events", Set.of(failed.id()), true, 9))).containsExactly(other.id());

@@ -115,7 +115,9 @@ class RemindersOfOneChildTest {
         long most = count * BYTES_FOR_EACH;
 
         assertThat(call(context -> set(context, "r", count, LATER))).as("set").isLessThan(most);
-        assertThat(call(context -> set(context, "r", count, LATER))).as("replace").isLessThan(most);
+        assertThat(call(context -> set(context, "r", count, LATER)))
+                .as("replace")
+                .isLessThan(most);
         assertThat(call(context -> cancel(context, "none", count))).as("miss").isLessThan(most);
         assertThat(pending()).hasSize(count);
         assertThat(call(context -> cancel(context, "r", count))).as("cancel").isLessThan(most);

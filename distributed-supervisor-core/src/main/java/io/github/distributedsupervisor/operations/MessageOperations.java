@@ -16,7 +16,9 @@ public interface MessageOperations {
     MessageBacklog backlog();
 
     /**
-     * The numbers as this node has counted them last, usually within a sweep. Does not ask the database.
+     * The numbers as this node has counted them last, usually within a sweep. Does not ask the database. The number of
+     * many messages that stand still, as for a paused type, can lag by a minute while it grows, and by five minutes after
+     * another node has discarded or repeated some of them.
      *
      * @return the numbers
      */

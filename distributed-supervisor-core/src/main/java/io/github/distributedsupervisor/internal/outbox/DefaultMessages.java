@@ -41,12 +41,12 @@ public record DefaultMessages(
     private static final Pattern CURSOR = Pattern.compile("([0-2])-(\\d{1,18})");
 
     public DefaultMessages(MessageSender.Parts node) {
-        this(node, node::isKnownElsewhere, node.office().counts::recent, node.office().sweep::begin);
+        this(node, node::isKnownElsewhere, node.office().counts::recent, node.office()::changed);
     }
 
     @Override
     public MessageBacklog backlog() {
-        return MessageCounts.sum(count().values());
+        return MessageTable.sum(count().values());
     }
 
     private Map<String, MessageBacklog> count() {
@@ -68,7 +68,7 @@ public record DefaultMessages(
 
     @Override
     public MessageBacklog recentBacklog() {
-        return MessageCounts.sum(recent.get().values());
+        return MessageTable.sum(recent.get().values());
     }
 
     @Override

@@ -5,14 +5,13 @@ import io.github.distributedsupervisor.internal.decisions.ClusterView;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.transactions.DurableListener;
+import io.github.distributedsupervisor.internal.transactions.MessageTable;
 import io.github.distributedsupervisor.operations.MessageBacklog;
-import java.util.Collection;
-import java.util.Collections;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 
@@ -28,6 +27,10 @@ public final class MessageCounts {
 
     private final MessageParts parts;
     private final Set<String> reported = new HashSet<>();
+
+    /** How many messages of each unknown type were due when all of them had a cause. */
+    private final Map<String, Long> explained = new ConcurrentHashMap<>();
+
     private volatile Map<String, MessageBacklog> recent = Map.of();
     private long dueAtMillis = Long.MIN_VALUE;
 
@@ -40,32 +43,35 @@ public final class MessageCounts {
         return recent;
     }
 
-    public static MessageBacklog sum(Collection<MessageBacklog> all) {
-        return all.stream()
-                .reduce(
-                        MessageBacklog.NONE,
-                        (one, other) -> new MessageBacklog(
-                                one.due() + other.due(),
-                                one.delayed() + other.delayed(),
-                                one.deadLetters() + other.deadLetters(),
-                                one.refused() + other.refused(),
-                                Collections.max(List.of(one.oldestDue(), other.oldestDue()))));
-    }
-
     void noneLeft() {
         recent = Map.of();
+        explained.clear();
     }
 
-    void countIfDue() {
+    /** An operator may have removed causes. Any thread. */
+    void changed() {
+        explained.clear();
+    }
+
+    MessageTable.Types types(Set<String> paused) {
+        Set<String> halted = new HashSet<>(paused);
+        Set<String> flowing = new HashSet<>(parts.types().receivers());
+        recent.keySet().forEach(type -> (isUnknown(type) ? halted : flowing).add(type));
+        flowing.removeAll(halted);
+        return new MessageTable.Types(halted, flowing);
+    }
+
+    void countIfDue(MessageTable.Types types) {
         Time time = parts.context().time();
         long began = time.millis();
         if (began < dueAtMillis) {
             return;
         }
         try {
-            Map<String, MessageBacklog> byType = parts.table().backlog(time.epochMillis());
+            Map<String, MessageBacklog> byType = parts.table().recentBacklog(time.epochMillis(), types);
             recent = Map.copyOf(byType);
             reported.retainAll(byType.keySet());
+            explained.keySet().retainAll(byType.keySet());
             byType.forEach((type, backlog) -> successorOf(type)
                     .ifPresentOrElse(name -> rename(type, name), () -> reportIfUnknown(type, backlog)));
         } finally {
@@ -94,16 +100,19 @@ public final class MessageCounts {
         }
     }
 
-    private void reportIfUnknown(String type, MessageBacklog backlog) {
+    private boolean isUnknown(String type) {
         ClusterView view = parts.context().directory().view();
-        boolean isHere = parts.types().knows(type);
-        if (backlog.due() == 0
-                || parts.types().receivers().contains(type)
-                || view.readyNodes().isEmpty()
-                || (!isHere && !view.nodesFor(type).isEmpty())) {
+        return !parts.types().receivers().contains(type)
+                && !view.readyNodes().isEmpty()
+                && (parts.types().knows(type) || view.nodesFor(type).isEmpty());
+    }
+
+    private void reportIfUnknown(String type, MessageBacklog backlog) {
+        if (backlog.due() == 0 || !isUnknown(type)) {
+            explained.remove(type);
             return;
         }
-        String cause = isHere
+        String cause = parts.types().knows(type)
                 ? "the child type '" + type + "' is not transactional on node '"
                         + parts.context().directory().localNode().name() + "'"
                 : "no node has the child type '" + type + "'";
@@ -113,13 +122,18 @@ public final class MessageCounts {
                     backlog.due(),
                     cause);
         }
-        inBatches(() -> parts.table().explain(type, cause));
+        if (explained.getOrDefault(type, 0L) != backlog.due()
+                && inBatches(() -> parts.table().explain(type, cause))) {
+            explained.put(type, backlog.due());
+        }
     }
 
-    private static void inBatches(BooleanSupplier statement) {
+    /** Returns whether nothing is left. */
+    private static boolean inBatches(BooleanSupplier statement) {
         int batches = 0;
         while (batches < MOST_BATCHES && statement.getAsBoolean()) {
             batches++;
         }
+        return batches < MOST_BATCHES;
     }
 }

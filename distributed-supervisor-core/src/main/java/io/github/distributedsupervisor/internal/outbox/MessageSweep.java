@@ -96,14 +96,15 @@ public final class MessageSweep {
         }
         paused = table.pausedTypes();
         releaseDelayed();
-        List<MessageTable.Head> page = table.readyHeads(context.time().epochMillis(), afterOfAll, PAGE);
+        MessageTable.Types types = counts.types(paused);
+        List<MessageTable.Head> page = table.readyHeads(context.time().epochMillis(), afterOfAll, PAGE, types);
         if (page.size() == PAGE || !afterOfAll.isEmpty()) {
             receiving.forEach(type -> afterOfType.putIfAbsent(type, type + ":"));
         }
         afterOfAll = page.size() == PAGE ? page.get(PAGE - 1).receiver() : "";
         receiving.stream().filter(this::hasRoom).forEach(type -> offer(type, page));
         readTypes();
-        counts.countIfDue();
+        counts.countIfDue(types);
     }
 
     /** Many messages can become due together, and the receivers that are due already must not wait for all of them. */

@@ -57,6 +57,12 @@ public final class PostOffice {
         }
     }
 
+    /** An operator has changed messages or pauses. */
+    void changed() {
+        counts.changed();
+        sweep.begin();
+    }
+
     /** How many messages for existing children have found none. */
     public long dropped() {
         return undelivered.dropped.sum();

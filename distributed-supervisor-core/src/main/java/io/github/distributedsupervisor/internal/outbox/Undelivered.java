@@ -120,8 +120,8 @@ final class Undelivered {
 
     private void waits(String receiver, String cause) {
         Time time = parts.context().time();
-        parts.table().next(receiver).messages().stream()
-                .findFirst()
+        parts.table()
+                .first(receiver)
                 .filter(first -> !first.holdsBack(time.epochMillis()))
                 .ifPresent(first -> parts.fail(
                         first,

@@ -13,7 +13,8 @@
  *       its statements between those of the application, and so change what {@code last_insert_id()}, {@code lastval()}
  *       and {@code ROW_COUNT()} return.
  *   <li><b>No cursor.</b> Ids commit out of order, so {@code MessageInbox} always reads the lowest ones that remain.
- *       The order needs a sequence without a cache.
+ *       The order needs a sequence without a cache. Only a listener, whose events have no order, begins its reads near
+ *       the last one, and relies on the sweep for what comes late.
  *   <li><b>Notifications have no content.</b> After the commit, {@code MessageDispatcher} tells the receiver only that
  *       it should read. A notification with the message could overtake one that was lost. {@code LISTEN} would fail
  *       behind PgBouncer. The receiver answers a notification after one batch, or after one second.

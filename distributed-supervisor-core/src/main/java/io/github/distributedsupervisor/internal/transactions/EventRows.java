@@ -7,7 +7,10 @@ import org.jspecify.annotations.Nullable;
 /** The table of durable messages as a listener uses it, for which they have no order. Any thread; the methods block. */
 public interface EventRows {
 
-    /** The due events with the lowest ids; none while the listener is paused. Of a large one, only the beginning is read. */
+    /**
+     * The due events with the lowest ids; none while the listener is paused. Of a large one, only the beginning is read.
+     * An event far before those of the last read may be left out, until a sweep of this node has found the listener.
+     */
     List<StoredMessage> due(String receiver, Set<Long> except, boolean withRetries, int limit);
 
     /** Reads the rest, if there is any. Null when the event is gone. */

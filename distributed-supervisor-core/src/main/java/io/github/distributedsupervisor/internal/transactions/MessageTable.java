@@ -1,9 +1,12 @@
 package io.github.distributedsupervisor.internal.transactions;
 
 import io.github.distributedsupervisor.operations.MessageBacklog;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -59,9 +62,32 @@ public interface MessageTable {
         }
     }
 
+    /**
+     * The types as a sweep knows them.
+     *
+     * @param halted those whose messages nobody takes, because they are paused or no node has them
+     * @param flowing the others that this node receives, or that have messages
+     */
+    record Types(Set<String> halted, Set<String> flowing) {
+
+        public static final Types NONE_HALTED = new Types(Set.of(), Set.of());
+    }
+
     /** Empty for a name that no message can have. */
     static String typeOf(String receiver) {
         return receiver.substring(0, Math.max(0, receiver.indexOf(':')));
+    }
+
+    static MessageBacklog sum(Collection<MessageBacklog> all) {
+        return all.stream()
+                .reduce(
+                        MessageBacklog.NONE,
+                        (one, other) -> new MessageBacklog(
+                                one.due() + other.due(),
+                                one.delayed() + other.delayed(),
+                                one.deadLetters() + other.deadLetters(),
+                                one.refused() + other.refused(),
+                                Collections.max(List.of(one.oldestDue(), other.oldestDue()))));
     }
 
     /** Does not block. */
@@ -86,6 +112,11 @@ public interface MessageTable {
 
     /** The due messages of a receiver with the lowest ids; none while its type is paused. Ids commit out of order, so nobody may keep a cursor. */
     Batch next(String receiver);
+
+    /** The first of the {@link #next} messages. */
+    default Optional<StoredMessage> first(String receiver) {
+        return next(receiver).messages().stream().findFirst();
+    }
 
     /** Some due messages of a receiver that have a time for their retry, or are dead letters. */
     List<StoredMessage> failedOf(String receiver);
@@ -122,13 +153,18 @@ public interface MessageTable {
     /** The next receivers that have due messages, in the order of the index. */
     List<Head> heads(String after, int limit);
 
-    /** Like {@link #heads}, but may leave out the receivers whose first message has to wait beyond this time. */
-    default List<Head> readyHeads(long now, String after, int limit) {
+    /** Like {@link #heads}, but may leave out halted types, and the receivers whose first message has to wait beyond this time. */
+    default List<Head> readyHeads(long now, String after, int limit, Types types) {
         return heads(after, limit);
     }
 
     /** By type. */
     Map<String, MessageBacklog> backlog(long now);
+
+    /** Like {@link #backlog}, but may reuse its last count of the messages that stand still. For one thread. */
+    default Map<String, MessageBacklog> recentBacklog(long now, Types types) {
+        return backlog(now);
+    }
 
     /** Counts the failed messages that will be retried, by type. */
     Map<String, Long> retrying();

@@ -28,6 +28,9 @@ public record RetryRules(StoredMessage message, MessagePolicy policy, long now) 
      */
     public static final String ITS_RECEIVER = "its receiver ";
 
+    /** Is part of the cause when the receiver could not be reached or started. */
+    public static final String UNREACHED = ITS_RECEIVER + "is unavailable: ";
+
     /** Such a message waits for a deployment or an operator, which take longer anyway. */
     private static final long UNTRIED_MILLIS = 3_000;
 
@@ -90,7 +93,7 @@ public record RetryRules(StoredMessage message, MessagePolicy policy, long now) 
 
     /** Its receiver could not be reached or started. */
     public MessageFailure unreached(String cause) {
-        return untried(ITS_RECEIVER + "is unavailable: " + cause);
+        return untried(UNREACHED + cause);
     }
 
     public MessageFailure deadLetter(String cause) {

@@ -49,6 +49,8 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(30)
 class ChildProcessTest {
@@ -94,8 +96,9 @@ class ChildProcessTest {
         scheduler.shutdownNow();
     }
 
-    @Test
-    void tooManyRemindersAreRefusedButReplacingWorks() {
+    @ParameterizedTest
+    @ValueSource(ints = {10_000, 12_000})
+    void tooManyRemindersAreRefusedButReplacingWorks(int stored) {
         CompletableFuture<Throwable> refused = new CompletableFuture<>();
         Child reminding = new Child() {
             @Override
@@ -107,14 +110,14 @@ class ChildProcessTest {
         ProcessOwner full = new QuietOwner() {
             @Override
             public Map<String, Long> reminders(RunningChild running) {
-                return LongStream.range(0, 10_000).boxed().collect(Collectors.toMap(String::valueOf, due -> due));
+                return LongStream.range(0, stored).boxed().collect(Collectors.toMap(String::valueOf, due -> due));
             }
         };
         ProcessServices services = QuietOwner.services(threads, scheduler, error -> {}, permit);
 
         new ChildProcess("room", 7, new Mailbox(1), services, QuietOwner.maker(reminding)).start(null, SHUTDOWN, full);
 
-        assertThat(refused).succeedsWithin(SOON).asString().contains("'room' already has 10000 reminders");
+        assertThat(refused).succeedsWithin(SOON).asString().contains("'room' already has " + stored + " reminders");
     }
 
     /** Records the scheduled tasks, so that a test can run them early. */

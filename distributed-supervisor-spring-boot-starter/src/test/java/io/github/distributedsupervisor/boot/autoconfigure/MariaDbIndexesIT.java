@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
+import static io.github.distributedsupervisor.internal.transactions.MessageTable.Types.NONE_HALTED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.distributedsupervisor.internal.transactions.MessageTable;
@@ -26,7 +27,7 @@ class MariaDbIndexesIT {
             table -> assertThat(table.next("a:1").messages()).hasSize(1),
             table -> assertThat(table.events().due("a:1", Set.of(), false, 9)).hasSize(1),
             table -> assertThat(table.heads("", 9)).hasSize(1),
-            table -> assertThat(table.readyHeads(9, "", 9)).hasSize(1),
+            table -> assertThat(table.readyHeads(9, "", 9, NONE_HALTED)).hasSize(1),
             table -> assertThat(table.releaseDelayed(9)).isFalse());
 
     private final TestDatabase database = MessageStore.newDatabase();

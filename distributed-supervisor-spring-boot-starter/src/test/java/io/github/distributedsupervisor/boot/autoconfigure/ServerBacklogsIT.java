@@ -1,25 +1,32 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
+import static io.github.distributedsupervisor.internal.transactions.MessageTable.Types.NONE_HALTED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.distributedsupervisor.boot.Clusters;
 import io.github.distributedsupervisor.internal.transactions.MessageFailure;
 import io.github.distributedsupervisor.internal.transactions.MessageTable;
 import io.github.distributedsupervisor.internal.transactions.MessageTable.Head;
+import io.github.distributedsupervisor.internal.transactions.MessageTable.Types;
+import io.github.distributedsupervisor.internal.transactions.RetryRules;
 import io.github.distributedsupervisor.internal.transactions.StoredMessage;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Collections;
+import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.jdbc.core.JdbcTemplate;
 
@@ -30,6 +37,7 @@ class ServerBacklogsIT {
     /** Enough for PostgreSQL to consider a generic plan. */
     private static final int RUNS = 15;
 
+    private static final String SNAPSHOT = "SELECT COUNT(*) FROM supervised_message";
     private static final long NOW = 1_000;
     private static final long LATER = NOW + 3_600_000;
 
@@ -65,13 +73,45 @@ class ServerBacklogsIT {
                     .mapToLong(Long::longValue)
                     .sum();
         }
+        return statistic("heap_blks_read + heap_blks_hit + idx_blks_read + idx_blks_hit FROM pg_statio_user_tables");
+    }
+
+    private long statistic(String selected) {
         // a session reports its counts when it ends
-        String sessions = "SELECT COUNT(*) FROM pg_stat_activity WHERE datname = current_database()";
+        String sessions = "SELECT COUNT(*) FROM pg_stat_activity WHERE datname = current_database() AND query <> '"
+                + SNAPSHOT + "'";
         Clusters.await().until(() -> sql.queryForObject(sessions, Long.class) == 1);
-        return sql.queryForObject(
-                "SELECT heap_blks_read + heap_blks_hit + idx_blks_read + idx_blks_hit"
-                        + " FROM pg_statio_user_tables WHERE relname = 'supervised_message'",
-                Long.class);
+        return sql.queryForObject("SELECT " + selected + " WHERE relname = 'supervised_message'", Long.class);
+    }
+
+    private long rowsSoFar() {
+        return postgres
+                ? statistic("SUM(idx_tup_read) FROM pg_stat_user_indexes")
+                        + statistic("seq_tup_read FROM pg_stat_user_tables")
+                : readSoFar();
+    }
+
+    private long pagesSoFar() {
+        return postgres
+                ? readSoFar()
+                : sql.query(
+                                "SHOW GLOBAL STATUS LIKE 'Innodb_buffer_pool_read_requests'",
+                                (row, number) -> row.getLong(2))
+                        .get(0);
+    }
+
+    /** Leaves out the first two runs, from which a node learns. */
+    private long steadyCostOf(String what, LongSupplier soFar, Consumer<MessageTable> query) {
+        long cost = 0;
+        for (int runs : List.of(2, 2 + RUNS)) {
+            long before = soFar.getAsLong();
+            try (MessageStore store = new MessageStore(database)) {
+                Collections.nCopies(runs, store.table).forEach(query);
+            }
+            cost = soFar.getAsLong() - before - cost;
+        }
+        System.out.println(what + ": " + cost / RUNS + " for each run");
+        return cost / RUNS;
     }
 
     private long costOf(String what, Consumer<MessageTable> query) {
@@ -146,7 +186,7 @@ class ServerBacklogsIT {
                 "waiting messages",
                 2_000,
                 waiting,
-                table -> assertThat(table.readyHeads(NOW, "", 1_000))
+                table -> assertThat(table.readyHeads(NOW, "", 1_000, NONE_HALTED))
                         .startsWith(new Head("a:new", 0), new Head("a:retried", NOW)));
     }
 
@@ -159,7 +199,7 @@ class ServerBacklogsIT {
 
         costOf(
                 "messages behind " + count + " waiting ones",
-                table -> assertThat(table.readyHeads(NOW, "", 3_000))
+                table -> assertThat(table.readyHeads(NOW, "", 3_000, NONE_HALTED))
                         .endsWith(new Head("b:1", 0))
                         .hasSize(postgres || count < 1_000 ? 1 : count + 1));
     }
@@ -184,7 +224,8 @@ class ServerBacklogsIT {
 
         long page = costOf("one page", table -> table.heads("", 5));
 
-        assertThat(costOf("a sweep", table -> table.readyHeads(NOW, "", 5))).isLessThan(page + 20);
+        assertThat(costOf("a sweep", table -> table.readyHeads(NOW, "", 5, NONE_HALTED)))
+                .isLessThan(page + 20);
     }
 
     @ParameterizedTest
@@ -194,8 +235,89 @@ class ServerBacklogsIT {
         insert("mail:events", events, 0);
 
         try (MessageStore store = new MessageStore(database)) {
-            assertThat(store.table.readyHeads(NOW, "", 9)).containsExactly(new Head("mail:events", LATER));
+            assertThat(store.table.readyHeads(NOW, "", 9, NONE_HALTED)).containsExactly(new Head("mail:events", LATER));
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "paused type, mail:#, true, ",
+        "paused listener, mail:events, true, ",
+        "unknown type, mail:#, true, failure = 'no node has it'",
+        "quarantined entity, mail:1, false, 'retry_at = 1, failure = ''" + RetryRules.UNREACHED + "'' WHERE id = 1'",
+        "quarantined listener, mail:events, false, 'retry_at = 1, failure = ''" + RetryRules.UNREACHED
+                + "'' WHERE id = 1'",
+    })
+    void sweepsAndCountsDoNotReadWhatStandsStill(String what, String receiver, boolean halted, String change) {
+        insert(receiver, 2_000, 0);
+        if (change != null) {
+            sql.execute("UPDATE supervised_message SET " + change);
+        }
+        insert("a:1", 1, 0);
+        insert("mail-order:1", 1, 0);
+        sql.execute((postgres ? "VACUUM ANALYZE" : "ANALYZE TABLE") + " supervised_message");
+        Types types = halted ? new Types(Set.of("mail"), Set.of("a", "mail-order")) : NONE_HALTED;
+        long[] now = {NOW};
+
+        long rows = steadyCostOf("rows beside a " + what, this::rowsSoFar, table -> {
+            now[0] += 10_000;
+            assertThat(table.hasAny()).isTrue();
+            table.pausedTypes();
+            table.releaseDelayed(now[0]);
+            assertThat(table.readyHeads(now[0], "", 1_000, types))
+                    .contains(new Head("a:1", 0), new Head("mail-order:1", 0));
+            assertThat(table.recentBacklog(now[0], types).get("mail").due()).isEqualTo(2_000);
+        });
+
+        assertThat(rows).isLessThan(150);
+    }
+
+    @Test
+    @EnabledIfSystemProperty(named = "postgresql.url", matches = ".+")
+    void aCollationThatMixesTypesHidesNoReceiver() {
+        sql.execute("CREATE COLLATION mixing (provider = icu, locale = 'und-u-ka-shifted')");
+        sql.execute("ALTER TABLE supervised_message ALTER COLUMN receiver TYPE VARCHAR(200) COLLATE mixing");
+        List.of("mail:a#", "mail:z#", "mail-order:#", "mail-order:z", "text:#").forEach(name -> insert(name, 1, 0));
+
+        try (MessageStore store = new MessageStore(database)) {
+            assertThat(store.table.readyHeads(NOW, "", 9, new Types(Set.of("mail"), Set.of("mail-order", "text"))))
+                    .extracting(Head::receiver)
+                    .containsSubsequence("mail:a1-0", "mail-order:1-0", "mail-order:z", "text:1-0");
+            assertThat(store.table.readyHeads(NOW, "", 9, new Types(Set.of("mail-order"), Set.of("mail", "text"))))
+                    .extracting(Head::receiver)
+                    .contains("mail:a1-0", "mail:z1-0", "text:1-0");
+        }
+    }
+
+    @Test
+    void aNewEventCostsTheSameBesideThoseThatASnapshotHolds() throws SQLException {
+        try (Connection report = database.unpooled().getConnection();
+                Statement statement = report.createStatement()) {
+            report.setAutoCommit(false);
+            report.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
+            statement.execute(SNAPSHOT);
+
+            long few = pagesOfAnEventAfter(1);
+            long many = pagesOfAnEventAfter(9);
+            long fromStart = steadyCostOf("pages from the start", this::pagesSoFar, table -> table.next("mail:events"));
+            steadyCostOf("pages of a sweep", this::pagesSoFar, table -> {
+                table.hasAny();
+                table.readyHeads(NOW, "", 1_000, NONE_HALTED);
+            });
+            steadyCostOf("pages of a count", this::pagesSoFar, table -> table.recentBacklog(NOW, NONE_HALTED));
+
+            assertThat(many).isLessThan(2 * few).isLessThan(fromStart / 5);
+        }
+    }
+
+    /** Deletes more events, and leaves a new one. */
+    private long pagesOfAnEventAfter(int portions) {
+        IntStream.range(0, portions).forEach(i -> insert("mail:events", Integer.getInteger("portion", 5_000), 0));
+        sql.execute("DELETE FROM supervised_message");
+        insert("mail:events", 1, 0);
+        return steadyCostOf("pages of a new event", this::pagesSoFar, table -> {
+            assertThat(table.events().due("mail:events", Set.of(), true, 9)).hasSize(1);
+        });
     }
 
     @Test

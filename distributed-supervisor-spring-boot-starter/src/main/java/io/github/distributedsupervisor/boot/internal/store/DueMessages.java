@@ -12,13 +12,19 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the due messages of one receiver, and has the statements of a listener. */
-record DueMessages(Statements statements, String table, Owner owner, Owner pauses, IndexHints hints)
+record DueMessages(
+        Statements statements, String table, Owner owner, Owner pauses, IndexHints hints, EventBookmarks bookmarks)
         implements EventRows {
 
     /** A larger message is read alone. */
     static final int SMALL_BYTES = 16_384;
 
     static final String DUE = Owner.WHERE + " AND due_at = 0";
+
+    /** With "above 0", H2 would pass all due messages. */
+    static final String DELAYED = Owner.WHERE + " AND due_at >= 1";
+
+    static final String TYPE = "LEFT(receiver, GREATEST(POSITION(':' IN receiver) - 1, 0))";
 
     /** An id can be used again after a restore. The sum keeps the planner from a partial index that it takes for empty. */
     static final String THIS_ONE = " WHERE id = ? AND receiver = ? AND due_since = ? AND due_at + 0 = 0";
@@ -27,31 +33,50 @@ record DueMessages(Statements statements, String table, Owner owner, Owner pause
     private static final String COLUMNS = "SELECT id, receiver, due_since, attempts, retry_at, failure, ";
 
     /** The range leaves the planner only one index. With an equality, it may prefer to read all messages by their ids. */
-    private static final String OF_RECEIVER = DUE + " AND receiver >= ? AND receiver <= ?";
+    private static final String OF_RECEIVER = "receiver >= ? AND receiver <= ?";
 
     @Override
     public List<StoredMessage> due(String receiver, Set<Long> except, boolean withRetries, int limit) {
+        return bookmarks.read(receiver, except, withRetries, from -> due(receiver, from, except, withRetries, limit));
+    }
+
+    /** Always reads from the start. None while the type is paused. */
+    List<StoredMessage> lowest(String receiver, int limit) {
+        return due(receiver, 0, Set.of(), true, limit);
+    }
+
+    private List<StoredMessage> due(String receiver, long from, Set<Long> except, boolean withRetries, int limit) {
+        Sql range = range(receiver, from);
         Sql excepted = dialect().hasId(except);
         return hints.run(() -> query(
                 BEGINNING,
-                (withRetries ? byDueTime() + OF_RECEIVER : untriedOfReceiver()) + " AND (SELECT MIN(receiver) FROM "
-                        + byDueTime() + OF_RECEIVER + ") IS NULL"
+                (withRetries ? byDueTime() + DUE : untried()) + " AND " + range.text()
+                        + " AND (SELECT MIN(receiver) FROM " + byDueTime() + DUE + " AND " + OF_RECEIVER + ") IS NULL"
                         + (except.isEmpty() ? "" : " AND NOT (" + excepted.text() + ")")
-                        + " ORDER BY receiver, id"
+                        + inOrder()
                         + limit(limit),
                 owner.key(),
-                receiver,
-                receiver,
+                range.values(),
                 pauses.key(),
                 Collections.nCopies(2, MessageTable.typeOf(receiver)),
                 except.isEmpty() ? List.of() : excepted.values()));
     }
 
+    /** Only a comparison of rows lets PostgreSQL begin at an id within the range. */
+    private Sql range(String receiver, long from) {
+        if (from == 0) {
+            return Sql.of(OF_RECEIVER, receiver, receiver);
+        }
+        return statements.dialect() == Dialect.POSTGRESQL
+                ? Sql.of("(receiver, id) >= (?, ?) AND receiver <= ?", receiver, from, receiver)
+                : Sql.of(OF_RECEIVER + " AND id >= ?", receiver, receiver, from);
+    }
+
     /** Selects what has not failed. MySQL has no partial index for that, but such a row has no time for a retry. */
-    private String untriedOfReceiver() {
+    private String untried() {
         return hints.tableWith(IndexHints.READY)
-                        .map(hinted -> hinted + OF_RECEIVER + " AND retry_at = 0")
-                        .orElseGet(() -> byDueTime() + OF_RECEIVER)
+                        .map(hinted -> hinted + DUE + " AND retry_at = 0")
+                        .orElseGet(() -> byDueTime() + DUE)
                 + " AND failure IS NULL";
     }
 
@@ -70,7 +95,24 @@ record DueMessages(Statements statements, String table, Owner owner, Owner pause
 
     /** Continues a query of the due messages whose receivers come after this expression. */
     String behind(String receiver) {
-        return " FROM " + byDueTime() + DUE + " AND receiver > " + receiver + " ORDER BY receiver, id";
+        return " FROM " + byDueTime() + DUE + " AND receiver > " + receiver + inOrder();
+    }
+
+    /** H2 follows an index only if the order names all its columns. */
+    private String inOrder() {
+        return " ORDER BY " + (isH2() ? "cluster_name, supervisor_name, due_at, " : "") + "receiver, id";
+    }
+
+    /** Has one entry for each message. H2 would pass all messages of the receiver itself, so it gets a higher bound too. */
+    List<MessageTable.Head> rowsBehind(String receiver, int rows) {
+        String select = "SELECT receiver, retry_at";
+        return isH2()
+                ? heads(select + behind("? AND receiver >= ?"), rows, receiver, receiver + "\1")
+                : heads(select + behind("?"), rows, receiver);
+    }
+
+    private boolean isH2() {
+        return statements.dialect() == Dialect.H2;
     }
 
     /** Runs such a query. The values follow those of the owner. */

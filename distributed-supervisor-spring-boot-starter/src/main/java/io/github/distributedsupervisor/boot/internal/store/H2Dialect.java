@@ -1,9 +1,7 @@
 package io.github.distributedsupervisor.boot.internal.store;
 
-import io.github.distributedsupervisor.internal.transactions.MessageTable;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Turns and messages on H2. */
@@ -30,10 +28,5 @@ final class H2Dialect extends TransactionDialect {
     @Override
     boolean hasWritten(Connection connection, @Nullable Long writesBefore) throws SQLException {
         return Connector.ask(connection, "TRANSACTION_ID()") != null;
-    }
-
-    @Override
-    List<MessageTable.Head> heads(DueMessages due, String after, int limit) {
-        return due.heads("SELECT DISTINCT ON (receiver) receiver, retry_at, id" + due.behind("?"), limit, after);
     }
 }

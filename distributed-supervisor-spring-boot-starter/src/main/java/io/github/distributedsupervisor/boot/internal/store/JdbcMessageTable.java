@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.boot.internal.store;
 import static io.github.distributedsupervisor.boot.internal.store.DueMessages.DUE;
 import static io.github.distributedsupervisor.boot.internal.store.DueMessages.SMALL_BYTES;
 import static io.github.distributedsupervisor.boot.internal.store.DueMessages.THIS_ONE;
+import static io.github.distributedsupervisor.boot.internal.store.DueMessages.TYPE;
 import static io.github.distributedsupervisor.boot.internal.store.DueMessages.keyOf;
 
 import io.github.distributedsupervisor.internal.support.LogText;
@@ -15,9 +16,9 @@ import io.github.distributedsupervisor.internal.transactions.StoredMessage;
 import io.github.distributedsupervisor.operations.MessageBacklog;
 import java.nio.ByteBuffer;
 import java.sql.Connection;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -38,7 +39,6 @@ public final class JdbcMessageTable implements MessageTable {
     private static final int DELETED_AT_ONCE = 5_000;
     private static final long SLOW_LOOKUP_MILLIS = 250;
 
-    private static final String TYPE = "LEFT(receiver, GREATEST(POSITION(':' IN receiver) - 1, 0))";
     private static final String RANK = "CASE retry_at WHEN " + MessageFailure.NEVER + " THEN 0 WHEN "
             + MessageFailure.REFUSED + " THEN 2 ELSE 1 END";
     private static final String FAILED = Owner.WHERE + " AND failure IS NOT NULL";
@@ -48,6 +48,8 @@ public final class JdbcMessageTable implements MessageTable {
     private final Tables tables;
     private final MessageInserts inserts;
     private final DueMessages rows;
+    private final ReceiverWalk walk;
+    private final BacklogCounts counts;
     private final String table;
     private final Owner owner;
     private final Dialect dialect;
@@ -93,7 +95,10 @@ public final class JdbcMessageTable implements MessageTable {
         this.dialect = statements.dialect();
         this.forms = place.dialect;
         this.policies = policies;
-        this.rows = new DueMessages(statements, table, owner, pauses, new IndexHints(statements, table));
+        this.rows = new DueMessages(
+                statements, table, owner, pauses, new IndexHints(statements, table), new EventBookmarks());
+        this.walk = new ReceiverWalk(rows);
+        this.counts = new BacklogCounts(rows, walk);
         this.sender = sender;
     }
 
@@ -128,7 +133,7 @@ public final class JdbcMessageTable implements MessageTable {
 
     @Override
     public Batch next(String receiver) {
-        List<StoredMessage> read = rows.due(receiver, Set.of(), true, BATCH);
+        List<StoredMessage> read = rows.lowest(receiver, BATCH);
         List<StoredMessage> small = read.stream()
                 .takeWhile(message -> message.content().length < SMALL_BYTES)
                 .toList();
@@ -136,6 +141,11 @@ public final class JdbcMessageTable implements MessageTable {
             return new Batch(Stream.ofNullable(rows.whole(read.get(0))).toList(), true);
         }
         return Batch.limited(small, small.size() < read.size() || read.size() == BATCH);
+    }
+
+    @Override
+    public Optional<StoredMessage> first(String receiver) {
+        return rows.lowest(receiver, 1).stream().findFirst().map(rows::whole);
     }
 
     @Override
@@ -270,19 +280,20 @@ public final class JdbcMessageTable implements MessageTable {
         String unlessLocked = rows.hints().tableWith(IndexHints.DUE).isPresent()
                 ? statements.transactions().lockOrSkip()
                 : forms.unlessLocked();
-        String due = "SELECT id FROM " + rows.byDueTime() + Owner.WHERE
-                + " AND due_at > 0 AND due_at <= ? ORDER BY due_at" + dialect.limit(RELEASED_AT_ONCE) + unlessLocked;
+        String due = "SELECT id FROM " + rows.byDueTime() + DueMessages.DELAYED + " AND due_at <= ? ORDER BY due_at"
+                + dialect.limit(RELEASED_AT_ONCE) + unlessLocked;
         return updateBatch("due_at = 0 WHERE due_at > 0 AND due_at <= ?", List.of(now), due, List.of(owner.key(), now));
     }
 
     @Override
     public List<Head> heads(String after, int limit) {
-        return rows.hints().run(() -> forms.heads(rows, after, limit));
+        return rows.bookmarks().found(rows.hints().run(() -> forms.heads(rows, after, limit)));
     }
 
     @Override
-    public List<Head> readyHeads(long now, String after, int limit) {
-        return rows.hints().run(() -> new ReadyHeads(rows, Math.max(now, releasedUntil.get())).after(after, limit));
+    public List<Head> readyHeads(long now, String after, int limit, Types types) {
+        ReadyHeads ready = new ReadyHeads(rows, walk, Math.max(now, releasedUntil.get()), types);
+        return rows.bookmarks().found(rows.hints().run(() -> ready.after(after, limit)));
     }
 
     // ---- operators
@@ -314,32 +325,12 @@ public final class JdbcMessageTable implements MessageTable {
 
     @Override
     public Map<String, MessageBacklog> backlog(long now) {
-        String due = "(retry_at > 0 OR due_at BETWEEN 0 AND " + now + ")";
-        String dead = "retry_at = " + MessageFailure.NEVER;
-        return statements
-                .of(Purpose.BACKGROUND_READ)
-                .query(
-                        "SELECT "
-                                + ChildColumns.each(
-                                        List.of(
-                                                due + " AND NOT (" + dead + ")",
-                                                "retry_at = 0 AND due_at > " + now,
-                                                dead,
-                                                "due_at < 0"),
-                                        "COUNT(CASE WHEN # THEN 1 END)")
-                                + ", COALESCE(MIN(CASE WHEN " + due + " THEN due_since END), " + now + "), " + TYPE
-                                + " AS receiver_type FROM " + table + Owner.WHERE + " GROUP BY receiver_type",
-                        (row, number) -> Map.entry(
-                                row.getString(6),
-                                new MessageBacklog(
-                                        row.getLong(1),
-                                        row.getLong(2),
-                                        row.getLong(3),
-                                        row.getLong(4),
-                                        Duration.ofMillis(Math.max(0, now - row.getLong(5))))),
-                        owner.key())
-                .stream()
-                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+        return counts.all(now);
+    }
+
+    @Override
+    public Map<String, MessageBacklog> recentBacklog(long now, Types types) {
+        return rows.hints().run(() -> counts.recent(now, types));
     }
 
     @Override
@@ -433,6 +424,9 @@ public final class JdbcMessageTable implements MessageTable {
             deleted = forms.changeSelected(statements, deletion, ids);
             all += deleted;
         } while (deleted > DELETED_AT_ONCE / 2); // the receiver may have deleted some of a full batch
+        if (all > 0) {
+            counts.forget();
+        }
         return all > 0;
     }
 
@@ -442,6 +436,9 @@ public final class JdbcMessageTable implements MessageTable {
     }
 
     private int change(String change, List<Long> ids) {
-        return statements.once(Purpose.BACKGROUND_WRITE).change(new Sql(change, owner.key()).and(forms.hasId(ids)));
+        int changed =
+                statements.once(Purpose.BACKGROUND_WRITE).change(new Sql(change, owner.key()).and(forms.hasId(ids)));
+        counts.forget();
+        return changed;
     }
 }

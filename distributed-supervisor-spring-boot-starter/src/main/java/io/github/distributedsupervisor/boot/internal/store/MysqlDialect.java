@@ -2,7 +2,6 @@ package io.github.distributedsupervisor.boot.internal.store;
 
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
 import io.github.distributedsupervisor.internal.transactions.BrokenTransactionException;
-import io.github.distributedsupervisor.internal.transactions.MessageTable;
 import io.github.distributedsupervisor.internal.transactions.StoredMessage;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -10,7 +9,6 @@ import java.sql.SQLException;
 import java.sql.Savepoint;
 import java.sql.Statement;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -48,8 +46,6 @@ final class MysqlDialect extends TransactionDialect {
 
     /** MariaDB turns a list of 1,000 values into a join, which may read the whole table. */
     private static final int LONGEST_LIST = 500;
-
-    private static final int ROWS_FOR_EACH_HEAD = 8;
 
     /** Those of {@link #VARIABLES} that the server has. A driver may report the version of a proxy instead. */
     private final Map<String, String> variables;
@@ -287,24 +283,5 @@ final class MysqlDialect extends TransactionDialect {
             lists.add(columns + " IN (" + Sql.repeated(marks, Math.min(left, LONGEST_LIST)) + ")");
         }
         return new Sql(lists.toString(), values);
-    }
-
-    /** Each page begins behind the last receiver, and so skips its backlog. The pages shrink while they bring few receivers. */
-    @Override
-    List<MessageTable.Head> heads(DueMessages due, String after, int limit) {
-        Map<String, MessageTable.Head> heads = new LinkedHashMap<>();
-        String last = after;
-        int rows = limit;
-        while (heads.size() < limit) {
-            int known = heads.size();
-            List<MessageTable.Head> page = due.heads("SELECT receiver, retry_at" + due.behind("?"), rows, last);
-            page.forEach(head -> heads.putIfAbsent(head.receiver(), head));
-            if (page.size() < rows) {
-                break;
-            }
-            last = page.get(rows - 1).receiver();
-            rows = Math.min(limit, ROWS_FOR_EACH_HEAD * (heads.size() - known));
-        }
-        return heads.values().stream().limit(limit).toList();
     }
 }

@@ -1,32 +1,50 @@
 package io.github.distributedsupervisor.boot.internal.store;
 
+import io.github.distributedsupervisor.internal.transactions.DurableListener;
 import io.github.distributedsupervisor.internal.transactions.MessageTable.Head;
+import io.github.distributedsupervisor.internal.transactions.MessageTable.Types;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * Finds the receivers whose first message may be tried. While few messages may be tried, it looks only at their
- * receivers, so those that wait for a retry or an operator cost nothing. Otherwise it walks through all receivers.
+ * Finds the receivers whose first message may be tried. While few receivers have messages, it reads the first of each,
+ * so the later ones cost nothing. While few messages may be tried, it looks only at their receivers, so those that wait
+ * for a retry or an operator cost nothing. Otherwise it walks through all receivers.
  */
-record ReadyHeads(DueMessages due, long now) {
+record ReadyHeads(DueMessages due, ReceiverWalk walk, long now, Types types) {
 
     /** Matches the name of each listener. Its first event holds back no other, even after a clock has gone back. */
     static final String OF_LISTENER = " LIKE '%:events'";
 
+    private static final int FEW_RECEIVERS = 20;
     private static final int MAX_READY = 1_000;
     private static final String LIMIT = " LIMIT " + MAX_READY;
 
     /** See {@link MessageTable#readyHeads}. */
     List<Head> after(String receiver, int limit) {
         if (isPostgres() && !due.hints().hasUntried()) {
-            return due.statements().transactions().heads(due, receiver, limit);
+            return walk.heads(receiver, limit, types);
         }
         Sql ready = readyRows().orElse(null);
-        int count = ready == null ? MAX_READY : count(ready);
-        if (ready == null || count == MAX_READY) {
-            return due.statements().transactions().readyHeads(due, now, receiver, limit);
+        if (ready != null) {
+            // the messages of a halted type look ready, so a longer walk is cheaper than their count
+            int few = Math.min(limit, types.halted().isEmpty() ? FEW_RECEIVERS : 10 * FEW_RECEIVERS);
+            List<Head> first = walk.heads(receiver, few, types);
+            if (first.size() < few) {
+                return first.stream()
+                        .filter(head -> head.retryAt() <= now || isListener(head.receiver()))
+                        .toList();
+            }
+            int count = count(ready);
+            if (count < MAX_READY) {
+                return count == 0 ? List.of() : among(ready, receiver, limit);
+            }
         }
-        return count == 0 ? List.of() : among(ready, receiver, limit);
+        return walk.readyHeads(now, receiver, limit, types);
+    }
+
+    static boolean isListener(String receiver) {
+        return receiver.endsWith(":" + DurableListener.ID);
     }
 
     /** Selects the receiver of each message that may be tried, up to a limit. Empty if no index can do that. */

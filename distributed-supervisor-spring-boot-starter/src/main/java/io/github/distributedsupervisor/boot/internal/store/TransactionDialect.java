@@ -5,6 +5,7 @@ import io.github.distributedsupervisor.internal.transactions.StoredMessage;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -172,8 +173,27 @@ abstract sealed class TransactionDialect permits PostgresDialect, MysqlDialect, 
         return "";
     }
 
-    /** See {@link MessageTable#heads}. */
-    abstract List<MessageTable.Head> heads(DueMessages due, String after, int limit);
+    /**
+     * See {@link MessageTable#heads}. Each page begins behind the last receiver, and so skips its backlog. The pages grow
+     * while they bring many receivers.
+     */
+    List<MessageTable.Head> heads(DueMessages due, String after, int limit) {
+        int rowsForEachHead = 8;
+        Map<String, MessageTable.Head> heads = new LinkedHashMap<>();
+        String last = after;
+        int rows = Math.min(limit, rowsForEachHead);
+        while (heads.size() < limit) {
+            int known = heads.size();
+            List<MessageTable.Head> page = due.rowsBehind(last, rows);
+            page.forEach(head -> heads.putIfAbsent(head.receiver(), head));
+            if (page.size() < rows) {
+                break;
+            }
+            last = page.get(rows - 1).receiver();
+            rows = Math.min(limit, rowsForEachHead * (heads.size() - known));
+        }
+        return heads.values().stream().limit(limit).toList();
+    }
 
     /** See {@link MessageTable#readyHeads}. */
     List<MessageTable.Head> readyHeads(DueMessages due, long now, String after, int limit) {

@@ -67,9 +67,11 @@
  * <p>A listener reads the events for about 0.4 s of its recent throughput, because it must read an event again that has
  * waited for a second.
  *
- * <p>While fewer than 1,000 messages are untried or due for a retry, a sweep looks only at their receivers. Otherwise
- * it walks through all receivers. A message that waits for its retry keeps {@code due_at = 0}, because it must hold
- * back the later ones.
+ * <p>{@code ReadyHeads} chooses how a sweep finds the receivers that have work, and {@code ReceiverWalk} jumps over the
+ * types that are paused or unknown. Their rows stay as they are, so a resume on any node changes only the row of the
+ * pause. A message that waits for its retry keeps {@code due_at = 0}, because it must hold back the later ones.
+ * {@code BacklogCounts} reuses the count of what stands still, and {@code EventBookmarks} lets a listener skip deleted
+ * events.
  *
  * <p>On MySQL, queries name their index, because the statistics of a queue are always out of date. {@code IndexHints}
  * finds it by its columns, each minute and when the server refuses a name.
