@@ -433,8 +433,9 @@ class ServerPoolFailoverIT extends RunningPlant {
             pool.setUsername("plant");
             endSessionsExcept(Set.of(alive.id()));
 
-            assertThat(sessions.list(List.of(alive, gone)).orElseThrow().missing())
-                    .containsExactly(gone);
+            Optional<Sessions.Listing> listing =
+                    await().ignoreExceptions().until(() -> sessions.list(List.of(alive, gone)), Optional::isPresent);
+            assertThat(listing.orElseThrow().missing()).containsExactly(gone);
         } finally {
             pool.setUsername(USER);
         }

@@ -27,8 +27,10 @@ public record DriverSession(long id, String scope, AutoCloseable channel) {
     private static final String MYSQL = "com.mysql.cj.jdbc.ConnectionImpl";
     private static final String MARIADB = "org.mariadb.jdbc.Connection";
 
-    /** With several hosts, Connector/J has up to two proxies around its connections. */
+    /** With several hosts, Connector/J has proxies around its connections. */
     private static final String MYSQL_INTERFACE = "com.mysql.cj.jdbc.JdbcConnection";
+
+    private static final int DEEPEST = 3;
 
     private static final List<Class<?>> PRESENT = Stream.of(POSTGRESQL, MYSQL_INTERFACE, MARIADB)
             .filter(name -> ClassUtils.isPresent(name, DriverSession.class.getClassLoader()))
@@ -39,16 +41,18 @@ public record DriverSession(long id, String scope, AutoCloseable channel) {
     public static @Nullable Connection physical(Connection connection) throws SQLException {
         for (Class<?> type : PRESENT) {
             if (connection.isWrapperFor(type) && connection.unwrap(type) instanceof Connection found) {
-                return type.isInterface() ? active(active(found)) : found;
+                return type.isInterface() ? active(found, type) : found;
             }
         }
         return null;
     }
 
-    private static Connection active(Connection ofMysql) {
-        return ofMysql.getClass().getName().equals(MYSQL)
-                ? ofMysql
-                : (Connection) read(ofMysql, "activeMySQLConnection");
+    private static Connection active(Connection ofMysql, Class<?> type) throws SQLException {
+        Connection inner = ofMysql;
+        for (int i = 0; i < DEEPEST && !inner.getClass().getName().equals(MYSQL); i++) {
+            inner = (Connection) ((Connection) read(inner, "activeMySQLConnection")).unwrap(type);
+        }
+        return inner;
     }
 
     /** Returns null for a closed connection, for a wrapper, and for another driver. Any thread. */
