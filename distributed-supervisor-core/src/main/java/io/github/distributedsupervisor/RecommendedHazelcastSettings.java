@@ -9,6 +9,7 @@ import com.hazelcast.config.SerializationConfig;
 import com.hazelcast.config.ServerSocketEndpointConfig;
 import io.github.distributedsupervisor.exception.SupervisorException;
 import io.github.distributedsupervisor.internal.records.RecordStoreException;
+import io.github.distributedsupervisor.internal.transport.SplitSearch;
 import java.util.Map;
 
 /**
@@ -89,7 +90,11 @@ public final class RecommendedHazelcastSettings {
     /**
      * Sets each property that has no value yet. Also adds a listener against a fault of Hazelcast 5.7.0, in which a member that is slow to join splits off from its cluster.
      *
-     * @param config a configuration, before its instance is created
+     * <p>After a network partition or a long pause, the side that runs no children then joins the one that does, and not
+     * the smaller side the larger one. For that, the library takes over Hazelcast's search for the other side, and its
+     * delay {@code hazelcast.merge.first.run.delay.seconds}. Multicast keeps Hazelcast's choice.
+     *
+     * @param config a configuration, after its properties are set and before its instance is created
      * @return the same configuration
      */
     public static Config applyTo(Config config) {
@@ -99,6 +104,7 @@ public final class RecommendedHazelcastSettings {
             }
         });
         SlowJoinGuard.addTo(config);
+        SplitSearch.addTo(config);
         return config;
     }
 

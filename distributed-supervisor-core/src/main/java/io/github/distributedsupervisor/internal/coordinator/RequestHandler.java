@@ -37,6 +37,18 @@ public record RequestHandler(
         host.deliver(envelope, replyTo);
     }
 
+    /**
+     * A client or a standby has no lease, and goes by the other members. Without a database, a node that needs nobody's
+     * confirmation does not count: the other side may run the same children, and only the merge ends that.
+     */
+    @Override
+    public boolean isOnActiveSide() {
+        if (guard.holds()) {
+            return guard.standing() != null || guard.report().needed() > 1;
+        }
+        return !guard.isAdmitted() && directory.knowsActiveNode();
+    }
+
     @Override
     public void control(NodeRequest request, Consumer<NodeReply> replyTo) {
         attempt(request, replyTo, () -> {

@@ -90,6 +90,11 @@ public final class HazelcastTransport implements Transport {
         public void control(NodeRequest request, Consumer<NodeReply> replyTo) {
             next.control(request, replyTo);
         }
+
+        @Override
+        public boolean isOnActiveSide() {
+            return next.isOnActiveSide();
+        }
     }
 
     @Override

@@ -83,6 +83,11 @@ final class MessagingService {
         return attached == null ? null : attached.receiver();
     }
 
+    /** Whether a merge into another cluster would stop the children of any supervisor. */
+    boolean isOnActiveSide() {
+        return supervisors.values().stream().anyMatch(each -> each.receiver().isOnActiveSide());
+    }
+
     /** Encodes a reply. When an answer cannot be encoded, the caller gets an error instead. */
     Reply encoded(String supervisor, String child, Reply reply) {
         if (!(reply instanceof Reply.Answer answer)) {

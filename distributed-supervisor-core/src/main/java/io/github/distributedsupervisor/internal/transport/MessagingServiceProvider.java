@@ -22,6 +22,8 @@ public final class MessagingServiceProvider implements ServiceDescriptorProvider
 
     @Override
     public Object getService(NodeEngine nodeEngine) {
-        return new MessagingService();
+        MessagingService service = new MessagingService();
+        SplitSearch.start(nodeEngine, service::isOnActiveSide);
+        return service;
     }
 }

@@ -14,4 +14,9 @@ public interface Receiver {
 
     /** Receives a request. Exactly one reply follows, on any thread. */
     void control(NodeRequest request, Consumer<NodeReply> replyTo);
+
+    /** Whether the cluster of this member is the side of a split that may run the children, while no other side may. */
+    default boolean isOnActiveSide() {
+        return false;
+    }
 }

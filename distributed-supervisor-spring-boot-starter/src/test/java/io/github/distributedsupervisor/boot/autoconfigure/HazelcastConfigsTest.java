@@ -179,7 +179,7 @@ class HazelcastConfigsTest {
         assertThat(own(LOOPBACK).getProperties())
                 .containsEntry("hazelcast.heartbeat.interval.seconds", "1")
                 .containsEntry("hazelcast.partial.member.disconnection.resolution.heartbeat.count", "3")
-                .containsEntry("hazelcast.merge.first.run.delay.seconds", "15")
+                .containsEntry("distributed-supervisor.merge.first.run.delay.seconds", "15")
                 .containsEntry("hazelcast.merge.next.run.delay.seconds", "10");
     }
 

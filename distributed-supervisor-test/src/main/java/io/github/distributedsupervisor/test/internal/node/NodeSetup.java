@@ -78,7 +78,6 @@ public record NodeSetup(
         config.setClusterName(clusterName);
         config.setInstanceName(clusterName + "-" + name()); // otherwise nodes could share one instance
         PROPERTIES.forEach(config::setProperty);
-        RecommendedHazelcastSettings.applyTo(config);
         config.getJetConfig().setEnabled(false);
         config.getMetricsConfig().setEnabled(false);
         config.getAdvancedNetworkConfig().setEnabled(false);
@@ -94,7 +93,7 @@ public record NodeSetup(
         network.setJoin(join);
         config.getUserContext().put(ChildWatch.KEY, watch);
         configurer.hazelcast(config, index);
-        return RecommendedHazelcastSettings.membersOnly(config);
+        return RecommendedHazelcastSettings.membersOnly(RecommendedHazelcastSettings.applyTo(config));
     }
 
     private static final class ReachableMembers extends TcpIpConfig {

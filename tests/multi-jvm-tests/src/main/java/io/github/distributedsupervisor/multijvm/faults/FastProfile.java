@@ -26,7 +26,6 @@ final class FastProfile {
         config.setProperty("hazelcast.shutdownhook.enabled", "false");
         config.setProperty("hazelcast.socket.bind.any", "false");
         config.setProperty("hazelcast.wait.seconds.before.join", "0");
-        RecommendedHazelcastSettings.applyTo(config);
         config.getNetworkConfig().getInterfaces().setEnabled(true).addInterface(options.address());
         config.getNetworkConfig().setPort(options.port()).setPortAutoIncrement(false);
         JoinConfig join = config.getNetworkConfig().getJoin();
@@ -35,7 +34,7 @@ final class FastProfile {
         join.getTcpIpConfig().setEnabled(true);
         options.members().forEach(join.getTcpIpConfig()::addMember);
         if (options.defaults()) {
-            return RecommendedHazelcastSettings.restrictJavaSerialization(config);
+            return RecommendedHazelcastSettings.restrictJavaSerialization(RecommendedHazelcastSettings.applyTo(config));
         }
         config.setProperty("hazelcast.heartbeat.interval.seconds", "1");
         config.setProperty("hazelcast.max.no.heartbeat.seconds", "10");
@@ -43,7 +42,7 @@ final class FastProfile {
         config.setProperty("hazelcast.merge.first.run.delay.seconds", "15");
         config.setProperty("hazelcast.merge.next.run.delay.seconds", "10");
         join.getTcpIpConfig().setConnectionTimeoutSeconds(2);
-        return RecommendedHazelcastSettings.membersOnly(config);
+        return RecommendedHazelcastSettings.membersOnly(RecommendedHazelcastSettings.applyTo(config));
     }
 
     static void applyTo(DistributedSupervisorBuilder builder, NodeOptions options) {

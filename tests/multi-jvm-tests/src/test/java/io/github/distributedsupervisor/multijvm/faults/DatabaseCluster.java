@@ -268,7 +268,17 @@ final class DatabaseCluster implements AutoCloseable {
     }
 
     StateHistory states() throws IOException {
-        return StateHistory.read(processes.directory());
+        return StateHistory.read(processes.directory(), "*");
+    }
+
+    /** Only of the instances in the current process with this index. */
+    StateHistory statesOn(int index) throws IOException {
+        StateHistory states =
+                StateHistory.read(processes.directory(), node(index).id());
+        assertThat(states.storedAfter(Long.MIN_VALUE))
+                .as("checkpoints of node %d", index)
+                .isPositive();
+        return states;
     }
 
     /** The longest time for which a child was away, of those that started again after this time. It is also printed. */

@@ -76,6 +76,7 @@ class DatabaseTwoNodesIT {
         long healed = System.nanoTime();
         cluster.network.heal();
         awaitWhole(cluster, healed, "merge after the split");
+        assertThat(cluster.statesOn(1 - loser).stoppedAfter(healed)).isEmpty();
     }
 
     private static void pause(DatabaseCluster cluster, int victim) throws Exception {
@@ -90,6 +91,7 @@ class DatabaseTwoNodesIT {
         long resumed = System.nanoTime();
         cluster.processes.resume(victim);
         awaitWhole(cluster, resumed, "merge after the pause");
+        assertThat(cluster.statesOn(1 - victim).stoppedAfter(resumed)).isEmpty();
     }
 
     /** Moves a child to the victim, where one then waits in {@code restoreState} until the returned step is released. */

@@ -31,9 +31,10 @@ final class StateHistory {
         private boolean moved;
     }
 
-    static StateHistory read(Path directory) throws IOException {
+    /** Reads the files of the processes whose ids match the glob. */
+    static StateHistory read(Path directory, String ids) throws IOException {
         StateHistory history = new StateHistory();
-        try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "*" + WitnessLog.SUFFIX)) {
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, ids + WitnessLog.SUFFIX)) {
             for (Path file : files) {
                 CompleteLines.read(file, history::add);
             }
