@@ -8,10 +8,10 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads and checks the durations in annotations. */
+/** Reads and checks the durations in annotations. It follows Spring Boot's {@code DurationStyle}, which the core cannot call. */
 public final class Durations {
 
-    private static final Pattern SIMPLE = Pattern.compile("(\\d{1,12})(m|(?i:ms|s|h|d))");
+    private static final Pattern SIMPLE = Pattern.compile("([+-]?\\d{1,12})(m|(?i:ns|us|ms|s|h|d))");
     private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{[^:}]*:([^}]*)}");
     private static final Duration LATEST_EXPIRY = Duration.ofDays(36_525);
 
@@ -24,7 +24,7 @@ public final class Durations {
         if (simple.matches()) {
             return Optional.of(Duration.of(Long.parseLong(simple.group(1)), unitOf(simple.group(2))));
         }
-        if (value.matches("\\d+M")) {
+        if (value.matches("[+-]?\\d+M")) {
             throw new IllegalArgumentException(
                     what + " is '" + text + "', which is ambiguous; write m for minutes, or give months in days");
         }
@@ -40,6 +40,8 @@ public final class Durations {
 
     private static ChronoUnit unitOf(String suffix) {
         return switch (suffix.toLowerCase(Locale.ROOT)) {
+            case "ns" -> ChronoUnit.NANOS;
+            case "us" -> ChronoUnit.MICROS;
             case "ms" -> ChronoUnit.MILLIS;
             case "s" -> ChronoUnit.SECONDS;
             case "m" -> ChronoUnit.MINUTES;
