@@ -2,7 +2,6 @@ package io.github.distributedsupervisor.internal.codec;
 
 import io.github.distributedsupervisor.internal.support.FailureText;
 import java.lang.annotation.Annotation;
-import java.lang.reflect.Field;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.fory.exception.InsecureException;
@@ -36,17 +35,6 @@ public final class Refusals {
                     + " and let the child do the work. For a comparator, write a class or an enum";
 
     private Refusals() {}
-
-    /** @param value the value that could not be encoded */
-    static String reasonOf(Object value, Throwable failure) {
-        for (Field field : value.getClass().getDeclaredFields()) {
-            if (field.isSynthetic() && field.getName().startsWith("this$")) {
-                return "it is an object of an inner class, which contains the object around it; make the class static,"
-                        + " or use a record";
-            }
-        }
-        return reasonOf(failure);
-    }
 
     public static String reasonOf(Throwable failure) {
         for (Throwable each = failure; each != null; each = each.getCause()) {
