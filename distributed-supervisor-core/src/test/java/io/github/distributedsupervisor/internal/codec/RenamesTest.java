@@ -61,10 +61,28 @@ class RenamesTest {
         assertThat(withFile(file, charset).codec().decode(old())).hasToString("New[n=1]");
     }
 
+    /** Each has a byte order mark or not, ends its lines in one way, and has comments that are not ASCII. */
     @ParameterizedTest
-    @ValueSource(strings = {"ISO-8859-1", "UTF-16", "UTF-16LE", "x-UTF-16LE-BOM"})
-    void anotherEncodingIsNamed(String charset) {
-        assertThatThrownBy(() -> withFile("shop.App$Old=shop.App$Größe", charset))
+    @CsvSource({"UTF-8, true, CRLF", "UTF-8, true, CR", "UTF-8, false, LF", "windows-1252, false, CRLF"})
+    void aFileAsAnEditorSavesItIsRead(String charset, boolean marked, String lineEnd) {
+        String file = (marked ? "\ufeff" : "") + "# Größe in €\n\nshop.App$Old=shop.App$New # größer\n";
+        String saved = file.replace("\n", lineEnd.replace("CR", "\r").replace("LF", "\n"));
+
+        assertThat(withFile(saved, charset).codec().decode(old())).hasToString("New[n=1]");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "ISO-8859-1, Größe",
+        "UTF-16, Größe",
+        "UTF-16, New",
+        "UTF-16BE, New",
+        "UTF-16LE, New",
+        "x-UTF-16LE-BOM, New",
+        "UTF-32, New"
+    })
+    void anotherEncodingIsNamed(String charset, String name) {
+        assertThatThrownBy(() -> withFile("# renamed in May\r\nshop.App$Old=shop.App$" + name, charset))
                 .hasMessageContainingAll(Renames.FILE, "is not in UTF-8");
     }
 
