@@ -111,6 +111,9 @@ public final class StateCopies {
      */
     @SuppressWarnings("unchecked")
     <S> S withoutConstants(S state, @Nullable Object constant) {
+        if (isImmutable(state)) {
+            return state;
+        }
         Set<Object> parts = partsOf(state, Record.class::isInstance);
         if (parts.stream().allMatch(Record.class::isInstance)) {
             return state;
