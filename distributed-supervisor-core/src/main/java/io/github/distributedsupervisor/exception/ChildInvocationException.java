@@ -20,8 +20,9 @@ import java.io.Serial;
  * or is allowed in messages. The values of its fields must be allowed in messages too, except that a {@code transient}
  * field with any other value arrives as null. If the exception cannot be copied, the caller gets the nearest superclass
  * that can, and that the method declares unless the child is an entity. The copy has the
- * {@code ChildInvocationException} as its cause or as a suppressed exception. The copy of an exception of
- * {@code RestClient} has its body as text and bytes, but no {@code getResponseBodyAs}. For the exception of another
+ * {@code ChildInvocationException} as its cause or as a suppressed exception. The exceptions of {@code RestClient} and
+ * {@code WebClient} keep their response, but not the headers of the request. Their {@code getResponseBodyAs} converts like
+ * a client from the caller's {@code Builder} bean, or with Spring's defaults if there is none. For the exception of another
  * library, register an {@code ExceptionForm} with a {@code DistributedSupervisorCustomizer}.
  */
 public final class ChildInvocationException extends SupervisorException {

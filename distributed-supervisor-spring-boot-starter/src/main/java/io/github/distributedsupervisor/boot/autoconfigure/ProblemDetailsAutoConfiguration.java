@@ -2,16 +2,23 @@ package io.github.distributedsupervisor.boot.autoconfigure;
 
 import io.github.distributedsupervisor.boot.DistributedSupervisorCustomizer;
 import io.github.distributedsupervisor.boot.internal.web.ReactiveProblems;
+import io.github.distributedsupervisor.boot.internal.web.ResponseForm;
 import io.github.distributedsupervisor.boot.internal.web.ServletProblems;
 import io.github.distributedsupervisor.boot.internal.web.StatusForm;
+import io.github.distributedsupervisor.boot.internal.web.WebClientRequestForm;
+import io.github.distributedsupervisor.boot.internal.web.WebClientResponseForm;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.web.client.RestClient;
+import org.springframework.web.reactive.function.client.WebClient;
 import org.springframework.web.server.ResponseStatusException;
 import org.springframework.web.servlet.HandlerExceptionResolver;
+import reactor.core.publisher.Mono;
 
 /** Answers failed calls with a fitting status. */
 @AutoConfiguration(beforeName = "org.springframework.boot.webflux.autoconfigure.error.ErrorWebFluxAutoConfiguration")
@@ -23,6 +30,22 @@ class ProblemDetailsAutoConfiguration {
     @Bean
     DistributedSupervisorCustomizer supervisorStatusForms() {
         return StatusForm::registerWith;
+    }
+
+    @Bean
+    DistributedSupervisorCustomizer supervisorRestClientForm(ObjectProvider<RestClient.Builder> clients) {
+        return builder -> builder.exceptionForm(new ResponseForm(() -> clients.getIfUnique(RestClient::builder)));
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass({WebClient.class, Mono.class})
+    static class WithWebClient {
+
+        @Bean
+        DistributedSupervisorCustomizer supervisorWebClientForms(ObjectProvider<WebClient.Builder> clients) {
+            return builder -> builder.exceptionForm(new WebClientRequestForm())
+                    .exceptionForm(new WebClientResponseForm(() -> clients.getIfUnique(WebClient::builder)));
+        }
     }
 
     @Configuration(proxyBeanMethods = false)

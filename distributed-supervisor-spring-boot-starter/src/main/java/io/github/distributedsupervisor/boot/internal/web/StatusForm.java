@@ -22,8 +22,7 @@ public record StatusForm<E extends ErrorResponseException>(Class<E> type) implem
 
     public static void registerWith(DistributedSupervisorBuilder builder) {
         builder.exceptionForm(new StatusForm<>(ResponseStatusException.class))
-                .exceptionForm(new StatusForm<>(ErrorResponseException.class))
-                .exceptionForm(new ResponseForm());
+                .exceptionForm(new StatusForm<>(ErrorResponseException.class));
     }
 
     @Override
