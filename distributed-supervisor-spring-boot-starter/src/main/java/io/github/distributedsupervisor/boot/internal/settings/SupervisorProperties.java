@@ -48,8 +48,7 @@ import org.springframework.util.unit.DataSize;
  *     on all nodes.
  * @param rebalance Moves of children to balance the nodes.
  * @param mailbox Limits for messages that wait.
- * @param maxMessageSize Maximum size of a message, an answer or the arguments of a child when they are sent to another
- *     node.
+ * @param maxMessageSize Maximum size of a message, an answer or the arguments of a child, also within one node.
  * @param maxStateSize Maximum size of the state of a child. A larger state is refused as a checkpoint, and a child
  *     moves without it.
  * @param maxReceiptsSize Maximum size of what one child remembers of calls with a request key. Further such calls
