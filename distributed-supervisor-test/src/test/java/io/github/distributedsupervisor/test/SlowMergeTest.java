@@ -112,7 +112,7 @@ class SlowMergeTest {
 
     @Test
     void newestCheckpointsSurviveWhenTheirSideMergesUnevenly() {
-        // of two equal sides, the one with the higher addresses joins the other
+        // of two equal sides without a lease, the one with the higher addresses joins the other
         List<Integer> nodes = IntStream.range(0, 5)
                 .boxed()
                 .sorted(Comparator.comparing(this::addressOf))
@@ -129,6 +129,9 @@ class SlowMergeTest {
         awaitBackups(fast, 3);
         cluster.kill(nodes.get(4));
         awaitBackups(fast, 2);
+        await().until(() -> IntStream.of(slow, fast)
+                .noneMatch(node ->
+                        cluster.supervisor(node).operations().local().lease().held()));
 
         try {
             cluster.heal();
