@@ -418,20 +418,20 @@ class TransactionalChildrenTest {
     }
 
     @Test
-    void turnsUseAtMostHalfOfThePool() throws Exception {
+    void turnsLeaveAFifthOfThePool() throws Exception {
         CountDownLatch gate = new CountDownLatch(1);
         TransactionalShop.GATES.put("crowd", gate);
         List<FaultyCommits> managers = IntStream.range(0, 2)
                 .mapToObj(i -> shop.node(i).applicationContext().getBean(FaultyCommits.class))
                 .toList();
         managers.forEach(manager -> manager.mostOpen.set(0));
-        List<Cart> carts = IntStream.range(0, 40)
+        List<Cart> carts = IntStream.range(0, 60)
                 .mapToObj(i -> shop.supervisor().child("cart:crowd" + i, Cart.class))
                 .toList();
         carts.forEach(Cart::lines);
         try {
             carts.forEach(each -> each.addLater("crowd", Then.WAIT_AT_GATE));
-            await().until(() -> managers.stream().allMatch(manager -> manager.open.get() == 5));
+            await().until(() -> managers.stream().allMatch(manager -> manager.open.get() == 8));
 
             cart = shop.supervisor().child("cart:beside-the-crowd", Cart.class);
             assertThat(cart.lines()).as("a method without a transaction").isEmpty();
@@ -443,6 +443,6 @@ class TransactionalChildrenTest {
         }
 
         carts.forEach(each -> assertThat(each.lines()).containsExactly("crowd"));
-        assertThat(managers).allMatch(manager -> manager.mostOpen.get() == 5);
+        assertThat(managers).allMatch(manager -> manager.mostOpen.get() == 8);
     }
 }
