@@ -513,5 +513,16 @@
         </plugins>
       </build>
     </profile>
+    <!-- The tests with a servlet container run on Jetty, which Spring Boot prefers to Tomcat. -->
+    <profile>
+      <id>jetty</id>
+      <dependencies>
+        <dependency>
+          <groupId>org.springframework.boot</groupId>
+          <artifactId>spring-boot-starter-jetty</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
   </profiles>
 </project>

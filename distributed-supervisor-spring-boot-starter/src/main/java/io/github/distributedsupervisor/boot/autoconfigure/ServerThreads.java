@@ -14,23 +14,35 @@ final class ServerThreads {
     /** The default of both Tomcat and Jetty. */
     private static final int DEFAULT_MAX = 200;
 
+    private static final int TOMCAT_CONNECTIONS = 8_192;
+
     private ServerThreads() {}
 
     static RequestThreads of(Environment environment) {
         if (!isPresent("org.springframework.web.context.request.RequestContextHolder")) {
             return RequestThreads.NONE;
         }
-        if (Threading.VIRTUAL.isActive(environment)) {
-            return new RequestThreads(Integer.MAX_VALUE, () -> false, ViewConnections::release);
-        }
-        String server = isPresent("org.apache.catalina.startup.Tomcat") ? "tomcat" : "jetty";
-        int max = Binder.get(environment)
-                .bind("server." + server + ".threads.max", Integer.class)
-                .orElseGet(() -> DEFAULT_MAX);
+        // with both containers, Spring Boot starts Jetty
+        boolean jetty = isPresent("org.springframework.boot.jetty.servlet.JettyServletWebServerFactory");
         return new RequestThreads(
-                max > 0 ? max : DEFAULT_MAX,
+                mostRequests(Binder.get(environment), jetty, Threading.VIRTUAL.isActive(environment)),
                 () -> RequestContextHolder.getRequestAttributes() != null,
                 ViewConnections::release);
+    }
+
+    /**
+     * How many requests the container handles at once. Jetty applies its maximum to virtual threads too. Tomcat does
+     * not, so only its connections limit them.
+     */
+    static int mostRequests(Binder properties, boolean jetty, boolean virtualThreads) {
+        String server = jetty ? "server.jetty." : "server.tomcat.";
+        int threads = properties.bind(server + "threads.max", Integer.class).orElseGet(() -> DEFAULT_MAX);
+        int connections = properties
+                .bind(server + "max-connections", Integer.class)
+                .orElseGet(() -> jetty ? -1 : TOMCAT_CONNECTIONS);
+        return Math.min(
+                virtualThreads && !jetty ? Integer.MAX_VALUE : threads > 0 ? threads : DEFAULT_MAX,
+                connections > 0 ? connections : Integer.MAX_VALUE);
     }
 
     private static boolean isPresent(String className) {
