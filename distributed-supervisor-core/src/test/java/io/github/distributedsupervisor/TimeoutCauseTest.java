@@ -3,7 +3,7 @@ package io.github.distributedsupervisor;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.github.distributedsupervisor.exception.ChildCallTimeoutException;
+import io.github.distributedsupervisor.exception.ChildUnavailableException;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
@@ -35,7 +35,7 @@ class TimeoutCauseTest {
 
             await().untilAsserted(() -> assertThatThrownBy(
                             () -> cluster.first().call("a", "read", Duration.ofMillis(200)))
-                    .isInstanceOf(ChildCallTimeoutException.class)
+                    .isInstanceOf(ChildUnavailableException.class)
                     .hasMessageContaining("the cable is missing"));
         }
     }

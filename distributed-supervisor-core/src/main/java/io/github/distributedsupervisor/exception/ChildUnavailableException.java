@@ -3,7 +3,8 @@ package io.github.distributedsupervisor.exception;
 import java.io.Serial;
 
 /**
- * The child could not be reached in time, for example because it is starting or moving, or it is in quarantine.
+ * The child could not be reached in time, for example because it is starting or moving, or it is in quarantine. Or
+ * it was busy for so long that the call could no longer have finished within its timeout.
  *
  * <p>A message that fails with this exception was not executed, so it can be sent again. But a request to start, stop
  * or change a child may still be executed: look the child up before you repeat the request.

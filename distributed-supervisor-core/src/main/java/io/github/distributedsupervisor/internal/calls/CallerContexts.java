@@ -25,7 +25,7 @@ import org.slf4j.Logger;
 public final class CallerContexts {
 
     private static final Logger LOG = LogText.logger(CallerContexts.class);
-    static final String HEADER = "context:";
+    public static final String HEADER = "context:";
 
     /**
      * Begins the header that says that the sender has no user or no tenant. A sender that does not propagate them says

@@ -17,6 +17,7 @@ import io.github.distributedsupervisor.internal.protocol.Payload;
 import io.github.distributedsupervisor.internal.protocol.Reply;
 import io.github.distributedsupervisor.internal.support.FailureText;
 import io.github.distributedsupervisor.internal.support.LogText;
+import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.transactions.ChildMailbox;
 import io.github.distributedsupervisor.spi.MessageObserver;
 import java.lang.reflect.Method;
@@ -61,14 +62,26 @@ final class CallHandling {
         this.invoker = invoker;
     }
 
-    Work workFor(Delivery delivery) {
-        return new Message(delivery.hasCaller() && child.maker.losesAnswer() ? delivery.losingAnswer() : delivery);
+    /** Refuses a call that can no longer finish in time, and returns null then. */
+    @Nullable
+    Work workFor(Delivery delivery, long nowNanos) {
+        long timeout = delivery.timeoutNanos();
+        long left = delivery.expiresAtNanos() - nowNanos;
+        boolean waited = delivery.canBeLate() && !Lateness.isPrompt(timeout, left);
+        Message work = new Message(
+                delivery.hasCaller() && child.maker.losesAnswer() ? delivery.losingAnswer() : delivery, nowNanos);
+        if (waited && parts.mailbox().durations.isTooLate(work.subject(), timeout, left)) {
+            delivery.reply(Reply.Refused.LATE);
+            return null;
+        }
+        return work;
     }
 
     private final class Message implements Work {
 
         private final Delivery delivery;
         private final Envelope envelope;
+        private final long beganNanos;
         private final ChildMailbox.@Nullable Task task;
         private @Nullable Object message;
         private @Nullable Runnable leaveContext;
@@ -89,7 +102,8 @@ final class CallHandling {
         /** The reply of a turn that rolls back because its result cannot be sent; null for any other. */
         private @Nullable Reply unsendable;
 
-        Message(Delivery delivery) {
+        Message(Delivery delivery, long beganNanos) {
+            this.beganNanos = beganNanos;
             this.delivery = delivery;
             this.envelope = delivery.envelope();
             this.task = delivery.task();
@@ -120,6 +134,30 @@ final class CallHandling {
             } catch (Throwable e) {
                 return null; // admit refuses the message
             }
+        }
+
+        /** What calls of similar durations have in common: their method, or the class of their message. */
+        Object subject() {
+            try {
+                return decoded() instanceof Object[] call && envelope.kind() != Envelope.Kind.CALL
+                        ? String.valueOf(call[0])
+                        : decoded().getClass();
+            } catch (Throwable e) {
+                return Object.class; // admit refuses the message
+            }
+        }
+
+        private HeldReply held(Reply last) {
+            Runnable measure = () -> {};
+            if (delivery.hasCaller()) { // with copies of the fields, because the message must not wait for the commit
+                CallDurations durations = parts.mailbox().durations;
+                Time time = services.time();
+                Object subject = subject();
+                long began = beganNanos;
+                long timeout = delivery.timeoutNanos();
+                measure = () -> durations.add(subject, time.nanos() - began, timeout);
+            }
+            return new HeldReply(last, delivery, receipt == null ? List.of() : receipt.repetitions(), measure);
         }
 
         private Object decoded() {
@@ -341,7 +379,7 @@ final class CallHandling {
                 send(ready); // its submitter only learns that it has run
                 return null;
             }
-            return new HeldReply(ready, delivery, receipt == null ? List.of() : receipt.repetitions());
+            return held(ready);
         }
 
         @Override
@@ -357,7 +395,7 @@ final class CallHandling {
         }
 
         private void send(Reply last) {
-            new HeldReply(last, delivery, receipt == null ? List.of() : receipt.repetitions()).release(null);
+            held(last).release(null);
         }
 
         @Override
@@ -382,7 +420,8 @@ final class CallHandling {
     }
 
     /** @param repetitions calls that have arrived while their original was open, and get the same reply */
-    private record HeldReply(Reply reply, Delivery delivery, List<Delivery> repetitions) implements HeldAnswers.Answer {
+    private record HeldReply(Reply reply, Delivery delivery, List<Delivery> repetitions, Runnable measure)
+            implements HeldAnswers.Answer {
 
         @Override
         public void release(@Nullable Throwable failure) {
@@ -390,6 +429,7 @@ final class CallHandling {
                     ? reply
                     : new Reply.Lost("the backups or the store have not confirmed its change: "
                             + FailureText.summaryOf(failure));
+            measure.run();
             delivery.reply(sent);
             for (int i = 0; i < repetitions.size(); i++) { // allocates nothing, because each call passes here
                 repetitions.get(i).reply(sent);

@@ -197,7 +197,7 @@ final class ChildInstance {
         }
     }
 
-    void handle(Delivery delivery) {
+    void handle(Delivery delivery, long nowNanos) {
         MessageInbox inbox = turns.transactions().inbox();
         if (inbox != null && delivery.envelope().headers().containsKey(MessageContent.HINT)) {
             inbox.hinted(delivery);
@@ -205,8 +205,12 @@ final class ChildInstance {
             queue.hinted();
             delivery.reply(MessageInbox.DONE);
         } else {
+            Work work = messages.workFor(delivery, nowNanos);
+            if (work == null) {
+                return;
+            }
             used = true;
-            turns.take(messages.workFor(delivery));
+            turns.take(work);
             if (inbox != null && turns.anyOpen()) {
                 inbox.stop(); // a long poll must not hold a place
             }

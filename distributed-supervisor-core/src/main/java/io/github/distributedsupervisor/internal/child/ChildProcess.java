@@ -277,10 +277,13 @@ public final class ChildProcess implements RunningChild, ChildThread.Steps {
             return true;
         }
         Delivery delivery = turns.holdTooMuch() ? null : mailbox.poll();
-        if (delivery != null && delivery.isExpired(services.time().nanos())) {
-            delivery.reply(Reply.Refused.NOT_HERE); // the caller has stopped waiting
-        } else if (delivery != null) {
-            instance.handle(delivery);
+        if (delivery != null) {
+            long now = services.time().nanos();
+            if (delivery.isExpired(now)) { // the caller has stopped waiting, or is about to
+                delivery.reply(delivery.canBeLate() ? Reply.Refused.LATE : Reply.Refused.NOT_HERE);
+            } else {
+                instance.handle(delivery, now);
+            }
         }
         return delivery != null || (othersFirst && timers.anyDue());
     }

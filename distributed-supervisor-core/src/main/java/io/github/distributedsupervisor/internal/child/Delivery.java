@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.child;
 
+import io.github.distributedsupervisor.internal.calls.MessageContent;
 import io.github.distributedsupervisor.internal.protocol.Envelope;
 import io.github.distributedsupervisor.internal.protocol.Reply;
 import io.github.distributedsupervisor.internal.transactions.ChildMailbox;
@@ -32,6 +33,20 @@ public record Delivery(
     /** Whether somebody waits for an answer. */
     boolean hasCaller() {
         return task == null && envelope.kind().isAnswered();
+    }
+
+    /** Whether it is refused when it cannot finish in time. A hint at durable messages has no effect of its own. */
+    boolean canBeLate() {
+        return hasCaller() && !envelope.headers().containsKey(MessageContent.HINT);
+    }
+
+    long timeoutNanos() {
+        return TimeUnit.MILLISECONDS.toNanos(envelope.timeoutMillis());
+    }
+
+    /** When it is too late for even the shortest call. */
+    long lateAtNanos() {
+        return expiresAtNanos - Lateness.reserve(timeoutNanos());
     }
 
     boolean isExpired(long nowNanos) {

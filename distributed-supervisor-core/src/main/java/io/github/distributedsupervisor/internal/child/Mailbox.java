@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.internal.child;
 
-import io.github.distributedsupervisor.internal.calls.MessageContent;
 import io.github.distributedsupervisor.internal.calls.Rejection;
 import io.github.distributedsupervisor.internal.protocol.Envelope;
 import io.github.distributedsupervisor.internal.protocol.Reply;
@@ -25,14 +24,22 @@ public final class Mailbox {
     /** A call with less time left ends the pause of a reentrant child. */
     private static final long IMPATIENT_MILLIS = 3_000;
 
+    /** Kept here, because a rollback replaces the instance. */
+    final CallDurations durations = new CallDurations();
+
     private final ArrayDeque<Delivery> queue = new ArrayDeque<>(1);
     private final Map<String, Position> senders = new HashMap<>(2);
     private final int capacity;
     private final SharedSpace.Part space;
+    private final @Nullable MailboxAlarm alarm;
     private Map<Object, Object> kept = Map.of();
     private Door door = Door.OPEN;
     private Reply.Refused refusal = Reply.Refused.NOT_HERE;
     private volatile @Nullable Delivery takenCall;
+
+    /** The children whose call was refused since the last poll. Two that wait for each other are refused together. */
+    private List<String> lateCallers = List.of();
+
     private volatile Runnable consumer = () -> {};
 
     private enum Door {
@@ -50,15 +57,16 @@ public final class Mailbox {
         long sequence;
     }
 
-    /** Without a limit on memory. */
+    /** Without a limit on memory or on the wait of a call. */
     public Mailbox(int capacity) {
-        this(capacity, SharedSpace.ENDLESS);
+        this(capacity, SharedSpace.ENDLESS, null);
     }
 
     /**
      * @param space the memory for messages, shared with the other mailboxes of the node
      */
-    public Mailbox(int capacity, SharedSpace space) {
+    public Mailbox(int capacity, SharedSpace space, @Nullable MailboxAlarm alarm) {
+        this.alarm = alarm;
         this.capacity = capacity;
         this.space = space.part();
     }
@@ -102,6 +110,7 @@ public final class Mailbox {
         }
         expected.session = envelope.session();
         expected.sequence = envelope.sequence() + 1;
+        watch(delivery);
         return null;
     }
 
@@ -118,6 +127,7 @@ public final class Mailbox {
         if (door == Door.PAUSED) {
             return null;
         }
+        lateCallers = List.of();
         Delivery next = queue.poll();
         if (next != null) {
             release(next);
@@ -136,6 +146,7 @@ public final class Mailbox {
                 takenCall = null;
                 retain(delivery);
                 queue.addFirst(delivery);
+                watch(delivery);
             }
         }
         if (refused != null) {
@@ -154,9 +165,7 @@ public final class Mailbox {
      */
     public void failCalls(String why) {
         Reply reply = Reply.Failed.of(Rejection.UNREADABLE, why);
-        consumer = () -> take(each ->
-                        each.hasCaller() && !each.envelope().headers().containsKey(MessageContent.HINT))
-                .accept(reply);
+        consumer = () -> take(Delivery::canBeLate).accept(reply);
         consumer.run();
     }
 
@@ -194,6 +203,30 @@ public final class Mailbox {
 
     synchronized void forgetKept() {
         kept = Map.of();
+    }
+
+    private void watch(Delivery delivery) {
+        if (alarm != null && delivery.canBeLate()) {
+            alarm.ringBy(delivery.lateAtNanos(), this);
+        }
+    }
+
+    /** Refuses the calls whose time is nearly over, so that their callers learn that nothing was executed. */
+    void refuseLate(long nowNanos) {
+        Consumer<Reply> late;
+        synchronized (this) {
+            Objects.requireNonNull(alarm).cancel();
+            Predicate<Delivery> isLate = delivery -> delivery.canBeLate() && nowNanos - delivery.lateAtNanos() >= 0;
+            lateCallers = queue.stream()
+                    .filter(isLate)
+                    .map(delivery -> delivery.envelope().callers())
+                    .filter(callers -> !callers.isEmpty())
+                    .findFirst()
+                    .orElse(lateCallers);
+            late = take(isLate);
+            queue.forEach(this::watch);
+        }
+        late.accept(Reply.Refused.LATE);
     }
 
     /** Refuses the messages whose senders have stopped waiting, and frees their memory. */
@@ -239,6 +272,11 @@ public final class Mailbox {
         return door != Door.PAUSED && !queue.isEmpty();
     }
 
+    /** Whether a message has ever arrived. */
+    public synchronized boolean wasUsed() {
+        return !senders.isEmpty();
+    }
+
     /** The number of waiting messages. */
     public synchronized int size() {
         return queue.size();
@@ -264,6 +302,9 @@ public final class Mailbox {
             refused = List.copyOf(queue);
             refused.forEach(this::release);
             queue.clear();
+            if (alarm != null) {
+                alarm.cancel(); // it would keep the child in memory
+            }
         }
         refused.forEach(delivery -> delivery.reply(reply));
     }
@@ -311,7 +352,9 @@ public final class Mailbox {
 
     /** Whether a waiting call keeps the given child waiting. */
     public synchronized boolean hasCallFrom(String child) {
-        return queue.stream().anyMatch(delivery -> delivery.envelope().callers().contains(child));
+        return lateCallers.contains(child)
+                || queue.stream()
+                        .anyMatch(delivery -> delivery.envelope().callers().contains(child));
     }
 
     /** Accepts messages again, after a move was cancelled. */

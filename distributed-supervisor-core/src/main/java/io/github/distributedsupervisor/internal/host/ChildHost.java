@@ -9,6 +9,7 @@ import io.github.distributedsupervisor.internal.child.Delivery;
 import io.github.distributedsupervisor.internal.child.HeldRecord;
 import io.github.distributedsupervisor.internal.child.InstanceEnd;
 import io.github.distributedsupervisor.internal.child.Mailbox;
+import io.github.distributedsupervisor.internal.child.MailboxAlarm;
 import io.github.distributedsupervisor.internal.child.ProcessOwner;
 import io.github.distributedsupervisor.internal.child.Reception;
 import io.github.distributedsupervisor.internal.child.RunningChild;
@@ -307,7 +308,10 @@ public class ChildHost implements ProcessOwner {
             replyTo.accept(NodeReply.RETRY);
             return;
         }
-        Mailbox mailbox = new Mailbox(parts.settings().mailboxCapacity(), mailboxSpace);
+        Mailbox mailbox = new Mailbox(
+                parts.settings().mailboxCapacity(),
+                mailboxSpace,
+                new MailboxAlarm(parts.threads().timer(), time));
         HostedChild child = new HostedChild(
                 new ChildWriter(record, writing),
                 reason,

@@ -125,6 +125,10 @@ final class Channel {
             waiting.add(pending);
             arrived++;
             flush();
+            if (!pending.delivered && !pending.isDone() && pending.kind.isAnswered()) {
+                pending.queued = true;
+                pending.queuedNanos = channels.time.nanos();
+            }
             return true;
         } finally {
             lock.unlock();
@@ -314,11 +318,14 @@ final class Channel {
     private void replied(Pending pending, Reply reply) {
         boolean known = false;
         boolean toBeRepeated = false;
+        boolean late = reply instanceof Reply.Refused refusal && refusal.reason() == Reply.Reason.LATE;
         lock.lock();
         try {
             known = endTransmission(pending);
             boolean first = !recovering;
-            if (reply instanceof Reply.Refused refusal) {
+            if (late) {
+                full = false; // the child has not taken it, and earlier messages may still wait
+            } else if (reply instanceof Reply.Refused refusal) {
                 recovering = true;
                 toBeRepeated = known;
                 learnFrom(refusal, first);
@@ -348,6 +355,8 @@ final class Channel {
             lock.unlock();
             if (!known) {
                 channels.countLateReply(); // its deadline has passed, although the sender may not have been told yet
+            } else if (late) {
+                finish(pending, null, ChannelFailures.notBegun(name));
             } else if (!toBeRepeated) {
                 finish(pending, reply, null);
             }

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 final class ChannelFailures {
 
     static final String LATE = "could not be reached in time: ";
+    static final String NOT_BEGUN = "has not begun the call, because it could no longer finish within its timeout";
 
     private ChannelFailures() {}
 
@@ -51,6 +52,12 @@ final class ChannelFailures {
                         + " executed. Slow down, or raise distributed-supervisor.mailbox.capacity or"
                         + " distributed-supervisor.mailbox.max-memory on its node")
                 : unavailable(name, delay);
+    }
+
+    static ChildUnavailableException notBegun(String name) {
+        return new ChildUnavailableException("child '" + name + "' " + NOT_BEGUN
+                + "; nothing was executed. Try again later, spread the work over more children, or raise"
+                + " distributed-supervisor.call-timeout");
     }
 
     static ChildUnavailableException unavailable(String name, String delay) {

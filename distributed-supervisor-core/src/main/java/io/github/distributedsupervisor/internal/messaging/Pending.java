@@ -36,8 +36,11 @@ final class Pending {
     long number;
     /** When it was last sent. Guarded by the channel's lock. */
     long sentNanos;
-    /** When the call of a request began to wait. Guarded by the channel's lock. */
+    /** When it began to wait, if it is the call of a request or {@link #queued}. Guarded by the channel's lock. */
     long queuedNanos;
+
+    /** Whether it is a call that could not be sent at once. Guarded by the channel's lock. */
+    boolean queued;
     /** Whether it is a cast that expires only while its child cannot be reached. Set before it is sent. */
     boolean lasting;
 
@@ -83,16 +86,13 @@ final class Pending {
     /** Creates the message to send. */
     Envelope envelope(String name, String sender, long session) {
         long remainingMillis = lasting ? NEVER_MILLIS : Math.max(1, (deadlineNanos - sentNanos) / 1_000_000);
-        return new Envelope(
-                name,
-                kind,
-                payload,
-                remainingMillis,
-                callers,
-                sender,
-                session,
-                sequence,
-                repeatable == null ? headers : repeatable.number().addTo(headers));
+        Map<String, String> all =
+                repeatable == null ? headers : repeatable.number().addTo(headers);
+        long waitedMillis = queued ? (sentNanos - queuedNanos) / 1_000_000 : 0;
+        if (waitedMillis > remainingMillis / 10) {
+            all = Messenger.merged(all, Map.of(Envelope.WAITED, Long.toString(waitedMillis)));
+        }
+        return new Envelope(name, kind, payload, remainingMillis, callers, sender, session, sequence, all);
     }
 
     /** The estimated number of bytes that this uses in memory. */

@@ -95,17 +95,16 @@ public final class TimeoutCauses {
      */
     RuntimeException explain(RuntimeException failure, String child, List<String> callers) {
         if (failure instanceof ChildCallTimeoutException) {
-            return new ChildCallTimeoutException(failure.getMessage()
-                    + ofBottlenecks(child)
-                    + ofCallers(child, callers)
-                    + ofRestarts(child)
-                    + ofThreads(child));
+            return new ChildCallTimeoutException(failure.getMessage() + ofDelay(child, callers));
         }
         String message = String.valueOf(failure.getMessage());
         if (failure instanceof OutcomeUnknownException && !ofCluster().isEmpty()) {
             return new OutcomeUnknownException(message + ofCluster(), failure.getCause());
         }
         if (failure instanceof ChildUnavailableException) {
+            if (message.contains(ChannelFailures.NOT_BEGUN)) {
+                return new ChildUnavailableException(message + ofDelay(child, callers));
+            }
             String noHost = whyNoHost();
             if (noHost != null) {
                 return new ChildUnavailableException(message + ". No child can start: " + noHost);
@@ -123,6 +122,10 @@ public final class TimeoutCauses {
     /** A sentence about what any node is waiting for, to be appended to a message; empty when nothing is known. */
     public String ofCluster() {
         return bottlenecks.anywhere();
+    }
+
+    private String ofDelay(String child, List<String> callers) {
+        return ofBottlenecks(child) + ofCallers(child, callers) + ofRestarts(child) + ofThreads(child);
     }
 
     private String ofBottlenecks(String child) {

@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.protocol;
 
+import io.github.distributedsupervisor.internal.calls.CallerContexts;
 import java.util.List;
 import java.util.Map;
 
@@ -26,6 +27,15 @@ public record Envelope(
         long session,
         long sequence,
         Map<String, String> headers) {
+
+    /** The header for the milliseconds that a call has waited on its sender's node. Most calls have none. */
+    public static final String WAITED = CallerContexts.HEADER + ".waited";
+
+    /** The whole timeout of a call. */
+    public long timeoutMillis() {
+        String waited = headers.isEmpty() ? null : headers.get(WAITED);
+        return waited == null ? remainingMillis : remainingMillis + Long.parseLong(waited);
+    }
 
     /** The same message with another form of its content. */
     public Envelope with(Payload other) {

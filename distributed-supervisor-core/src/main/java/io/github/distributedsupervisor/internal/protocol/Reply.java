@@ -73,6 +73,7 @@ public sealed interface Reply {
         public static final Refused NOT_HERE = new Refused(Reason.NOT_HERE, null);
         public static final Refused OUT_OF_ORDER = new Refused(Reason.OUT_OF_ORDER, null);
         public static final Refused FULL = new Refused(Reason.FULL, null);
+        public static final Refused LATE = new Refused(Reason.LATE, null);
     }
 
     /** It is unknown whether the message was executed, because the node or the answer was lost. */
@@ -85,6 +86,8 @@ public sealed interface Reply {
         /** An earlier message of the same sender was refused. */
         OUT_OF_ORDER,
         /** The mailbox is full. */
-        FULL
+        FULL,
+        /** The call can no longer finish in time. It is not sent again, and later messages are not affected. */
+        LATE
     }
 }

@@ -702,7 +702,7 @@ class ChildProcessTest {
         mailbox.offer(new Delivery(envelope, Time.SYSTEM.nanos() - 1, replies::add));
         await().atMost(SOON).until(() -> !replies.isEmpty());
 
-        assertThat(replies).containsExactly(Reply.Refused.NOT_HERE);
+        assertThat(replies).containsExactly(Reply.Refused.LATE);
         assertThat(child.log).doesNotContain("late");
     }
 

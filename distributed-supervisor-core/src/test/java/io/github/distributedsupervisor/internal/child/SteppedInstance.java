@@ -86,7 +86,9 @@ public final class SteppedInstance implements ChildThread.Steps {
         if (delivery != null && delivery.isExpired(services.time().nanos())) {
             return () -> delivery.reply(Reply.Refused.NOT_HERE);
         }
-        return delivery == null ? () -> {} : () -> step(() -> instance.handle(delivery));
+        return delivery == null
+                ? () -> {}
+                : () -> step(() -> instance.handle(delivery, services.time().nanos()));
     }
 
     public void queue(RunningChild.DueRun run) {

@@ -54,6 +54,47 @@ class ChannelsTest {
     }
 
     @Test
+    void lateCallFailsAloneAndIsNotSentAgain() {
+        send("a", "b", "c");
+        network.newlySent();
+
+        network.reply("c", Reply.Refused.LATE);
+        send("d");
+
+        assertThat(outcomes).containsOnlyKeys("c");
+        assertThat(outcomes.get("c")).isInstanceOf(ChildUnavailableException.class);
+        assertThat(network.newlySent()).containsExactly("node-1 d 3");
+    }
+
+    @Test
+    void lateCallDoesNotShowThatEarlierOnesWereTaken() {
+        send("a", "b", "c");
+        network.newlySent();
+
+        network.reply("c", Reply.Refused.LATE);
+        network.reply("a", Reply.Refused.NOT_HERE);
+        network.reply("b", Reply.Refused.NOT_HERE);
+        time.pass(A_PAUSE);
+
+        assertThat(network.newlySent()).containsExactly("node-1 a 0", "node-1 b 1");
+    }
+
+    @Test
+    void callThatHasWaitedHereTellsItsWholeTimeout() {
+        Channels wide = network.channels(2_000, 2_000);
+        for (int i = 0; i <= 1_024; i++) {
+            wide.send("room", network.pending("m" + i, PATIENCE));
+        }
+
+        time.pass(Duration.ofSeconds(4));
+        network.accept("m0");
+
+        assertThat(network.sent.get(0).envelope().headers()).isEmpty();
+        assertThat(network.sent.get(1_024).envelope().remainingMillis()).isEqualTo(1_000);
+        assertThat(network.sent.get(1_024).envelope().timeoutMillis()).isEqualTo(5_000);
+    }
+
+    @Test
     void resendsRefusedMessagesInOrder() {
         send("a", "b", "c", "d");
         long firstSession = network.sent.get(0).session();

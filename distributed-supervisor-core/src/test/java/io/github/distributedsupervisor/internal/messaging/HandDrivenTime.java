@@ -4,6 +4,8 @@ import io.github.distributedsupervisor.internal.support.Time;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.PriorityQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Delayed;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -17,6 +19,29 @@ final class HandDrivenTime extends ScheduledThreadPoolExecutor implements Time {
     private long count;
 
     private record Task(long atNanos, long number, Runnable action) {}
+
+    private final class Planned extends CompletableFuture<Void> implements ScheduledFuture<Void> {
+        private final Task task;
+
+        Planned(Task task) {
+            this.task = task;
+        }
+
+        @Override
+        public boolean cancel(boolean interrupt) {
+            return tasks.remove(task);
+        }
+
+        @Override
+        public long getDelay(TimeUnit unit) {
+            return unit.convert(task.atNanos - nanos, TimeUnit.NANOSECONDS);
+        }
+
+        @Override
+        public int compareTo(Delayed other) {
+            return Long.compare(getDelay(TimeUnit.NANOSECONDS), other.getDelay(TimeUnit.NANOSECONDS));
+        }
+    }
 
     HandDrivenTime(long nanos) {
         super(0);
@@ -45,8 +70,9 @@ final class HandDrivenTime extends ScheduledThreadPoolExecutor implements Time {
 
     @Override
     public ScheduledFuture<?> schedule(Runnable action, long delay, TimeUnit unit) {
-        tasks.add(new Task(nanos + unit.toNanos(delay), count++, action));
-        return null; // no caller cancels a task
+        Task task = new Task(nanos + unit.toNanos(delay), count++, action);
+        tasks.add(task);
+        return new Planned(task);
     }
 
     @Override

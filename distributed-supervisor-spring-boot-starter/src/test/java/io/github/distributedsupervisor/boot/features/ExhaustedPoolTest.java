@@ -1,7 +1,6 @@
 package io.github.distributedsupervisor.boot.features;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
@@ -9,6 +8,7 @@ import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.SupervisedChild;
 import io.github.distributedsupervisor.exception.ChildCallTimeoutException;
+import io.github.distributedsupervisor.exception.ChildUnavailableException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -68,9 +68,10 @@ class ExhaustedPoolTest {
             try (Connection held =
                     applications.node(0).getBean(DataSource.class).getConnection()) {
                 for (Clerk clerk : new Clerk[] {local, remote}) {
-                    await().untilAsserted(() -> assertThatExceptionOfType(ChildCallTimeoutException.class)
-                            .isThrownBy(clerk::book)
-                            .withMessageContainingAll(
+                    await().untilAsserted(() -> assertThatThrownBy(clerk::book)
+                            // a call that waits behind the blocked one has not begun
+                            .isInstanceOfAny(ChildCallTimeoutException.class, ChildUnavailableException.class)
+                            .hasMessageContainingAll(
                                     "on node 'node-0', the connection pool 'orders' of the bean 'dataSource' is exhausted",
                                     "outside transactions"));
                 }
