@@ -8,12 +8,14 @@ import io.github.distributedsupervisor.internal.decisions.NodeState;
 import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
 import io.github.distributedsupervisor.internal.host.UnsavedStates;
+import io.github.distributedsupervisor.internal.host.WakingRoom;
 import io.github.distributedsupervisor.internal.protocol.NodeReply;
 import io.github.distributedsupervisor.internal.protocol.NodeRequest.ChildRequest;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Condition;
 import io.github.distributedsupervisor.internal.records.Outcome;
 import io.github.distributedsupervisor.internal.records.Phase;
+import io.github.distributedsupervisor.internal.support.Portions;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -70,7 +72,8 @@ public final class Claims {
     void claimAt(String node, ChildRecord record, StartReason reason, Consumer<NodeReply> replyTo) {
         if (node.equals(directory.self()) && !record.isOutline()) {
             claimIfFree(record, record.incarnation(), reason, replyTo);
-        } else if (!record.isOutline() && wakesAtOnce(record)) {
+        } else if (!record.isOutline() && wakesAtOnce(record) && record.bytes() <= Portions.LARGE_BYTES) {
+            // a larger one is read again by that node, so that the queues of the network hold few states
             ChildRequest claim = new ChildRequest.Claim(record.name(), record.incarnation(), reason, record);
             context.peers().ask(node, claim, telling(record.name(), node, replyTo));
         } else {
@@ -172,8 +175,33 @@ public final class Claims {
         return record.phase() == Phase.PASSIVE && types.postponesExpiry(record.spec());
     }
 
-    /** Writes this node into the record as the host, then starts the child. */
+    /** Waits until this node has room for the child, writes this node into the record as the host, and starts the child. */
     void claim(ChildRecord record, StartReason reason, Consumer<NodeReply> replyTo) {
+        WakingRoom room = host.stops().room;
+        String name = record.name();
+        if (!room.limits(record) || open.contains(name) || host.find(name) != null) {
+            claimNow(record, reason, replyTo);
+            return;
+        }
+        long incarnation = record.incarnation(); // the wait must not keep the record in memory
+        Consumer<NodeReply> entered = reply -> {
+            room.entered(name);
+            replyTo.accept(reply);
+        };
+        if (room.enter(record)) {
+            claimNow(record, reason, entered);
+        } else {
+            room.await(record, reserved -> {
+                if (reserved) {
+                    CoordinatedRecords.goOn(() -> claimIfFree(name, incarnation, reason, entered), entered);
+                } else {
+                    replyTo.accept(NodeReply.RETRY);
+                }
+            });
+        }
+    }
+
+    private void claimNow(ChildRecord record, StartReason reason, Consumer<NodeReply> replyTo) {
         boolean underWay = open.contains(record.name()); // saving a claim in a store can take longer than a sweep
         boolean stillHere = host.find(record.name()) != null; // the previous instance has not ended yet
         Condition condition = clearance(record);

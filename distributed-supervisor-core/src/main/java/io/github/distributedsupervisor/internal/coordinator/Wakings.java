@@ -13,11 +13,17 @@ import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.support.FatalError;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Starts children that sleep, are in quarantine, or start with their first message. Control thread only. */
+/**
+ * Starts children that sleep, are in quarantine, or start with their first message. Control thread only.
+ *
+ * @param claimed the children whose claims may be waiting for room. Their callers keep asking, and must not have their
+ *     rows read each time
+ */
 record Wakings(
         NodeContext context,
         Coordinator coordinator,
@@ -26,7 +32,8 @@ record Wakings(
         ChildTypes types,
         Claims claims,
         Assignments assignments,
-        FirstNodes firstNodes) {
+        FirstNodes firstNodes,
+        Set<String> claimed) {
 
     /**
      * Starts a child for which a message is waiting, if it is asleep or has an on-demand type, and has a child of a
@@ -36,6 +43,10 @@ record Wakings(
      * @param known the spec of the child, if the sender knows the on-demand type; used when this node does not know it. It names the tenant that creates an entity
      */
     void wake(String name, @Nullable StoredSpec known, Consumer<NodeReply> replyTo) {
+        if (claimed.contains(name)) {
+            assignments.await(name, replyTo);
+            return;
+        }
         coordinator.read(name, replyTo, record -> {
             if (record != null
                     && known != null
@@ -95,6 +106,9 @@ record Wakings(
 
     /** Wakes a child because a schedule or reminder is due soon. Does nothing if the child is no longer asleep. */
     void wakeForRun(String name) {
+        if (claimed.contains(name)) {
+            return;
+        }
         Consumer<NodeReply> nobody = reply -> {};
         records.read(name, nobody, record -> {
             if (record != null && record.phase() == Phase.PASSIVE) {
@@ -131,7 +145,15 @@ record Wakings(
         String node = context.directory().view().placementOf(spec);
         if (node != null && claims.wakesAtOnce(record)) {
             // one statement instead of two; if the claim fails, the child sleeps on
-            claims.claimAt(node, record, StartReason.WAKE, reply -> assignments.tellOfOutage(record.name(), reply));
+            String name = record.name(); // the claim must not keep the record in memory
+            if (host.stops().room.limits(record)) {
+                claimed.add(name);
+            }
+            Consumer<NodeReply> ended = reply -> {
+                claimed.remove(name);
+                assignments.tellOfOutage(name, reply);
+            };
+            CoordinatedRecords.goOn(() -> claims.claimAt(node, record, StartReason.WAKE, ended), ended);
             replyTo.accept(NodeReply.ok(record.incarnation()));
             return;
         }

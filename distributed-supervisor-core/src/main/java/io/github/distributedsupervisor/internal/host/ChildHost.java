@@ -512,6 +512,11 @@ public class ChildHost implements ProcessOwner {
     private final class AfterWrites implements ChildWriter.Listener {
 
         @Override
+        public void grown(ChildRecord before, ChildRecord after) {
+            stops.room.grown(before, after);
+        }
+
+        @Override
         public void runsChanged(RunningChild process, boolean runEnded) {
             HostedChild child = children.of(process);
             if (child != null) {

@@ -27,7 +27,7 @@ public final class ChildStops {
     private static final long BUSY_MILLIS = 100;
 
     public final HandOffQueue queue;
-    public final IdleChildren idle;
+    public final WakingRoom room;
 
     private final HostParts parts;
     private final HostedChildren children;
@@ -43,13 +43,19 @@ public final class ChildStops {
         this.departures = life.departures;
         this.dueRuns = dueRuns;
         this.queue = life.handOffs;
-        this.idle = new IdleChildren(children.maySleep.values(), parts.records(), dueRuns);
+        ChildMemory memory = new ChildMemory(Runtime.getRuntime().maxMemory());
+        this.room = new WakingRoom(
+                new IdleChildren(children.maySleep.values(), parts.records(), dueRuns, memory),
+                children.maySleep,
+                child -> life.leave(child, departures.sleep(child), NO_REPLY),
+                memory,
+                parts);
     }
 
     /** Puts children to sleep that have been idle for the time in their spec. */
     public void passivateIdle() {
         dueRuns.runDue();
-        idle.find(parts.time().millis()).forEach(child -> life.leave(child, departures.sleep(child), NO_REPLY));
+        room.look();
     }
 
     /** Puts a child to sleep before its time, unless it has work, a timer or a stream. For the test kit. */

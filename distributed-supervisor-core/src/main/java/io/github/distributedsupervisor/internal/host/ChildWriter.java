@@ -67,6 +67,9 @@ final class ChildWriter {
 
         /** Another node has changed the record, so the child must stop here. Called once. */
         void replaced(RunningChild process);
+
+        /** A change of the child has made its record much larger. */
+        default void grown(ChildRecord before, ChildRecord after) {}
     }
 
     private final Services services;
@@ -324,10 +327,14 @@ final class ChildWriter {
         }
         ChildChange change = write.change;
         ChildRecord written;
+        ChildRecord before = record;
         synchronized (this) { // together, or the change would count as written and as unwritten
             record = Objects.requireNonNullElse(outcome.current(), record);
             written = record;
             write.change = ChildChange.NONE;
+        }
+        if (written.bytes() - before.bytes() > ChildMemory.SMALL_BYTES) {
+            onControl(() -> services.listener().grown(before, written));
         }
         if (change.changesRuns() || change.terminates()) {
             onControl(() -> {

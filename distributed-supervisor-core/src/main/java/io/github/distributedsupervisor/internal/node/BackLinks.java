@@ -204,8 +204,13 @@ public class BackLinks implements RowNode, HostParts.Node, NodeDirectory.Load, M
     }
 
     @Override
+    public boolean lacksRoomFor(ChildRecord record) {
+        return isCrowded() && parts.get().host().stops().room.limits(record);
+    }
+
+    @Override
     public boolean isCrowded() {
-        return parts.get().host().stops().idle.isCrowded();
+        return parts.get().host().stops().room.isCrowded();
     }
 
     @Override

@@ -2,9 +2,11 @@ package io.github.distributedsupervisor.internal.records;
 
 import com.hazelcast.map.EntryProcessor;
 import com.hazelcast.map.IMap;
+import io.github.distributedsupervisor.internal.support.Portions;
 import io.github.distributedsupervisor.internal.support.Timer;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -24,11 +26,23 @@ final class GridCalls<V> {
     private static final long RETRY_MILLIS = 50;
     private static final long MEMBER_LEFT_MILLIS = 100;
 
+    /** After this time, an answer that is overdue counts as lost. */
+    private static final long OVERDUE_MILLIS = 5_000;
+
     private final IMap<String, V> map;
     private final MapAccess access;
     private final Executor executor;
     private final Timer timer;
     private final Set<CompletableFuture<?>> changes = ConcurrentHashMap.newKeySet();
+
+    /**
+     * The calls that have timed out and may still be answered, by name. The next call for that name waits for them. On a slow
+     * network, repetitions would otherwise fill the queues of both nodes with copies of a large value.
+     */
+    private final Map<String, CompletableFuture<?>> overdue = new ConcurrentHashMap<>();
+
+    /** Small values are asked for again at once. */
+    private volatile boolean hasLargeValues;
 
     /**
      * @param executor handles answers
@@ -43,7 +57,7 @@ final class GridCalls<V> {
 
     /** Reads a value. It may be of any type, because anyone who can reach the cluster can store any value. */
     void read(String name, BiConsumer<@Nullable Object, @Nullable Throwable> handler) {
-        attempt(READ_MILLIS, () -> access.read(map, name), handler);
+        attempt(name, READ_MILLIS, () -> access.read(map, name), handler);
     }
 
     /**
@@ -56,16 +70,32 @@ final class GridCalls<V> {
             EntryProcessor<String, V, R> change,
             int bytes,
             BiConsumer<@Nullable R, @Nullable Throwable> handler) {
-        CompletableFuture<?> answer = attempt(CHANGE_MILLIS, () -> access.change(map, name, change, bytes), handler);
+        saw(bytes);
+        CompletableFuture<?> answer =
+                attempt(name, CHANGE_MILLIS, () -> access.change(map, name, change, bytes), handler);
         changes.add(answer);
         answer.whenCompleteAsync((value, failure) -> changes.remove(answer), Runnable::run);
     }
 
+    /** Notes the size of a value. */
+    void saw(int bytes) {
+        if (bytes > Portions.LARGE_BYTES) {
+            hasLargeValues = true;
+        }
+    }
+
     private <T> CompletableFuture<?> attempt(
+            String name,
             long timeoutMillis,
             Supplier<CompletionStage<MapAccess.Answer>> action,
             BiConsumer<@Nullable T, @Nullable Throwable> handler) {
-        CompletableFuture<MapAccess.Answer> answer = start(action);
+        CompletableFuture<MapAccess.Answer> answer = new CompletableFuture<>();
+        CompletableFuture<?> earlier = overdue.get(name);
+        if (earlier == null) {
+            start(name, action, answer);
+        } else {
+            earlier.whenCompleteAsync((value, failure) -> start(name, action, answer), executor);
+        }
         Timer.Task timeout = afterMillis(timeoutMillis, () -> giveUp(answer));
         answer.whenCompleteAsync(
                 (value, failure) -> {
@@ -86,13 +116,13 @@ final class GridCalls<V> {
     }
 
     /** Starts a request and copies its answer to a plain future, which can time out without an effect on Hazelcast. */
-    private static <T> CompletableFuture<T> start(Supplier<? extends CompletionStage<? extends T>> request) {
-        CompletableFuture<T> answer = new CompletableFuture<>();
-        CompletionStage<? extends T> stage;
-        try {
-            stage = request.get();
-        } catch (RuntimeException e) {
-            stage = CompletableFuture.failedStage(e);
+    private <T> void start(String name, Supplier<CompletionStage<T>> request, CompletableFuture<T> answer) {
+        if (answer.isDone()) {
+            return;
+        }
+        CompletionStage<T> stage = attempted(request);
+        if (hasLargeValues) {
+            answer.whenCompleteAsync((value, failure) -> noteIfOverdue(name, stage, failure), Runnable::run);
         }
         stage.whenCompleteAsync(
                 (value, failure) -> {
@@ -103,7 +133,22 @@ final class GridCalls<V> {
                     }
                 },
                 Runnable::run);
-        return answer;
+    }
+
+    private static <T> CompletionStage<T> attempted(Supplier<CompletionStage<T>> request) {
+        try {
+            return request.get();
+        } catch (RuntimeException e) {
+            return CompletableFuture.failedStage(e);
+        }
+    }
+
+    private void noteIfOverdue(String name, CompletionStage<?> call, @Nullable Throwable failure) {
+        if (failure instanceof TimeoutException) {
+            CompletableFuture<?> ended = timer.within(OVERDUE_MILLIS, call.toCompletableFuture());
+            overdue.put(name, ended);
+            ended.whenCompleteAsync((value, never) -> overdue.remove(name, ended), Runnable::run);
+        }
     }
 
     /**
@@ -112,7 +157,10 @@ final class GridCalls<V> {
      */
     void memberLeft() {
         List<CompletableFuture<?>> waiting = List.copyOf(changes);
-        afterMillis(MEMBER_LEFT_MILLIS, () -> waiting.forEach(GridCalls::giveUp));
+        afterMillis(MEMBER_LEFT_MILLIS, () -> {
+            waiting.forEach(GridCalls::giveUp);
+            overdue.values().forEach(call -> call.cancel(false));
+        });
     }
 
     private static void giveUp(CompletableFuture<?> answer) {

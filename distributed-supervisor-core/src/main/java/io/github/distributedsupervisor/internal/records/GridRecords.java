@@ -48,7 +48,9 @@ public class GridRecords {
             } else if (failure != null) {
                 result.completeExceptionally(failure);
             } else {
-                result.complete(RecordValue.read(name, () -> value));
+                ChildRecord record = RecordValue.read(name, () -> value);
+                calls.saw(record == null ? 0 : record.bytes());
+                result.complete(record);
             }
         });
         return result;

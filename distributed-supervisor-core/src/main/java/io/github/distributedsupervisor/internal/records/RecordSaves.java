@@ -11,6 +11,11 @@ import org.jspecify.annotations.Nullable;
  */
 public interface RecordSaves {
 
+    /** The memory of the copies of this node's records that are on their way into the map, or out of it. */
+    default long passingBytes() {
+        return 0;
+    }
+
     /** Like {@link #compareAndSet}, for a child of this node, one change after the other. */
     default CompletableFuture<Outcome> save(@Nullable ChildRecord expected, ChildRecord update) {
         return compareAndSet(expected, update);

@@ -11,6 +11,8 @@ import io.github.distributedsupervisor.internal.transactions.Transactions;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -105,6 +107,14 @@ public interface RowTable {
 
     /** The contents of the rows, by name. Names without a row are missing. */
     Map<String, byte[]> load(Collection<String> names);
+
+    /** Like {@link #load}, but without the contents that have more bytes than this. */
+    default Map<String, Optional<byte[]>> load(Collection<String> names, int mostBytes) {
+        return load(names).entrySet().stream()
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey,
+                        row -> Optional.of(row.getValue()).filter(content -> content.length <= mostBytes)));
+    }
 
     /** The versions of the rows, by name. Names without a row are missing. */
     Map<String, Version> versions(Collection<String> names);

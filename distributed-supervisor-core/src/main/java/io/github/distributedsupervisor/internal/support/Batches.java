@@ -25,6 +25,7 @@ public final class Batches<Q, A> {
     private static final long LONGEST_MILLIS = 12_000;
 
     private final Timer timer;
+    private final int atOnce;
     private final ToIntFunction<Q> weight;
     private final Function<List<Q>, CompletableFuture<List<A>>> call;
     private final Deque<Request<Q, A>> waiting = new ArrayDeque<>();
@@ -35,7 +36,14 @@ public final class Batches<Q, A> {
 
     /** The call must not block, and must end in time. */
     public Batches(Timer timer, ToIntFunction<Q> weight, Function<List<Q>, CompletableFuture<List<A>>> call) {
+        this(timer, AT_ONCE, weight, call);
+    }
+
+    /** @param atOnce how many slow calls may be under way */
+    public Batches(
+            Timer timer, int atOnce, ToIntFunction<Q> weight, Function<List<Q>, CompletableFuture<List<A>>> call) {
         this.timer = timer;
+        this.atOnce = atOnce;
         this.weight = weight;
         this.call = call;
     }
@@ -51,7 +59,7 @@ public final class Batches<Q, A> {
 
     private synchronized List<Request<Q, A>> takeNext() {
         List<Request<Q, A>> batch = new ArrayList<>();
-        int room = recent == 0 && underWay < AT_ONCE ? FULL : 0;
+        int room = recent == 0 && underWay < atOnce ? FULL : 0;
         while (!waiting.isEmpty() && waiting.element().weight() <= room) {
             Request<Q, A> next = waiting.remove();
             if (!next.answer().isDone()) {

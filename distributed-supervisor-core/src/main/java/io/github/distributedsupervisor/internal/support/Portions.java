@@ -13,6 +13,9 @@ import java.util.stream.IntStream;
  */
 public final class Portions<K> {
 
+    /** A record above this size is neither read nor sent together with many others. */
+    public static final int LARGE_BYTES = 32 << 10;
+
     static final long BYTES = 2 << 20;
     private static final int GROWTH = 3;
 

@@ -28,7 +28,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 @EnabledIfSystemProperty(named = "postgresql.programs", matches = "true")
 class PostgresCostsIT {
 
-    private static final String LOADS = "query LIKE '%child_name, content FROM%'";
+    private static final String LOADS = "query SIMILAR TO '%child_name, (content|CASE WHEN % THEN content END) FROM%'";
     private static final String UPDATES = "query LIKE '%UPDATE supervised_child SET%'";
     private static final String ANY = "query LIKE '%supervis%'";
     private static final int WATCHED_SECONDS = 35;

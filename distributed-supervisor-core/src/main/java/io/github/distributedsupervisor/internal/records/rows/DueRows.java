@@ -29,6 +29,9 @@ final class DueRows {
     private final Rows rows;
     private final DueTimes times;
 
+    /** Lower if the last children that were loaded are so large that only a few may wait at any time. */
+    private volatile int fitting = WHILE_CROWDED;
+
     DueRows(RowParts parts, DueTimes times) {
         this.parts = parts;
         this.rows = parts.rows();
@@ -37,7 +40,7 @@ final class DueRows {
 
     /** Loads the sleeping children that are due soon. The coordinator then wakes or removes them. */
     boolean loadDue() {
-        int most = parts.node().isCrowded() ? WHILE_CROWDED : Rows.PAGE;
+        int most = parts.node().isCrowded() || fitting < WHILE_CROWDED ? fitting : Rows.PAGE;
         Map<String, RowTable.Head> due = own(Phase.PASSIVE, RowTable.FIRST_DUE, parts.horizon(), most);
         boolean full = due.size() == Rows.PAGE;
         AtomicLong bytes = new AtomicLong();
@@ -55,6 +58,10 @@ final class DueRows {
                     .collect(Collectors.partitioningBy(record ->
                             record.phase() == Phase.PASSIVE && parts.needsEntry(record) && !mustWait.test(record)));
             List<ChildRecord> needed = byNeed.getOrDefault(true, List.of());
+            needed.stream()
+                    .mapToLong(ChildRecord::bytes)
+                    .average()
+                    .ifPresent(size -> fitting = (int) Math.max(1, Math.min(WHILE_CROWDED, MOST_BYTES / size)));
             RowRepair.awaitAll(needed.stream()
                     .map(record -> parts.hints().publishOnce(null, record))
                     .toList());

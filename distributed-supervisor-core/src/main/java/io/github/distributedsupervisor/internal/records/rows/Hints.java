@@ -6,16 +6,19 @@ import io.github.distributedsupervisor.internal.records.Outcome;
 import io.github.distributedsupervisor.internal.records.Registry;
 import io.github.distributedsupervisor.internal.support.Timer;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /** Copies records into the map, where they only tell coordinators and callers what is awake. Any thread. */
 final class Hints {
 
     private static final long PUT_MILLIS = 2_000;
+    private static final long RESTING_MILLIS = 150;
 
     private final Registry map;
     private final RowRules rules;
     private final Timer timer;
+    private final AtomicLong passing = new AtomicLong();
 
     Hints(Registry map, RowRules rules, Timer timer) {
         this.map = map;
@@ -34,7 +37,28 @@ final class Hints {
      */
     CompletableFuture<Outcome> publish(@Nullable ChildRecord likely, ChildRecord record) {
         ChildRecord numberedByMap = record.withRevision(record.revision() - 1);
-        return replace(likely, record, expected -> map.compareAndSet(expected, numberedByMap, Condition.NONE));
+        return counted(
+                record.bytes(),
+                replace(likely, record, expected -> map.compareAndSet(expected, numberedByMap, Condition.NONE)));
+    }
+
+    /** Removes the entry of a record that rests before the next sweep, but not before late copies of earlier ones have met it. */
+    void dropSoon(ChildRecord record) {
+        var unused = counted(
+                record.bytes(),
+                timer.within(RESTING_MILLIS, new CompletableFuture<>())
+                        .thenComposeAsync(over -> drop(record), Runnable::run));
+    }
+
+    /** The bytes of the records that are on their way into the map, or out of it. */
+    long passingBytes() {
+        return passing.get();
+    }
+
+    private CompletableFuture<Outcome> counted(int bytes, CompletableFuture<Outcome> change) {
+        passing.addAndGet(bytes);
+        var unused = change.whenCompleteAsync((outcome, failure) -> passing.addAndGet(-bytes), Runnable::run);
+        return change;
     }
 
     /** Like {@link #publish}, but fails when the map does not answer. */

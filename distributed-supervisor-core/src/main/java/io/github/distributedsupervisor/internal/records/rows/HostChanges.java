@@ -69,10 +69,14 @@ record HostChanges(StoreWrites writes, Hints hints, RowRepair repair, SleepingRo
         if (runsOn && next.spec() == before.spec() && next.transactional() == before.transactional()) {
             return CompletableFuture.completedFuture(saved);
         }
+        CompletableFuture<Outcome> published = hints.publish(before, next);
         if (next.phase() == Phase.PASSIVE) {
             sleeping.changed(1);
+            if (repair.isInTheWay(next)) {
+                published.thenRunAsync(() -> hints.dropSoon(next), Runnable::run);
+            }
         }
-        return timer.within(runsOn ? RUNNING_MILLIS : Takes.MAP_MILLIS, hints.publish(before, next))
+        return timer.within(runsOn ? RUNNING_MILLIS : Takes.MAP_MILLIS, published)
                 .thenApplyAsync(inTime -> saved, Runnable::run);
     }
 

@@ -39,6 +39,9 @@ public interface RowNode {
     /** Whether the children that are awake take all the memory that they may have. */
     boolean isCrowded();
 
+    /** Whether the same holds, and this is one of the large children that then wait for room. */
+    boolean lacksRoomFor(ChildRecord record);
+
     /** Has the coordinator look at names whose entries have come or gone. */
     void check(Collection<String> names);
 

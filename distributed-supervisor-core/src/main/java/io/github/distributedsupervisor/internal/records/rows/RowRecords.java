@@ -308,6 +308,11 @@ public class RowRecords extends RecordsInMap implements GroupRecords {
     }
 
     @Override
+    public long passingBytes() {
+        return COPIES * parts.hints().passingBytes();
+    }
+
+    @Override
     public long freedBySleep(ChildRecord record) {
         return CHILD_BYTES + (long) COPIES * record.bytes();
     }

@@ -70,6 +70,11 @@ final class RowRepair {
         return entries;
     }
 
+    /** Whether the entry for a saved record cannot wait for a sweep, because its memory is needed. Does not block. */
+    boolean isInTheWay(ChildRecord saved) {
+        return !parts.needsEntry(saved) && parts.node().lacksRoomFor(saved);
+    }
+
     void repairNoted() {
         long now = parts.time().millis();
         List<String> due = noted.entrySet().stream()

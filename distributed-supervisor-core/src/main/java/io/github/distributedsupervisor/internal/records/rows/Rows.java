@@ -17,6 +17,7 @@ import io.github.distributedsupervisor.internal.support.Portions;
 import io.github.distributedsupervisor.internal.support.Timer;
 import io.github.distributedsupervisor.internal.transactions.StoredChild;
 import io.github.distributedsupervisor.internal.transactions.Transactions;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -52,7 +53,8 @@ final class Rows {
     private final Timer timer;
     private final String node;
     private final Set<String> unreadable;
-    private final Batches<String, Optional<ChildRecord>> reads;
+    private final Batches<String, Supplier<CompletableFuture<Optional<ChildRecord>>>> reads;
+    private final Batches<String, Optional<ChildRecord>> largeReads;
     private final Batches<RowTable.Take, RowTable.Taken> takes;
 
     /** What the blocking methods read. */
@@ -67,6 +69,8 @@ final class Rows {
         this.scannedTable = table.inBackground();
         this.writes = new StoreWrites(setup, new HostSaves(table, writeBack)::saveAll, node);
         this.reads = new Batches<>(timer, name -> Batches.FULL / READ_TOGETHER, names -> call(() -> readAll(names)));
+        this.largeReads =
+                new Batches<>(timer, 1, name -> Batches.FULL, one -> call(() -> List.of(readLarge(one.get(0)))));
         int lightest = table.takesTogether() ? Batches.FULL / TOGETHER : Batches.FULL;
         this.takes = new Batches<>(
                 timer,
@@ -82,6 +86,7 @@ final class Rows {
         this.unreadable = shared.unreadable;
         this.writes = shared.writes;
         this.reads = shared.reads;
+        this.largeReads = shared.largeReads;
         this.takes = shared.takes;
 
         this.scannedTable = table;
@@ -94,15 +99,29 @@ final class Rows {
 
     /** An unreadable row gives a placeholder. */
     CompletableFuture<Optional<ChildRecord>> read(String name) {
-        return explained(reads.add(name), "cannot read child '" + name + "' from the database");
+        return explained(
+                reads.add(name).thenComposeAsync(Supplier::get, Runnable::run),
+                "cannot read child '" + name + "' from the database");
     }
 
-    private List<Optional<ChildRecord>> readAll(List<String> names) {
-        Map<String, byte[]> contents = table.load(names);
-        return names.stream()
-                .map(name ->
-                        Optional.ofNullable(contents.get(name)).map(content -> noted(StoreReader.parse(name, content))))
-                .toList();
+    /** For each name, what gives its record. Nobody knows the sizes before, so the large rows are read one by one later. */
+    private List<Supplier<CompletableFuture<Optional<ChildRecord>>>> readAll(List<String> names) {
+        Map<String, Optional<byte[]>> contents = table.load(names, Portions.LARGE_BYTES);
+        List<Supplier<CompletableFuture<Optional<ChildRecord>>>> records = new ArrayList<>();
+        for (String name : names) {
+            Optional<ChildRecord> small = parse(name, contents.getOrDefault(name, Optional.empty()));
+            boolean large = small.isEmpty() && contents.containsKey(name);
+            records.add(() -> large ? largeReads.add(name) : CompletableFuture.completedFuture(small));
+        }
+        return records;
+    }
+
+    private Optional<ChildRecord> readLarge(String name) {
+        return parse(name, Optional.ofNullable(table.load(List.of(name)).get(name)));
+    }
+
+    private Optional<ChildRecord> parse(String name, Optional<byte[]> content) {
+        return content.map(bytes -> noted(StoreReader.parse(name, bytes)));
     }
 
     private ChildRecord noted(ChildRecord read) {

@@ -75,6 +75,15 @@ final class JdbcRowTable implements RowTable {
     }
 
     @Override
+    public Map<String, Optional<byte[]>> load(Collection<String> names, int mostBytes) {
+        return named(
+                "SELECT child_name, CASE WHEN OCTET_LENGTH(content) <= " + mostBytes + " THEN content END FROM "
+                        + table,
+                names,
+                (row, number) -> Map.entry(row.getString(1), Optional.ofNullable(row.getBytes(2))));
+    }
+
+    @Override
     public Map<String, Version> versions(Collection<String> names) {
         return named(
                 "SELECT child_name, incarnation, revision, removed FROM " + table,

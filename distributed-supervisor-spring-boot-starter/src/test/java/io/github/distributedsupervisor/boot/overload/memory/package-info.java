@@ -1,0 +1,4 @@
+@NullMarked
+package io.github.distributedsupervisor.boot.overload.memory;
+
+import org.jspecify.annotations.NullMarked;
