@@ -152,10 +152,11 @@ public interface SupervisorOperations {
     /**
      * Restarts a child on its node and keeps its state. This does not count as a failure. If the child is waiting for a
      * delayed restart, it restarts now. If its current message takes longer than its {@link Shutdown} allows, the child
-     * is interrupted.
+     * is interrupted. A durable listener that is still busy then, or after the hand-off timeout, keeps handling its other
+     * events, and each interrupted event runs again when its method has returned.
      *
      * @param name the name
-     * @return true when the child has stopped and is about to start; false when no child with this name is running
+     * @return true when the child has stopped and is about to start, or such a listener is interrupted; false when no child with this name is running
      * @throws ChildUnavailableException when this was not done in time; it may still happen
      */
     boolean restart(String name);

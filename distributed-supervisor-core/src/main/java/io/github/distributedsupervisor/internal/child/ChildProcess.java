@@ -600,6 +600,11 @@ public final class ChildProcess implements RunningChild, ChildThread.Steps {
     }
 
     @Override
+    public Runnable interruptionOfCurrent() {
+        return attempts != null ? attempts.interruptionOfCurrent() : () -> {};
+    }
+
+    @Override
     public Map<String, Long> recall(String publisher) {
         return attempts != null ? attempts.recall(publisher) : Map.of();
     }

@@ -32,6 +32,9 @@ public interface QueueOwner {
 
         void interrupt();
 
+        /** Returns what interrupts the methods that run now, and lets other events go on. */
+        Runnable interruptionOfCurrent();
+
         /**
          * Forgets the events of a publisher that were read before their deletion. Returns the ids of those whose
          * attempts have begun all the same, by their keys.

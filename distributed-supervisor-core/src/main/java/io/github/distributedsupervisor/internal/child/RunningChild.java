@@ -177,6 +177,11 @@ public interface RunningChild {
     /** The current stack trace of the child; empty when no thread runs it. Can be called on any thread. */
     StackTraceElement[] currentStack();
 
+    /** See {@link QueueOwner.Attempts#interruptionOfCurrent}. Any thread. */
+    default Runnable interruptionOfCurrent() {
+        return () -> {};
+    }
+
     /** See {@link QueueOwner.Attempts#recall}. Any thread. */
     default Map<String, Long> recall(String publisher) {
         return Map.of();

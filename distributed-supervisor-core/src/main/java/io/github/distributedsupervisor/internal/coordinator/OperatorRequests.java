@@ -165,7 +165,7 @@ public record OperatorRequests(
         } else if (child.record().incarnation() < request.incarnation()) {
             replyTo.accept(NodeReply.RETRY); // this instance does not run here yet
         } else {
-            host.stops().release(child.name, child.record().incarnation(), directory.self(), true, replyTo);
+            host.stops().restart(child, directory.self(), replyTo);
         }
     }
 

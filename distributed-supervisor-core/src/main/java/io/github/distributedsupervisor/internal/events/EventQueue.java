@@ -371,6 +371,11 @@ final class EventQueue implements QueueOwner.Attempts {
     }
 
     @Override
+    public Runnable interruptionOfCurrent() {
+        return methods.interruptionOfCurrent();
+    }
+
+    @Override
     public synchronized Map<String, Long> recall(String publisher) {
         if (reads.underWay > 0) {
             recalled.add(publisher);

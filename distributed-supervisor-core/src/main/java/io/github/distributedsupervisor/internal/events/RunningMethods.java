@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.internal.events;
 import io.github.distributedsupervisor.internal.support.Timer;
 import java.time.Duration;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -98,6 +99,12 @@ final class RunningMethods {
     synchronized void interruptAll() {
         close();
         calls.forEach(call -> interrupt(call, Interruption.STOP));
+    }
+
+    /** Returns what interrupts the calls that run now, and no later one. */
+    synchronized Runnable interruptionOfCurrent() {
+        List<Call> current = List.copyOf(calls);
+        return () -> current.forEach(call -> interrupt(call, Interruption.STOP));
     }
 
     synchronized Optional<Call> oldest() {

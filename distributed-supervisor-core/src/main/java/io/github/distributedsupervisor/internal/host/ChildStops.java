@@ -123,6 +123,29 @@ public final class ChildStops {
         }
     }
 
+    /**
+     * Restarts a settled child for an operator. A stop cannot be undone, so one hanging method would keep a listener
+     * from all other events. A listener has no state, so one that stays busy only has its methods interrupted.
+     */
+    public void restart(HostedChild child, String self, Consumer<NodeReply> replyTo) {
+        RunningChild process = child.process();
+        if (!process.isListener() || !child.is(Stage.RUNNING)) {
+            release(child.name, child.record().incarnation(), self, true, replyTo);
+            return;
+        }
+        Runnable interruption = process.interruptionOfCurrent();
+        parts.threads()
+                .control()
+                .after(child.record().spec().shutdown().timeout().toMillis(), process::giveUpStop);
+        life.leave(child, departures.handOff(child, self, false), reply -> {
+            boolean stays = child.is(Stage.RUNNING) && child.isCurrent(process);
+            if (stays) {
+                interruption.run();
+            }
+            replyTo.accept(stays ? NodeReply.ok(child.record().incarnation()) : reply);
+        });
+    }
+
     private void letOthersPassIfBusy(HostedChild child) {
         if (child.is(Stage.RUNNING) && child.process().delaysStop()) {
             parts.threads().control().after(BUSY_MILLIS, () -> {

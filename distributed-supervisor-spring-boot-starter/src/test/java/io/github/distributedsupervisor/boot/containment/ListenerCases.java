@@ -221,6 +221,42 @@ abstract class ListenerCases extends EntityCases {
     }
 
     @Test
+    void aRestartInterruptsAHangingEventAndLetsTheOthersFlowWithinTheConcurrency() {
+        CompletableFuture<Boolean> answer = new CompletableFuture<>();
+        AtomicInteger attempts = new AtomicInteger();
+        AtomicInteger running = new AtomicInteger();
+        List<Integer> seen = new CopyOnWriteArrayList<>();
+        String other = step(() -> {
+            seen.add(running.incrementAndGet());
+            LockSupport.parkNanos(20_000_000);
+            running.decrementAndGet();
+        });
+        try {
+            publish("wide", step(() -> {
+                if (attempts.incrementAndGet() == 1) {
+                    swallowInterruption(false);
+                    answer.join(); // like a socket read, which ignores the interruption
+                }
+            }));
+            await().until(() -> attempts.get() == 1);
+
+            assertThat(cluster.supervisor(0).operations().restart("wide:events"))
+                    .isTrue();
+            await().until(() -> answer.getNumberOfDependents() == 1);
+            bean(TransactionTemplate.class)
+                    .executeWithoutResult(status -> IntStream.range(0, 20).forEach(i -> publish("wide", other)));
+            await().until(() -> seen.size() == 20);
+
+            assertThat(seen).as("beside the hanging event").allMatch(others -> others < 9);
+            assertThat(attempts).hasValue(1);
+        } finally {
+            answer.complete(true);
+        }
+        await().until(() -> attempts.get() == 2);
+        cluster.awaitMessages();
+    }
+
+    @Test
     void theBoundOfTheNodeLowersNoChosenConcurrency() {
         TransactionTemplate transaction = bean(TransactionTemplate.class);
         CompletableFuture<Boolean> answer = new CompletableFuture<>();
