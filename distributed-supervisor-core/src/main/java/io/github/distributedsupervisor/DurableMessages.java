@@ -75,8 +75,8 @@ import java.time.Duration;
  * connection to calls. SQL outside {@code @Transactional} is not counted, so keep the {@code concurrency} of such a
  * type below the size of the pool.
  *
- * <p>The first three conflicts of a transactional method are retried at once, and do not count as attempts. Jitter
- * shortens each delay by up to a quarter. A recurring failure is logged once, and then as a count each minute.
+ * <p>The first three conflicts of a transactional method are retried within a moment, and do not count as
+ * attempts. Jitter shortens each delay by up to a quarter. A recurring failure is logged once, and then as a count each minute.
  *
  * <p>A message becomes a dead letter when its node has died or run out of memory during three attempts in a row. A node
  * runs the last of these attempts for one message at a time, so that it does not blame a harmless message.

@@ -44,6 +44,9 @@ final class EventQueue implements QueueOwner.Attempts {
 
     private static final long AFTER_FAILURE = 1_000 * MILLI;
 
+    /** Precedes the first few retries after a conflict, for which the row gets no delay. */
+    private static final long AFTER_CONFLICT = 50 * MILLI;
+
     private static final BackOff FAILED_DELETIONS = BackOff.doubling(1_000, 30_000);
 
     /** If an event killed the node sooner after a failover, the whole listener would be quarantined instead of that event. */
@@ -321,7 +324,7 @@ final class EventQueue implements QueueOwner.Attempts {
         switch (result) {
             case FINISHED -> finished.add(event);
             case NO_LONGER_DUE -> known.remove(event.id());
-            case DUE_AGAIN -> readAgain(event);
+            case DUE_AGAIN -> after(AFTER_CONFLICT, () -> readAgain(event));
             case UNCHANGED -> after(AFTER_FAILURE, () -> readAgain(event));
         }
     }

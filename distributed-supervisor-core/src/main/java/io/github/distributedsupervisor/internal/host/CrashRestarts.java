@@ -12,6 +12,7 @@ import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.ReceiptFrame;
 import io.github.distributedsupervisor.internal.records.RestartHistory;
 import io.github.distributedsupervisor.internal.records.SpecNotes;
+import io.github.distributedsupervisor.internal.support.BackOff;
 import io.github.distributedsupervisor.internal.support.FatalError;
 import io.github.distributedsupervisor.internal.support.Time;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +33,7 @@ record CrashRestarts(@Nullable RestartBackOff chosenBackOff, Time time) {
     private static final long SHORTEST_LIFE_MILLIS = 50;
 
     private static final long SETBACK_MILLIS = 1_000;
-    private static final int MOST_SETBACKS = 6;
+    private static final BackOff SETBACKS = BackOff.doubling(SHORTEST_LIFE_MILLIS, SETBACK_MILLIS);
 
     /** Limits the default back-off. A call waits longer in the database set-up, so it succeeds once its entity can start. */
     private static final long LONGEST_ENTITY_DELAY_MILLIS = 10_000;
@@ -116,8 +117,8 @@ record CrashRestarts(@Nullable RestartBackOff chosenBackOff, Time time) {
                 end.kind() == InstanceEnd.Kind.ROLLBACK_OF_CALL ? 0 : Math.max(0, SHORTEST_LIFE_MILLIS - ranMillis);
         if (end.kind() == InstanceEnd.Kind.TRANSIENT_FAILURE) {
             // The delay grows while each instance fails at once. It stays short, because callers wait for the child.
-            setbacks = ranMillis > SETBACK_MILLIS ? 1 : Math.min(earlier.setbacks() + 1, MOST_SETBACKS);
-            pause = Math.min(RestartDelay.millis(RestartBackOff.DEFAULT, record.name(), setbacks), SETBACK_MILLIS);
+            setbacks = ranMillis > SETBACK_MILLIS ? 1 : earlier.setbacks() + 1;
+            pause = SETBACKS.millis(setbacks - 1);
         }
         RestartHistory history = end.reported() ? record.history().restartedUncounted(failure) : record.history();
         return new Decision(
