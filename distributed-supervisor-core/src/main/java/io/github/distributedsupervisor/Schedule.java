@@ -25,6 +25,8 @@ import org.jspecify.annotations.Nullable;
  *   <tr><td>the node dies during a run <td>the run is retried with the same {@code scheduledFor}
  *   <tr><td>{@code onSchedule} throws <td>the exception decides. An entity's run is retried with back-off, unless the
  *       exception is listed. Another child asks for that with {@code RetryLaterException}
+ *   <tr><td>its transaction keeps meeting a conflict or a limit of the database <td>a schedule goes on to its next time
+ *       after 15 attempts. A reminder stays for an operator after 400, with a due time that never comes
  *   <tr><td>the child moves, or a run exceeds its period <td>the run finishes first; runs never overlap
  *   <tr><td>runs are more than ten seconds late <td>one run makes up for all; with {@code Missed.SKIP}, none does
  *   <tr><td>{@code onSchedule} sets its own reminder again <td>the delay starts at that call; after a crash, the run is

@@ -4,6 +4,7 @@ import io.github.distributedsupervisor.exception.RetryLaterException;
 import io.github.distributedsupervisor.internal.child.TurnRules.End;
 import io.github.distributedsupervisor.internal.child.TurnRules.Outcome;
 import io.github.distributedsupervisor.internal.child.TurnRules.Saved;
+import io.github.distributedsupervisor.internal.transactions.Obstacle;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -13,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param failure null when its code has returned, and nothing has failed afterwards
  * @param refused whether the failure comes from an interceptor that has refused the call
  * @param why continues a sentence that begins with the child; empty unless the failure is no fault of the child
- * @param timedOut whether its transaction has run into its own time limit
+ * @param obstacle what its transaction has met, unless a stop or an outage may be the cause
  */
 record EndOfTurn(
         End end,
@@ -22,7 +23,7 @@ record EndOfTurn(
         @Nullable Throwable failure,
         boolean refused,
         String why,
-        boolean timedOut) {
+        Obstacle obstacle) {
 
     /** The delay that the child has asked for; null if it has not. */
     @Nullable

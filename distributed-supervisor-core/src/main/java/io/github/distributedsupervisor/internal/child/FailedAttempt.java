@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * An attempt at a durable message or event that has not taken effect.
  *
  * @param failure null when the method has asked for a rollback
- * @param cheap whether all that it has done is certainly rolled back, and it has not run into its own time limit
+ * @param cheap whether all that it has done is certainly rolled back, and it has not run into a limit
  */
 public record FailedAttempt(End end, @Nullable Throwable failure, String cause, boolean cheap) {
 

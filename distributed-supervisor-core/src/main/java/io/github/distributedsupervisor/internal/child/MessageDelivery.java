@@ -250,7 +250,9 @@ final class MessageDelivery implements Work {
     }
 
     private MessageFailure next(EndOfTurn ended, String cause) {
-        boolean cheap = stage != Stage.WITHOUT_TRANSACTION && ended.end() != End.UNKNOWN_COMMIT && !ended.timedOut();
+        boolean cheap = stage != Stage.WITHOUT_TRANSACTION
+                && ended.end() != End.UNKNOWN_COMMIT
+                && !ended.obstacle().isCostly();
         return new FailedAttempt(ended.end(), ended.failure(), cause, cheap)
                 .excusedBy(parts.owner().owner().transactions())
                 .next(rules(), losses);

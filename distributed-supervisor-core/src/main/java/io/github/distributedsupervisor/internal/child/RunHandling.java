@@ -12,6 +12,7 @@ import io.github.distributedsupervisor.internal.support.FailureText;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.transactions.CurrentRun;
 import io.github.distributedsupervisor.internal.transactions.Job;
+import io.github.distributedsupervisor.internal.transactions.Obstacle;
 import io.github.distributedsupervisor.spi.MessageObserver;
 import java.lang.reflect.Method;
 import java.time.Duration;
@@ -52,6 +53,7 @@ final class RunHandling {
         private ChildChange.@Nullable EndOfRun end;
         private Job.Decision decision = Job.Decision.DONE;
         private Retry retry = Retry.NO;
+        private boolean metObstacle;
         private @Nullable Duration retryAfter;
         private @Nullable String problem;
         private @Nullable Throwable thrown;
@@ -136,12 +138,31 @@ final class RunHandling {
         }
 
         @Override
+        public boolean endsAt(Obstacle obstacle) {
+            RunLimit ofChild = due.isReminder() ? RunLimit.ONLY_RUN : RunLimit.SCHEDULE;
+            RunLimit ofJob = decision.runsAgain() ? RunLimit.ONLY_RUN : RunLimit.JOB;
+            boolean isRepeated =
+                    due.isRetry() || due.scheduledFor() <= parts.owner().owner().failedOverAt(parts.name());
+            return (isOfJob() ? ofJob : ofChild).endsRun(obstacle, due.obstacles(), isRepeated);
+        }
+
+        @Override
         public void ended(EndOfTurn turn) {
             retry = turn.outcome().retry();
+            metObstacle = turn.obstacle() != Obstacle.NONE;
+            boolean givenUp = retry == Retry.NO && endsAt(turn.obstacle());
             retryAfter = turn.retryAfter();
             Throwable failure = turn.failure();
             thrown = failure;
-            if (failure != null) {
+            if (givenUp) {
+                LOG.warn(
+                        "the run '{}' of child '{}' is not repeated, because it would probably fail in the same way. Let it"
+                                + " do less in one transaction, or raise the limit that it has hit. An operator can then"
+                                + " start it with run-now",
+                        due.name(),
+                        parts.name(),
+                        failure);
+            } else if (failure != null) {
                 log(turn, failure);
             }
             // the summary is short enough for the record
@@ -149,6 +170,9 @@ final class RunHandling {
                     ? null
                     : FailureText.failureOf(failure, 0, firedAt).summary();
             Long again = turn.savesAll() && parts.ending().terminates() ? null : reminders.again();
+            if (givenUp && again == null && due.isReminder()) {
+                again = Long.MAX_VALUE; // it stays for an operator, like a dead letter
+            }
             end = retry == Retry.NO ? due.ended(firedAt, problem, again) : null;
             reminders.runEnded(end);
         }
@@ -183,7 +207,7 @@ final class RunHandling {
                 if (problem != null && !isOfJob()) {
                     due.reportAttempt(firedAt, problem);
                 }
-                due.backOff(firedAt, String.valueOf(problem), retryAfter);
+                due.backOff(firedAt, String.valueOf(problem), retryAfter, metObstacle);
             } else if (retry == Retry.SOON && !parts.ending().crashed()) {
                 due.notDone();
             }

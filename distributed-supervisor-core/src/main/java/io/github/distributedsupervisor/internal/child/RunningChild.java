@@ -225,8 +225,13 @@ public interface RunningChild {
         void notDone();
 
         /** Like {@link #notDone}, with a delay that grows with each attempt. */
-        default void backOff(long firedAt, String failure, @Nullable Duration asked) {
+        default void backOff(long firedAt, String failure, @Nullable Duration asked, boolean metObstacle) {
             notDone();
+        }
+
+        /** How many earlier attempts on this node have met an obstacle. See {@link RunLimit}. */
+        default int obstacles() {
+            return 0;
         }
 
         /** Whether an earlier attempt has backed off. */

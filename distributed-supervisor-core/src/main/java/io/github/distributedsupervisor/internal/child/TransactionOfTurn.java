@@ -6,6 +6,7 @@ import io.github.distributedsupervisor.internal.support.CurrentChild.InTransacti
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.transactions.BrokenTransactionException;
 import io.github.distributedsupervisor.internal.transactions.NotCommittedException;
+import io.github.distributedsupervisor.internal.transactions.Obstacle;
 import io.github.distributedsupervisor.internal.transactions.StoredMessage;
 import io.github.distributedsupervisor.internal.transactions.Transaction;
 import io.github.distributedsupervisor.internal.transactions.Transactions;
@@ -218,9 +219,9 @@ final class TransactionOfTurn {
         return transaction != null && transaction.meetsSetback(failure);
     }
 
-    /** See {@link Transaction#hasTimedOut}. */
-    boolean hasTimedOut(Throwable failure) {
-        return transaction != null && transaction.hasTimedOut(failure);
+    /** See {@link Transaction#obstacleOf}. */
+    Obstacle obstacleOf(Throwable failure) {
+        return transaction == null ? Obstacle.NONE : transaction.obstacleOf(failure);
     }
 
     /** See {@link Transaction#explain}. */

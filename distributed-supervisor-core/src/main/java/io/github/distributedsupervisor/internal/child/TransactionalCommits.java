@@ -7,6 +7,7 @@ import io.github.distributedsupervisor.internal.transactions.ChildClass;
 import io.github.distributedsupervisor.internal.transactions.DatabaseExceptions;
 import io.github.distributedsupervisor.internal.transactions.MessageTable;
 import io.github.distributedsupervisor.internal.transactions.NotCommittedException;
+import io.github.distributedsupervisor.internal.transactions.Obstacle;
 import io.github.distributedsupervisor.internal.transactions.Shares.Group;
 import io.github.distributedsupervisor.internal.transactions.StoredMessage;
 import io.github.distributedsupervisor.internal.transactions.Transactions;
@@ -165,8 +166,8 @@ final class TransactionalCommits implements TurnTransactions {
     }
 
     @Override
-    public boolean hasTimedOut(Throwable failure) {
-        return transaction != null && transaction.hasTimedOut(failure);
+    public Obstacle obstacleOf(Throwable failure) {
+        return transaction == null ? Obstacle.NONE : transaction.obstacleOf(failure);
     }
 
     @Override

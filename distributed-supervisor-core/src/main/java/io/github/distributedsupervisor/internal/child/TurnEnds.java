@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.child;
 
+import io.github.distributedsupervisor.exception.RetryLaterException;
 import io.github.distributedsupervisor.exception.SupervisorException;
 import io.github.distributedsupervisor.internal.child.ExceptionRules.Subject;
 import io.github.distributedsupervisor.internal.child.InstanceEnd.Warning;
@@ -10,6 +11,7 @@ import io.github.distributedsupervisor.internal.child.TurnRules.Instance;
 import io.github.distributedsupervisor.internal.child.TurnRules.WorkKind;
 import io.github.distributedsupervisor.internal.support.FatalError;
 import io.github.distributedsupervisor.internal.transactions.Job;
+import io.github.distributedsupervisor.internal.transactions.Obstacle;
 import io.github.distributedsupervisor.internal.transactions.TypeKind;
 import io.github.distributedsupervisor.internal.transactions.WorkInterruptedException;
 import io.github.distributedsupervisor.spi.ChildFactory;
@@ -82,7 +84,18 @@ final class TurnEnds {
                 end == End.ABNORMAL_STOP ? ending.failure() : failure,
                 refused,
                 why,
-                failure != null && transactions.hasTimedOut(failure));
+                failure == null ? Obstacle.NONE : ownObstacleOf(failure, transactions));
+    }
+
+    /** A stop, an outage or a pause of this node can cause any failure. The application may also ask for a retry. */
+    private Obstacle ownObstacleOf(Throwable failure, TurnTransactions transactions) {
+        Obstacle obstacle = transactions.obstacleOf(failure);
+        boolean own = obstacle != Obstacle.NONE
+                && !(failure instanceof RetryLaterException)
+                && !ending.wasInterrupted()
+                && parts.owner().owner().outage() == null
+                && parts.services().permit().getAsBoolean();
+        return own ? obstacle : Obstacle.NONE;
     }
 
     /** Can be called on any thread. */
@@ -118,7 +131,7 @@ final class TurnEnds {
         TurnRules.Outcome outcome = rules().containsFailures() && FatalError.of(failure) == null
                 ? TurnRules.decideContained(child.kind(), work.kind(), End.FAILED_COMMIT)
                 : TurnRules.decide(child.kind(), work.kind(), End.CRASH);
-        return new EndOfTurn(End.CRASH, outcome, null, failure, false, "", false);
+        return new EndOfTurn(End.CRASH, outcome, null, failure, false, "", Obstacle.NONE);
     }
 
     private End ofResult(Result transaction) {
@@ -140,15 +153,22 @@ final class TurnEnds {
         // as in a bean, an exception in noRollbackFor commits
         boolean springCommits = rules.containsFailures()
                 && (commits.hasCommitted() || (open && !kind.isStored() && transactions.commitsDespite(failure)));
-        Job.Decision ofJob = work.decisionOn(failure);
+        boolean isJob = rules.subject() == Subject.JOB;
+        boolean obstructed = kind == WorkKind.RUN && transactions.obstacleOf(failure) != Obstacle.NONE;
+        // only a job follows Spring's rules for a commit then
+        boolean givesUp = obstructed && (isJob || !open) && work.endsAt(ownObstacleOf(failure, transactions));
+        Job.Decision ofJob = givesUp ? null : work.decisionOn(failure);
         boolean accepted = refused
+                || givesUp
                 || ofJob != null
                 || (failure instanceof Exception && (springCommits || commits.cameAfterCommit(failure)));
         End end = rules.classify(
                 failure,
                 new ExceptionRules.Attempt(kind, work.method(), transaction != Result.NOT_BEGUN, accepted, ofJob),
                 // inside the transaction, each conflict rolls back, even if a business exception wraps it
-                (isExpected, chosen) -> transactions.isTransient(failure, isExpected, chosen && !open));
+                (isExpected, chosen) -> !givesUp
+                        && (transactions.isTransient(failure, isExpected, chosen && !open)
+                                || (obstructed && (isJob || !isExpected))));
         boolean expected = end == End.BUSINESS_EXCEPTION || end == End.RETRY_LATER;
         FailedCommits.Loss loss = commits.lossBy(failure);
         if (!expected && end != End.CRASH) {

@@ -133,7 +133,7 @@ public final class TurnRules {
         NO,
         /** As soon as an instance can take it. */
         SOON,
-        /** With growing delays. Only a message has limits, which {@code RetryRules} applies. */
+        /** With growing delays. {@code RetryRules} has the limits of a message, and {@link RunLimit} those of a run. */
         BACK_OFF,
         /** With growing delays, until the attempts of the message are used up. */
         ATTEMPT,
@@ -184,7 +184,11 @@ public final class TurnRules {
                 child == ChildKind.PLAIN
                         ? new Outcome(Saved.ALL, Caller.UNKNOWN, afterNoFault, Instance.CONTINUES)
                         : unsaved(Caller.UNKNOWN, afterNoFault, Instance.CRASH);
-            case TRANSIENT_FAILURE -> unsaved(Caller.RETRY_LATER, afterNoFault, Instance.NEW_AFTER_PAUSE);
+            case TRANSIENT_FAILURE ->
+                unsaved(
+                        Caller.RETRY_LATER,
+                        retry(work, Retry.SOON, Retry.BACK_OFF, Retry.BACK_OFF),
+                        Instance.NEW_AFTER_PAUSE);
             case NO_TRANSACTION ->
                 unsaved(
                         Caller.RETRY_LATER,

@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.internal.child;
 
 import io.github.distributedsupervisor.internal.child.TurnRules.End;
 import io.github.distributedsupervisor.internal.support.LogText;
+import io.github.distributedsupervisor.internal.transactions.Obstacle;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,9 +65,9 @@ interface TurnTransactions {
         return false;
     }
 
-    /** See {@code Transaction.hasTimedOut}. */
-    default boolean hasTimedOut(Throwable failure) {
-        return false;
+    /** See {@code Transaction.obstacleOf}. */
+    default Obstacle obstacleOf(Throwable failure) {
+        return Obstacle.NONE;
     }
 
     /** See {@code Transactions.Boundary.commitsDespite}. */

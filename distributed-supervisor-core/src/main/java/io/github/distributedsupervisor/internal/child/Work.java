@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.internal.child;
 
 import io.github.distributedsupervisor.internal.child.TurnRules.WorkKind;
 import io.github.distributedsupervisor.internal.transactions.Job;
+import io.github.distributedsupervisor.internal.transactions.Obstacle;
 import io.github.distributedsupervisor.internal.transactions.StoredMessage;
 import java.lang.reflect.Method;
 import org.jspecify.annotations.Nullable;
@@ -51,6 +52,11 @@ interface Work {
     /** What a job has decided about this exception; null for other work, and for an exception that it has not seen. */
     default Job.@Nullable Decision decisionOn(Throwable failure) {
         return null;
+    }
+
+    /** Whether this obstacle ends a run like a business exception, instead of causing a retry. */
+    default boolean endsAt(Obstacle obstacle) {
+        return false;
     }
 
     /** Called when it is certain that the work is not put back. */

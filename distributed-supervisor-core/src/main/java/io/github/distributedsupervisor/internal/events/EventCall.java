@@ -197,7 +197,9 @@ final class EventCall implements Transaction.Steps {
                 failure,
                 LogText.explain(failure)
                         + (transaction == null || wasInterrupted() ? "" : transaction.explain(failure)),
-                stage == Stage.NOT_COMMITTED && transaction != null && !transaction.hasTimedOut(failure));
+                stage == Stage.NOT_COMMITTED
+                        && transaction != null
+                        && !transaction.obstacleOf(failure).isCostly());
     }
 
     private boolean isTransient(Throwable failure) {

@@ -113,12 +113,16 @@ public final class DueRuns {
         return retry == null ? run.attemptAt() : retry.at();
     }
 
-    private void backOff(HostedChild child, PlannedRun run, long firedAt, String failure, @Nullable Duration asked) {
+    private void backOff(GivenRun given, long firedAt, String failure, @Nullable Duration asked, boolean metObstacle) {
+        HostedChild child = given.child();
+        PlannedRun run = given.run();
+        int obstacles = given.obstacles() + (metObstacle ? 1 : 0);
         HostedChild.RunRetry earlier = child.retries.get(run);
         int failures = earlier == null ? 0 : earlier.failures();
         long delay = RunPlanner.retryDelay(run, failures, asked);
         child.retries = child.retries.isEmpty() ? new HashMap<>() : child.retries;
-        child.retries.put(run, new HostedChild.RunRetry(failures + 1, time.epochMillis() + delay, firedAt, failure));
+        child.retries.put(
+                run, new HostedChild.RunRetry(failures + 1, obstacles, time.epochMillis() + delay, firedAt, failure));
         changed(child, true);
     }
 
@@ -148,7 +152,11 @@ public final class DueRuns {
                 child.retries.put(
                         run,
                         new HostedChild.RunRetry(
-                                retry.failures(), Math.max(retry.at(), run.next()), retry.firedAt(), retry.failure()));
+                                retry.failures(),
+                                retry.obstacles(),
+                                Math.max(retry.at(), run.next()),
+                                retry.firedAt(),
+                                retry.failure()));
             }
         }
     }
@@ -241,7 +249,9 @@ public final class DueRuns {
                     child.record().spec(), run, over, null); // if this fails, the run would be repeated for ever
             child.inRun = child.process();
             child.touchedMillis = time.millis();
-            begin(new GivenRun(this, child, child.process(), run, run.awaitsRetry() || child.retries.containsKey(run)));
+            HostedChild.RunRetry retry = child.retries.get(run);
+            boolean isRetry = run.awaitsRetry() || retry != null;
+            begin(new GivenRun(this, child, child.process(), run, isRetry, retry == null ? 0 : retry.obstacles()));
         }
     }
 
@@ -285,7 +295,8 @@ public final class DueRuns {
     }
 
     /** A run that was given to a child. Its methods are called on the child's thread. */
-    private record GivenRun(DueRuns runs, HostedChild child, RunningChild process, PlannedRun run, boolean isRetry)
+    private record GivenRun(
+            DueRuns runs, HostedChild child, RunningChild process, PlannedRun run, boolean isRetry, int obstacles)
             implements DueRun {
 
         @Override
@@ -337,8 +348,8 @@ public final class DueRuns {
         }
 
         @Override
-        public void backOff(long firedAt, String failure, @Nullable Duration asked) {
-            runs.onControl(this, () -> runs.backOff(child, run, firedAt, failure, asked));
+        public void backOff(long firedAt, String failure, @Nullable Duration asked, boolean metObstacle) {
+            runs.onControl(this, () -> runs.backOff(this, firedAt, failure, asked, metObstacle));
         }
 
         private void repeatAfter(long millis) {

@@ -40,8 +40,12 @@ public final class HostedChild {
     /** When the next run of a child is due, in epoch millis. */
     record Alarm(long at, HostedChild child) {}
 
-    /** How often a run has asked for a retry, when it gets the next one, in epoch millis, and its last attempt. */
-    record RunRetry(int failures, long at, long firedAt, String failure) {}
+    /**
+     * How often a run has asked for a retry, when it gets the next one, in epoch millis, and its last attempt.
+     *
+     * @param obstacles how many of these failures count towards its limit
+     */
+    record RunRetry(int failures, int obstacles, long at, long firedAt, String failure) {}
 
     private static final long NOT_OPEN = Long.MIN_VALUE;
 

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 public interface Job {
 
     /**
-     * What the job makes of a run. A stop or a transient failure of its transaction repeats the run all the same.
+     * What the job makes of a run. After a stop, or an {@link Obstacle} in its transaction, the node decides instead.
      *
      * @param failure what the log and the report of the run show; null for none
      * @param runsAgain whether the run is repeated after a back-off, or after the delay of a {@code RetryLaterException}

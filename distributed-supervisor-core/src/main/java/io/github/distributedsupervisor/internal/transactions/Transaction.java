@@ -49,9 +49,8 @@ public interface Transaction {
         return false;
     }
 
-    /** Whether a failure comes from a time limit of this transaction or of one of its statements. */
-    default boolean hasTimedOut(Throwable failure) {
-        return false;
+    default Obstacle obstacleOf(Throwable failure) {
+        return Obstacle.NONE;
     }
 
     /** What may have caused a failure, as a sentence that follows its text. Empty if nothing is known. */

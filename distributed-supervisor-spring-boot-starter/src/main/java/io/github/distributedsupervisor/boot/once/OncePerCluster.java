@@ -139,6 +139,9 @@ public @interface OncePerCluster {
      * once for each due time. After a conflict or an outage, the run is repeated. Such a method sends durable messages to
      * children instead of calling them, and its transaction may be idle for five minutes or for its {@code timeout}.
      *
+     * <p>A run that exceeds this or another limit fails. A frozen node keeps its locks for as long, so a repeated run is
+     * also retried after a statement or lock timeout. After 15 attempts, which take over five minutes, it fails too.
+     *
      * <p>Turn it off for a method that has {@code @Async}, calls workers or writes to another database. If its node dies
      * just after the commit, the run is then repeated. The same holds in the memory set-up, and for a method whose
      * transactions are those of the services that it calls.
@@ -150,8 +153,8 @@ public @interface OncePerCluster {
     /**
      * For a scheduled method without a period, such as {@code @Scheduled(initialDelay = 0)}: confirms that it runs once in
      * the life of the cluster, and not at each start. After an exception it is retried, with delays that grow to a minute,
-     * until it succeeds. To run it once more, give the job another name. In the memory set-up, the life of the cluster
-     * ends when its last node stops.
+     * until it succeeds, or until its transaction has met a conflict or a limit 400 times. To run it once more, give the
+     * job another name. In the memory set-up, the life of the cluster ends when its last node stops.
      *
      * @return false by default, with which such a method fails the start
      * @since 0.7.0

@@ -194,7 +194,8 @@ class ScheduledJob implements Child, Job, Stateful<String> {
                         : thrown;
         if (NestedExceptionUtils.getMostSpecificCause(thrown) instanceof InterruptedException) {
             // without a stop, the job may have interrupted itself, so such a run is retried only once
-            return new Decision(failure, failure instanceof WorkInterruptedException || !isRetry);
+            return new Decision(
+                    failure, failure instanceof WorkInterruptedException || !isRetry || schedule.runsOnce());
         }
         if (!(thrown instanceof RetryLaterException)) {
             return new Decision(failure, schedule.runsOnce());

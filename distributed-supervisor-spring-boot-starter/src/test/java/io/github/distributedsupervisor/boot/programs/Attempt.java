@@ -11,6 +11,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import org.springframework.dao.CannotAcquireLockException;
+import org.springframework.dao.DataAccessResourceFailureException;
 import org.springframework.http.HttpStatus;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.support.TransactionSynchronization;
@@ -123,6 +124,8 @@ final class Attempt {
             case CRASH -> throw new ArithmeticException("as the program says");
             case RETRY_LATER -> throw new RetryLaterException("as the program says");
             case CONFLICT -> throw deadlock();
+            case OVER_LIMIT ->
+                throw new DataAccessResourceFailureException("too large", new SQLException("too large", "53400"));
             case FAILED_COMMIT -> RefusedCommits.refuseCurrent();
         }
     }

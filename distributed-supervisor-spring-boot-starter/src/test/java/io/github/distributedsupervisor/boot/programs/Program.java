@@ -137,6 +137,7 @@ record Program(Kind kind, List<Step> steps) {
                 canLast(step) && (kind.isEntity() || step.work().isMessage());
             case SWALLOWS_INTERRUPTION -> canLast(step) && step.work().isStored();
             case FAILED_COMMIT -> step.hasTransactionIn(kind);
+            case OVER_LIMIT -> step.work() == Work.JOB;
             case LISTED_EXCEPTION, CRASH, RETRY_LATER, CONFLICT -> step.work() != Work.CANCELLATION;
         };
     }

@@ -99,7 +99,7 @@ record Rules(Kind kind, Step step, Ending ending) {
                         : !crashes() && (kind.isPlain() || !failsWithoutCaller());
             case CONFLICT -> !crashes() && !kind.isTransactional();
             case RETRY_LATER -> kind.isPlain() && !crashes();
-            case FAILED_COMMIT -> false;
+            case FAILED_COMMIT, OVER_LIMIT -> false;
         };
     }
 

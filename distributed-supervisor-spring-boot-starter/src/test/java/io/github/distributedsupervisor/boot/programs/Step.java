@@ -89,6 +89,8 @@ record Step(int id, Work work, String key, Set<Effect> effects, Callback callbac
         CRASH,
         RETRY_LATER,
         CONFLICT,
+        /** The statement of a job exceeds a limit of the server. */
+        OVER_LIMIT,
         FAILED_COMMIT,
         /** Throws in each try until the bystanders are done. Only the successful try counts as an attempt. */
         KEEPS_FAILING,

@@ -187,20 +187,18 @@ public record SpringTransactions(
                 || SqlFailure.of(failure) == SqlFailure.LOCKED;
     }
 
-    /** Hibernate has no class of its own for that. */
-    private static boolean isTimeoutOfHibernate(Throwable failure) {
-        return failure.getClass().getName().equals("org.hibernate.TransactionException")
-                && String.valueOf(failure.getMessage()).contains("timeout expired");
+    /** Whether the timeout of the transaction has passed between two statements. Hibernate has no class for that. */
+    static boolean isPastDeadline(Throwable failure) {
+        return failure instanceof TransactionTimedOutException
+                || (failure.getClass().getName().equals("org.hibernate.TransactionException")
+                        && String.valueOf(failure.getMessage()).contains("timeout expired"));
     }
 
     private static boolean isContention(Throwable failure) {
-        return isConflict(failure) || isTimeout(failure);
+        return isConflict(failure) || isPastDeadline(failure) || isTimeout(failure);
     }
 
     static boolean isTimeout(Throwable failure) {
-        return failure instanceof QueryTimeoutException
-                || failure instanceof TransactionTimedOutException
-                || isTimeoutOfHibernate(failure)
-                || SqlFailure.of(failure) == SqlFailure.TIMED_OUT;
+        return failure instanceof QueryTimeoutException || SqlFailure.of(failure) == SqlFailure.TIMED_OUT;
     }
 }

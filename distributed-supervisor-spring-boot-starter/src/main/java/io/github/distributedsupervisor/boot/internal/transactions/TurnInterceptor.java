@@ -4,6 +4,7 @@ import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.internal.transactions.Transactions;
 import java.lang.reflect.Method;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
@@ -128,19 +129,30 @@ public final class TurnInterceptor implements MethodInterceptor {
     static @Nullable Object runJob(
             TransactionalJob job, TransactionalMethods.Found found, Transactions.Code run, Transactions.Scope scope)
             throws Throwable {
-        Transactions.Scope withNextRun = method -> scope.around(() -> {
-            try {
-                return method.run();
-            } catch (Throwable e) {
-                if (job.isRepeatedAfter(e)) {
-                    TurnTransaction.currentStatus().setRollbackOnly();
+        return new Expected(found, method -> withNextRun(job, scope, method), Thread.currentThread()).during(run);
+    }
+
+    private static @Nullable Object withNextRun(
+            TransactionalJob job, Transactions.Scope scope, Transactions.Code method) throws Throwable {
+        AtomicReference<@Nullable TurnTransaction> begun = new AtomicReference<>();
+        try {
+            return scope.around(() -> {
+                begun.set(TurnTransaction.current());
+                try {
+                    return method.run();
+                } catch (Throwable e) {
+                    if (job.isRepeatedAfter(e)) {
+                        TurnTransaction.currentStatus().setRollbackOnly();
+                    }
+                    throw e;
+                } finally {
+                    job.planNextRun();
                 }
-                throw e;
-            } finally {
-                job.planNextRun();
-            }
-        });
-        return new Expected(found, withNextRun, Thread.currentThread()).during(run);
+            });
+        } catch (RuntimeException e) {
+            TurnTransaction transaction = begun.get();
+            throw transaction == null ? e : transaction.explained(e);
+        }
     }
 
     /** Calls the method of a transactional job. */

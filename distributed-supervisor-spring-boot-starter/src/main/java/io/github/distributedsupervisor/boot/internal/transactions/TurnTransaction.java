@@ -7,16 +7,15 @@ import io.github.distributedsupervisor.boot.internal.store.TurnStatements;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.transactions.BrokenTransactionException;
 import io.github.distributedsupervisor.internal.transactions.DurableListener;
+import io.github.distributedsupervisor.internal.transactions.Obstacle;
 import io.github.distributedsupervisor.internal.transactions.StoredChild;
 import io.github.distributedsupervisor.internal.transactions.StoredMessage;
 import io.github.distributedsupervisor.internal.transactions.Transaction;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -28,6 +27,7 @@ import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionStatus;
+import org.springframework.transaction.TransactionTimedOutException;
 import org.springframework.transaction.UnexpectedRollbackException;
 import org.springframework.transaction.support.AbstractTransactionStatus;
 import org.springframework.transaction.support.DefaultTransactionDefinition;
@@ -59,10 +59,9 @@ final class TurnTransaction implements Transaction {
     private final int limitSeconds;
     private final int timeoutSeconds;
     private final @Nullable String isolating;
-    private final long beganNanos = System.nanoTime();
+    private final TransactionTimes times;
     private final AfterTransaction afterwards = new AfterTransaction();
     private final SkippedCleanup cleanup = new SkippedCleanup();
-    private final boolean ofJob;
     private Stage stage = Stage.OPEN;
     private boolean awaitsCompletion;
     private boolean endedOnConnection;
@@ -94,13 +93,13 @@ final class TurnTransaction implements Transaction {
                 ? definition.getTimeout()
                 : method.manager().spring().getDefaultTimeout();
         this.method = method;
-        this.ofJob = owner instanceof TransactionalJob;
         this.rows = rows;
         this.limits = new SessionLimits(rows);
         int idleSeconds = owner instanceof DurableListener.Target listener
                 ? (int) listener.idleLimit().toSeconds()
-                : ofJob ? JOB_SECONDS : USUAL_SECONDS;
+                : owner instanceof TransactionalJob ? JOB_SECONDS : USUAL_SECONDS;
         this.limitSeconds = timeout > 0 ? timeout : idleSeconds;
+        this.times = new TransactionTimes(limitSeconds, System::nanoTime);
         this.timeoutSeconds = timeout;
         this.isolating = isolating;
         if (isolating != null) {
@@ -172,6 +171,8 @@ final class TurnTransaction implements Transaction {
             endOnConnection();
         } else if (name.equals("close")) {
             limits.restore();
+        } else if (name.equals("createStatement") || name.startsWith("prepare")) {
+            times.statementBegins();
         }
     }
 
@@ -191,8 +192,12 @@ final class TurnTransaction implements Transaction {
         return current != null && current.status.equals(transaction);
     }
 
+    static TurnTransaction current() {
+        return Objects.requireNonNull(CURRENT.get());
+    }
+
     static TransactionStatus currentStatus() {
-        return Objects.requireNonNull(CURRENT.get()).status;
+        return current().status;
     }
 
     /** If the method has asked for a rollback itself, its result counts. If only a bean has, the commit fails. */
@@ -258,7 +263,7 @@ final class TurnTransaction implements Transaction {
     /** Called after all synchronizations and listeners of Spring. */
     static void commitBegins(TransactionExecution transaction) {
         if (isOfTurn(transaction)) {
-            Objects.requireNonNull(CURRENT.get()).writeRowLast();
+            current().writeRowLast();
         }
     }
 
@@ -369,13 +374,10 @@ final class TurnTransaction implements Transaction {
         limits.restore();
     }
 
-    /** For a job, each exception is an answer. That must not keep it from being repeated after a conflict. */
     @Override
     public boolean meetsSetback(Throwable failure) {
         return SpringTransactions.causesOf(failure).stream()
-                .anyMatch(each ->
-                        (ofJob && (SpringTransactions.isConflict(each) || SpringTransactions.isOfDatabase(each)))
-                                || SqlFailure.of(each) == SqlFailure.READ_ONLY);
+                .anyMatch(each -> SqlFailure.of(each) == SqlFailure.READ_ONLY);
     }
 
     /** Another provider of JPA than Hibernate may check its optimistic locks after the row is written. */
@@ -410,15 +412,15 @@ final class TurnTransaction implements Transaction {
     }
 
     @Override
-    public boolean hasTimedOut(Throwable failure) {
-        List<Throwable> causes = SpringTransactions.causesOf(failure);
-        return isOverdue()
-                || (causes.stream().anyMatch(SpringTransactions::isTimeout)
-                        && causes.stream().noneMatch(SpringTransactions::isConflict));
+    public Obstacle obstacleOf(Throwable failure) {
+        return Obstacles.of(failure, times);
     }
 
-    private boolean isOverdue() {
-        return System.nanoTime() - beganNanos >= TimeUnit.SECONDS.toNanos(limitSeconds);
+    /** Names the time limit and the remedy, because a driver may only report a broken connection. */
+    RuntimeException explained(RuntimeException failure) {
+        return times.isOverdue() && Obstacles.isOutOfTime(failure, times)
+                ? new TransactionTimedOutException("Nothing was saved" + explain(failure), failure)
+                : failure;
     }
 
     @Override
@@ -427,7 +429,7 @@ final class TurnTransaction implements Transaction {
             return ". If the version comes from the caller, no retry can succeed. Then compare the versions yourself, and"
                     + " throw an exception with the status 409";
         }
-        return !isOverdue()
+        return !times.isOverdue()
                 ? ""
                 : ". The transaction was open for more than " + limitSeconds
                         + " s, and the database ends one that is idle for so" + " long. If " + method.name()
@@ -439,6 +441,7 @@ final class TurnTransaction implements Transaction {
     }
 
     private boolean onConnection(String task, Sql sql) {
+        times.statementBegins();
         try {
             return sql.run(guard().target);
         } catch (SQLException e) {

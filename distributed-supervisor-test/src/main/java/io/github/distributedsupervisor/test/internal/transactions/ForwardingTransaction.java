@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.test.internal.transactions;
 
+import io.github.distributedsupervisor.internal.transactions.Obstacle;
 import io.github.distributedsupervisor.internal.transactions.StoredChild;
 import io.github.distributedsupervisor.internal.transactions.StoredMessage;
 import io.github.distributedsupervisor.internal.transactions.Transaction;
@@ -50,8 +51,8 @@ abstract class ForwardingTransaction implements Transaction {
     }
 
     @Override
-    public boolean hasTimedOut(Throwable failure) {
-        return inner.hasTimedOut(failure);
+    public Obstacle obstacleOf(Throwable failure) {
+        return inner.obstacleOf(failure);
     }
 
     @Override
