@@ -28,6 +28,8 @@ check holds N=3 SILENCE=1
 check fails N=2 NO_REST               # a standby does not add the rest of the tolerance
 check fails N=2 NO_REMAINDER          # a later change does not pass on what is left of the wait
 check fails SILENCE=1 STANDBY_FORGETS # only the next standby does not
+check holds N=2 ENTITIES
+check fails N=2 ENTITIES SHORT_TOLERANCE=5 # entities stop one lease later
 
 cp "$models/durable-children.pml" model.pml
 check holds STEPS=3

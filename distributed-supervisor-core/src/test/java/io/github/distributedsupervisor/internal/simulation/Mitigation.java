@@ -64,28 +64,28 @@ public enum Mitigation {
     NO_WHILE_DROPPING(Mode.ROWS, null, "a node says no to the nodes that its proposal leaves out"),
     NEWCOMERS_NAMED(Mode.ROWS, null, "the nodes that a proposal adds must say yes too"),
     TOLERANCE_ENDS(Mode.ROWS, null, "the nodes stop when none has beaten within the tolerance"),
-    WAIT_AFTER_DROP(Mode.ROWS, 3, "after a node was dropped, nothing starts until its lease has ended"),
+    WAIT_AFTER_DROP(Mode.ROWS, 13, "after a node was dropped, nothing starts until its lease has ended"),
     WAIT_PASSED_ON(Mode.ROWS, null, "a change passes on the wait of its author"),
     STANDBY_WAITS(Mode.ROWS, null, "a standby waits for the whole tolerance"),
     SUCCESSOR_OF_DEAD(Mode.ROWS, null, "a successor waits less only if a listed node has ended"),
     INCARNATION_OF_TERM(Mode.ROWS, null, "the incarnations of a term are above those of all earlier terms"),
     AGREED_CHECKPOINT(Mode.ROWS, null, "a checkpoint counts only when all listed nodes have agreed after it"),
 
-    TAKE_AS_READ(Mode.ROWS, 27, "a take changes only a row that is as it was read"),
+    TAKE_AS_READ(Mode.ROWS, 77, "a take changes only a row that is as it was read"),
     TAKE_LEAPS(Mode.ROWS, null, "a take raises the revision above all that a host can still write"),
     TAKE_IN_TERM(Mode.ROWS, null, "a take needs a listed node, and the term in which the host was gone"),
     ENTRY_COVERS(Mode.ROWS, 1, "a take does not continue from an entry that is behind its row"),
-    ENTRY_AHEAD(Mode.ROWS, 43, "a take continues from an entry that is ahead of its row"),
-    WAIT_FOR_HOST(Mode.ROWS, 1, "a child with a host is taken only when that cannot run it any more"),
+    ENTRY_AHEAD(Mode.ROWS, 4073, "a take continues from an entry that is ahead of its row"),
+    WAIT_FOR_HOST(Mode.ROWS, 21, "a child with a host is taken only when that cannot run it any more"),
     TAKE_STAYS_LISTED(Mode.ROWS, null, "a node starts no child if it has been outside the list since it sent the take"),
-    SAVE_COVERS(Mode.ROWS, 57, "a host replaces only a row that its record covers"),
+    SAVE_COVERS(Mode.ROWS, 97, "a host replaces only a row that its record covers"),
     SAVE_NEVER_INSERTS(Mode.ROWS, null, "a host's save does not create a row"),
     ROW_CONFIRMS(Mode.ROWS, null, "only a changed row confirms a save"),
-    MAP_IS_A_HINT(Mode.ROWS, 15, "the row is read before a name counts as free or taken"),
+    MAP_IS_A_HINT(Mode.ROWS, 5, "the row is read before a name counts as free or taken"),
     EVICT_SAVED(Mode.ROWS, null, "an entry leaves the map only when its row has it"),
-    POLL(Mode.ROWS, 5, "sleeping children are loaded when they are due"),
-    REPAIR(Mode.ROWS, 5, "the map gets the rows of children that are awake"),
-    RUN_ANNOUNCED(Mode.ROWS, 5, "a job that may be taken at once begins a run only when its row says so"),
+    POLL(Mode.ROWS, 6, "sleeping children are loaded when they are due"),
+    REPAIR(Mode.ROWS, 26, "the map gets the rows of children that are awake"),
+    RUN_ANNOUNCED(Mode.ROWS, 846, "a job that may be taken at once begins a run only when its row says so"),
     REST_OF_TOLERANCE(Mode.ROWS, null, "a standby that takes the list early waits for the rest of the tolerance"),
     REMAINDER_PASSED_ON(Mode.ROWS, null, "a change passes on what is left of that wait"),
     SHORT_TOLERANCE_ENDS(Mode.ROWS, null, "entities stop when no listed node has beaten for three leases"),
@@ -106,7 +106,7 @@ public enum Mitigation {
     /**
      * A seed that fails without this rule; {@code .ci/seeds} searches new ones. Null when such seeds are rare: most of
      * these rules have a script in {@link ScriptedFaultsTest}, {@link MajorityRulesTest},
-     * {@link RowRulesTest} or {@link TurnRulesTest}.
+     * {@link RowRulesTest}, {@link ToleranceRulesTest} or {@link TurnRulesTest}.
      */
     final @Nullable Integer seed;
 
