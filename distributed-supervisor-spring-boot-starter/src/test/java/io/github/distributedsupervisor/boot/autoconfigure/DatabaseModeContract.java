@@ -171,11 +171,7 @@ abstract class DatabaseModeContract {
     void standbyIsReadySaysWhyAndWorksEachTimeItIsActive(CapturedOutput output) throws Exception {
         StoreContexts.runner()
                 .withPropertyValues(database.mode(cluster))
-                .run(tables -> database.sql()
-                        .update(
-                                "INSERT INTO supervisor_group (cluster_name, supervisor_name, nodes)"
-                                        + " VALUES (?, 'default', '')",
-                                cluster));
+                .run(tables -> assertThat(tables).hasNotFailed()); // which writes an empty list
         list(ELSEWHERE, OTHER_LEASE_MILLIS);
         ConfigurableApplicationContext node = startWithConsole();
 
