@@ -214,10 +214,14 @@ final class DatabaseCluster implements AutoCloseable {
         await("the role of node " + index).atMost(PATIENCE).pollInterval(POLL).until(() -> role(index), condition);
     }
 
-    /** Waits until exactly these nodes are listed, and all of them are active. */
+    /** Waits until exactly these nodes are listed, and all of them are active and wait for no lost node. */
     void awaitActive(int... indexes) {
         for (int index : indexes) {
-            awaitRole(index, role -> role.containsKey(Kind.ACTIVE.name()) && role.get("listed") == indexes.length);
+            awaitRole(
+                    index,
+                    role -> role.containsKey(Kind.ACTIVE.name())
+                            && role.get("listed") == indexes.length
+                            && role.get("waits") == 0);
         }
     }
 

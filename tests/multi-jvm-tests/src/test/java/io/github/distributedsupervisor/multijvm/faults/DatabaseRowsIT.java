@@ -63,7 +63,7 @@ class DatabaseRowsIT {
 
             cluster.start(1);
             long ready = System.nanoTime();
-            cluster.awaitActive(1);
+            cluster.awaitRole(1, role -> role.containsKey(Kind.ACTIVE.name()));
             assertThat(tallies.callAll(1, Tally.READ, Tally.BUSY, CHILDREN)).isEqualTo(CHILDREN);
             assertThat(tallies.callAll(1, Tally.ADD, "new", CHILDREN)).isEqualTo(CHILDREN);
             await().pollInterval(Duration.ofMillis(200))
