@@ -495,8 +495,8 @@
               <redirectTestOutputToFile>false</redirectTestOutputToFile>
               <systemPropertyVariables>
                 <logging.level.root>error</logging.level.root>
-                <logging.level.io.github.distributedsupervisor.internal.transactions>warn</logging.level.io.github.distributedsupervisor.internal.transactions>
-                <logging.level.io.github.distributedsupervisor.internal.outbox.MessageCounts>warn</logging.level.io.github.distributedsupervisor.internal.outbox.MessageCounts>
+                <logging.level.io.github.distributedsupervisor.internal.turn.transactions>warn</logging.level.io.github.distributedsupervisor.internal.turn.transactions>
+                <logging.level.io.github.distributedsupervisor.internal.delivery.MessageCounts>warn</logging.level.io.github.distributedsupervisor.internal.delivery.MessageCounts>
                 <logging.level.io.github.distributedsupervisor.boot>warn</logging.level.io.github.distributedsupervisor.boot>
               </systemPropertyVariables>
             </configuration>

@@ -1,16 +1,16 @@
 package io.github.distributedsupervisor;
 
-import static io.github.distributedsupervisor.internal.transactions.MessageFailure.NEVER;
-import static io.github.distributedsupervisor.internal.transactions.MessageFailure.REFUSED;
-import static io.github.distributedsupervisor.internal.transactions.MessageTable.Types.NONE_HALTED;
+import static io.github.distributedsupervisor.internal.turn.transactions.MessageFailure.NEVER;
+import static io.github.distributedsupervisor.internal.turn.transactions.MessageFailure.REFUSED;
+import static io.github.distributedsupervisor.internal.turn.transactions.MessageTable.Types.NONE_HALTED;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.distributedsupervisor.internal.calls.MessageContent;
-import io.github.distributedsupervisor.internal.transactions.EventRows;
-import io.github.distributedsupervisor.internal.transactions.MessageTable.Head;
-import io.github.distributedsupervisor.internal.transactions.MessageTable.NewMessage;
-import io.github.distributedsupervisor.internal.transactions.MessageTable.Position;
-import io.github.distributedsupervisor.internal.transactions.StoredMessage;
+import io.github.distributedsupervisor.internal.calls.content.MessageContent;
+import io.github.distributedsupervisor.internal.turn.transactions.EventRows;
+import io.github.distributedsupervisor.internal.turn.transactions.MessageTable.Head;
+import io.github.distributedsupervisor.internal.turn.transactions.MessageTable.NewMessage;
+import io.github.distributedsupervisor.internal.turn.transactions.MessageTable.Position;
+import io.github.distributedsupervisor.internal.turn.transactions.StoredMessage;
 import io.github.distributedsupervisor.operations.MessageBacklog;
 import java.time.Duration;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.github.distributedsupervisor;
 import io.github.distributedsupervisor.internal.support.Durations;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.Settings;
-import io.github.distributedsupervisor.internal.transactions.ChildClass;
+import io.github.distributedsupervisor.internal.turn.classes.ChildClass;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collections;

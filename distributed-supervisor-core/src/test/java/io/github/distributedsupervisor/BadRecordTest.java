@@ -11,7 +11,7 @@ import com.hazelcast.nio.serialization.IdentifiedDataSerializable;
 import io.github.distributedsupervisor.exception.ChildStartException;
 import io.github.distributedsupervisor.exception.SupervisorException;
 import io.github.distributedsupervisor.internal.records.RegistrySerialization;
-import io.github.distributedsupervisor.internal.transactions.StoredChild;
+import io.github.distributedsupervisor.internal.turn.transactions.StoredChild;
 import io.github.distributedsupervisor.operations.ChildQuery;
 import io.github.distributedsupervisor.operations.ChildReport;
 import io.github.distributedsupervisor.operations.SupervisorOperations;

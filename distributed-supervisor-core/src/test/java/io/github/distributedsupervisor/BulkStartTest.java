@@ -8,7 +8,7 @@ import com.hazelcast.internal.util.ConcurrencyUtil;
 import io.github.distributedsupervisor.exception.ChildAlreadyStartedException;
 import io.github.distributedsupervisor.exception.ChildStartException;
 import io.github.distributedsupervisor.exception.InvalidMessageException;
-import io.github.distributedsupervisor.internal.protocol.NodeRequest.ChildRequest;
+import io.github.distributedsupervisor.internal.transport.NodeRequest.ChildRequest;
 import io.github.distributedsupervisor.internal.transport.WatchedRequests;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.github.distributedsupervisor.internal.records.RegistrySerialization;
-import io.github.distributedsupervisor.internal.transactions.StoredChild;
+import io.github.distributedsupervisor.internal.turn.transactions.StoredChild;
 import io.github.distributedsupervisor.operations.SupervisorOperations;
 import java.time.Duration;
 import java.util.ArrayList;

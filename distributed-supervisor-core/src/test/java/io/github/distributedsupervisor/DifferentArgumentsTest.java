@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.distributedsupervisor.exception.DifferentArgumentsException;
 import io.github.distributedsupervisor.internal.codec.DefaultCodec;
-import io.github.distributedsupervisor.internal.declarations.SameArguments;
+import io.github.distributedsupervisor.internal.placement.SameArguments;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;

@@ -2,13 +2,13 @@ package io.github.distributedsupervisor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.distributedsupervisor.internal.child.PlainCodec;
-import io.github.distributedsupervisor.internal.protocol.NodeReply;
-import io.github.distributedsupervisor.internal.protocol.NodeRequest;
-import io.github.distributedsupervisor.internal.protocol.NodeRequest.AuditRequest;
-import io.github.distributedsupervisor.internal.protocol.NodeRequest.ChildRequest;
 import io.github.distributedsupervisor.internal.support.SizeLimits;
 import io.github.distributedsupervisor.internal.transport.HazelcastTransport;
+import io.github.distributedsupervisor.internal.transport.NodeReply;
+import io.github.distributedsupervisor.internal.transport.NodeRequest;
+import io.github.distributedsupervisor.internal.transport.NodeRequest.AuditRequest;
+import io.github.distributedsupervisor.internal.transport.NodeRequest.ChildRequest;
+import io.github.distributedsupervisor.internal.turn.PlainCodec;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.github.distributedsupervisor.exception.ChildInvocationException;
-import io.github.distributedsupervisor.internal.transactions.ChildClass;
+import io.github.distributedsupervisor.internal.turn.classes.ChildClass;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

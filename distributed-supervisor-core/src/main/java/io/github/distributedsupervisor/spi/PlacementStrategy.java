@@ -1,8 +1,8 @@
 package io.github.distributedsupervisor.spi;
 
 import io.github.distributedsupervisor.NodePin;
-import io.github.distributedsupervisor.internal.decisions.LeastLoadedPlacement;
-import io.github.distributedsupervisor.internal.decisions.PartitionOwnerPlacement;
+import io.github.distributedsupervisor.internal.placement.decisions.LeastLoadedPlacement;
+import io.github.distributedsupervisor.internal.placement.decisions.PartitionOwnerPlacement;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -17,7 +17,7 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
 import io.github.distributedsupervisor.internal.support.BackOff;
 import io.github.distributedsupervisor.internal.support.ElasticExecutor;
-import io.github.distributedsupervisor.internal.transactions.Gate;
+import io.github.distributedsupervisor.internal.turn.transactions.Gate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -44,7 +44,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 class ArchitectureTest {
 
     private static final String ROOT = "io.github.distributedsupervisor";
-    private static final String DECISIONS = "..internal.decisions..";
+    private static final DescribedPredicate<JavaClass> DECISIONS = JavaClass.Predicates.resideInAPackage(
+                    "..internal.placement.decisions")
+            .or(named("Electorate|RunPlanner|ClockLeads"));
 
     private static final JavaClasses CORE = new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())
@@ -54,8 +56,7 @@ class ArchitectureTest {
 
     enum Rule {
         DECISIONS_USE_ONLY_VALUES(noClasses()
-                .that()
-                .resideInAPackage(DECISIONS)
+                .that(DECISIONS)
                 .should()
                 .dependOnClassesThat(outside(
                                 "java.lang",
@@ -70,12 +71,11 @@ class ArchitectureTest {
                                 ROOT,
                                 ROOT + ".operations",
                                 ROOT + ".spi",
-                                "..internal.records",
-                                "..internal.decisions")
+                                "..internal.records")
+                        .and(DescribedPredicate.not(DECISIONS))
                         .and(DescribedPredicate.not(JavaClass.Predicates.equivalentTo(BackOff.class))))),
         DECISIONS_KNOW_NO_CLOCK_NO_CHANCE_NO_THREAD(noClasses()
-                .that()
-                .resideInAPackage(DECISIONS)
+                .that(DECISIONS)
                 .should()
                 .dependOnClassesThat()
                 .belongToAnyOf(Thread.class, ThreadLocal.class, Random.class)
@@ -90,16 +90,15 @@ class ArchitectureTest {
                 .orShould()
                 .callMethod(UUID.class, "randomUUID")),
         A_RUNNING_CHILD_KNOWS_NO_HAZELCAST(noClasses()
-                .that()
-                .resideInAnyPackage("..internal.child..", "..internal.protocol..", "..internal.calls..", DECISIONS)
+                .that(JavaClass.Predicates.resideInAnyPackage("..internal.turn..", "..internal.calls.content")
+                        .or(named("Announcement|NodeRequest|NodeReply"))
+                        .or(DECISIONS))
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage("com.hazelcast..")),
-        ONLY_TRANSPORT_AND_TLS_USE_HAZELCAST_INTERNALS(noClasses()
+        ONLY_TRANSPORT_USES_HAZELCAST_INTERNALS(noClasses()
                 .that()
                 .resideOutsideOfPackage(ROOT + ".internal.transport")
-                .and()
-                .haveNameNotMatching(".*\\.internal\\.tls\\.(TlsNode|TlsChannels)(\\$.*)?")
                 .should()
                 .dependOnClassesThat(JavaClass.Predicates.resideInAnyPackage(
                                 "com.hazelcast.spi..",
@@ -221,6 +220,11 @@ class ArchitectureTest {
                                 || call.getTargetOwner().isAssignableTo(ExecutorService.class)
                         : call.getTargetOwner().isEquivalentTo(Executors.class)
                                 && call.getName().startsWith("new"));
+    }
+
+    /** The top-level classes with these names, and their nested classes. */
+    private static DescribedPredicate<JavaClass> named(String names) {
+        return DescribedPredicate.describe(names, type -> type.getName().matches(".*\\.(" + names + ")(\\$.*)?"));
     }
 
     private static DescribedPredicate<JavaClass> outside(String... packages) {

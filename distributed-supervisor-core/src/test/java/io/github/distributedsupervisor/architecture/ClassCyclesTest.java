@@ -10,9 +10,9 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
-import io.github.distributedsupervisor.internal.child.ProcessOwner;
-import io.github.distributedsupervisor.internal.child.RunningChild;
 import io.github.distributedsupervisor.internal.host.HostedChild;
+import io.github.distributedsupervisor.internal.turn.ProcessOwner;
+import io.github.distributedsupervisor.internal.turn.RunningChild;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -23,7 +23,7 @@ class ClassCyclesTest {
     private static final String INTERNAL = "io.github.distributedsupervisor.internal.";
 
     @ParameterizedTest
-    @ValueSource(strings = {"host", "child"})
+    @ValueSource(strings = {"host", "turn"})
     void topLevelClassesFormNoCycle(String internalPackage) {
         slices().assignedFrom(new TopLevelClasses(INTERNAL + internalPackage))
                 .should()

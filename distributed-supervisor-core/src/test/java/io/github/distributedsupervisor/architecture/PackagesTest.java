@@ -27,78 +27,26 @@ class PackagesTest {
 
     enum InternalPackage {
         SUPPORT,
-        TRANSACTIONS(SUPPORT),
-        GROUP(SUPPORT),
-        RECORDS(SUPPORT, TRANSACTIONS),
-        STORE(SUPPORT, TRANSACTIONS, GROUP, RECORDS),
-        DECISIONS(SUPPORT, RECORDS),
-        CALLS(SUPPORT, TRANSACTIONS),
-        TLS(SUPPORT),
-        STATE(SUPPORT, RECORDS),
-        PROTOCOL(SUPPORT, GROUP, RECORDS, DECISIONS, CALLS),
-        CODEC(SUPPORT, STATE),
-        CHILD(SUPPORT, TRANSACTIONS, PROTOCOL, STATE, CALLS),
-        EVENTS(SUPPORT, TRANSACTIONS, CALLS, CHILD),
-        HISTORY(SUPPORT),
-        BATCHING(SUPPORT, CALLS, PROTOCOL),
-        STREAMS(SUPPORT, STATE, CALLS, PROTOCOL, CHILD),
-        TRANSPORT(SUPPORT, GROUP, RECORDS, DECISIONS, CALLS, PROTOCOL, BATCHING, STREAMS),
-        CLUSTER(SUPPORT, GROUP, RECORDS, DECISIONS, PROTOCOL, TRANSPORT),
-        QUORUM(SUPPORT, DECISIONS, PROTOCOL, TRANSPORT, CLUSTER),
-        DATABASE(SUPPORT, GROUP, STORE, RECORDS, DECISIONS, PROTOCOL, TRANSPORT, CLUSTER),
-        RECORDS_ROWS(SUPPORT, TRANSACTIONS, GROUP, RECORDS, STORE, DECISIONS, CLUSTER),
-        RECORDS_MEMORY(SUPPORT, RECORDS),
-        HOST(SUPPORT, TRANSACTIONS, RECORDS, DECISIONS, STATE, PROTOCOL, CHILD, TRANSPORT, CLUSTER),
-        COORDINATOR(SUPPORT, RECORDS, DECISIONS, PROTOCOL, CHILD, TRANSPORT, CLUSTER, HOST),
-        DECLARATIONS(SUPPORT, RECORDS, DECISIONS, PROTOCOL, TRANSPORT, CLUSTER, CODEC, HOST),
-        MESSAGING(SUPPORT, TRANSACTIONS, STREAMS, RECORDS, DECISIONS, CALLS, PROTOCOL, CHILD, TRANSPORT, CLUSTER, HOST),
-        OUTBOX(SUPPORT, TRANSACTIONS, RECORDS, DECISIONS, CALLS, PROTOCOL, CHILD, CLUSTER, HOST, MESSAGING),
-        FACADE(
-                SUPPORT,
-                GROUP,
-                TRANSACTIONS,
-                RECORDS,
-                DECISIONS,
-                CALLS,
-                STATE,
-                PROTOCOL,
-                CHILD,
-                HISTORY,
-                STREAMS,
-                TRANSPORT,
-                CLUSTER,
-                HOST,
-                COORDINATOR,
-                DECLARATIONS,
-                MESSAGING,
-                OUTBOX),
-        NODE(
-                SUPPORT,
-                TRANSACTIONS,
-                GROUP,
-                RECORDS,
-                STORE,
-                DECISIONS,
-                CALLS,
-                TLS,
-                STATE,
-                PROTOCOL,
-                CODEC,
-                CHILD,
-                HISTORY,
-                STREAMS,
-                TRANSPORT,
-                CLUSTER,
-                QUORUM,
-                DATABASE,
-                RECORDS_ROWS,
-                RECORDS_MEMORY,
-                HOST,
-                COORDINATOR,
-                DECLARATIONS,
-                MESSAGING,
-                OUTBOX,
-                FACADE);
+        TURN_CLASSES(SUPPORT),
+        TURN_TRANSACTIONS(SUPPORT),
+        RECORDS(SUPPORT, TURN_TRANSACTIONS),
+        TIME(SUPPORT, RECORDS),
+        CODEC(SUPPORT, RECORDS),
+        PLACEMENT_DECISIONS(RECORDS, TIME),
+        CALLS_CONTENT(SUPPORT, TURN_TRANSACTIONS),
+        TURN(SUPPORT, TURN_CLASSES, TURN_TRANSACTIONS, RECORDS, CODEC, CALLS_CONTENT),
+        STREAMS(SUPPORT, CALLS_CONTENT, TURN),
+        TRANSPORT(SUPPORT, RECORDS, PLACEMENT_DECISIONS, CALLS_CONTENT, STREAMS),
+        CLUSTER(SUPPORT, RECORDS, TIME, PLACEMENT_DECISIONS, TRANSPORT),
+        CLUSTER_DATABASE(SUPPORT, RECORDS, TIME, PLACEMENT_DECISIONS, TRANSPORT, CLUSTER),
+        CLUSTER_MAJORITY(SUPPORT, TIME, PLACEMENT_DECISIONS, TRANSPORT, CLUSTER),
+        RECORDS_ROWS(SUPPORT, TURN_TRANSACTIONS, RECORDS, PLACEMENT_DECISIONS, TRANSPORT, CLUSTER),
+        RECORDS_MAP(SUPPORT, RECORDS),
+        HOST(SUPPORT, TURN_CLASSES, TURN_TRANSACTIONS, RECORDS, TIME, PLACEMENT_DECISIONS, CALLS_CONTENT, TURN, TRANSPORT, CLUSTER),
+        PLACEMENT(SUPPORT, RECORDS, TIME, CODEC, PLACEMENT_DECISIONS, CALLS_CONTENT, TURN, TRANSPORT, CLUSTER, HOST),
+        CALLS(SUPPORT, TURN_CLASSES, TURN_TRANSACTIONS, RECORDS, PLACEMENT_DECISIONS, CALLS_CONTENT, TURN, STREAMS, TRANSPORT, CLUSTER, HOST),
+        DELIVERY(SUPPORT, TURN_CLASSES, TURN_TRANSACTIONS, RECORDS, PLACEMENT_DECISIONS, CALLS_CONTENT, TURN, CLUSTER, HOST, CALLS),
+        NODE(SUPPORT, TURN_CLASSES, TURN_TRANSACTIONS, RECORDS, TIME, CODEC, PLACEMENT_DECISIONS, CALLS_CONTENT, TURN, STREAMS, TRANSPORT, CLUSTER, CLUSTER_DATABASE, CLUSTER_MAJORITY, RECORDS_ROWS, RECORDS_MAP, HOST, PLACEMENT, CALLS, DELIVERY);
 
         private final Set<String> mayUse;
 
@@ -147,16 +95,29 @@ class PackagesTest {
 
     /** Only the assembly chooses a mode, so a reader of the database set-up can skip the others. */
     @ParameterizedTest
-    @EnumSource(names = {"QUORUM", "RECORDS_MEMORY"})
+    @EnumSource(names = {"CLUSTER_MAJORITY", "RECORDS_MAP"})
     void recommendedSetUpDoesNotUse(InternalPackage other) {
         assertThat(usersOf(other)).isSubsetOf(InternalPackage.NODE);
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"HOST", "COORDINATOR", "MESSAGING", "DECLARATIONS", "OUTBOX", "FACADE"})
+    @EnumSource(names = {"HOST", "PLACEMENT", "CALLS", "DELIVERY"})
     void doesNotKnowWhereRecordsAreKept(InternalPackage user) {
-        assertThat(user.used(CORE).map(JavaClass::getName))
-                .noneMatch(type -> type.matches(".*internal\\.(store\\..*|records\\.([a-z]+\\..*|Records))"));
+        assertThat(user.used(CORE)).noneMatch(PackagesTest::keepsRecords);
+    }
+
+    @Test
+    void onlyTheAssemblyOfANodeKnowsWhereRecordsAreKept() {
+        assertThat(CORE.stream()
+                        .filter(type -> type.getPackageName().equals(InternalPackage.NODE.packageName()))
+                        .filter(type -> type.getDirectDependenciesFromSelf().stream()
+                                .anyMatch(dependency -> keepsRecords(dependency.getTargetClass())))
+                        .map(type -> type.getName().replaceAll(".*\\.|\\$.*", "")))
+                .containsOnly("BackLinks", "ClusterAssembly", "CoordinatorAssembly", "NodePlan", "Ownership", "SenderAssembly", "SupervisorAssembly");
+    }
+
+    private static boolean keepsRecords(JavaClass type) {
+        return type.getName().matches(".*internal\\.records\\.([a-z]+\\..*|Records)");
     }
 
     private static Stream<InternalPackage> usersOf(InternalPackage used) {

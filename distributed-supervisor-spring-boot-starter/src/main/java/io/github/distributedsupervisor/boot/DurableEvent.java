@@ -1,6 +1,6 @@
 package io.github.distributedsupervisor.boot;
 
-import io.github.distributedsupervisor.internal.transactions.CurrentEvent;
+import io.github.distributedsupervisor.internal.turn.transactions.CurrentEvent;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 

@@ -14,7 +14,7 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaConstructorCall;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
-import io.github.distributedsupervisor.internal.events.ListenerType;
+import io.github.distributedsupervisor.internal.delivery.ListenerType;
 import io.github.distributedsupervisor.internal.support.BackOff;
 import io.github.distributedsupervisor.internal.support.LaterAnswer;
 import io.github.distributedsupervisor.internal.support.LogText;
@@ -68,22 +68,22 @@ class ArchitectureTest {
             "SleepingChildren",
             "Phase");
 
+    private static final Set<String> MEMBERSHIP_TYPES = Set.of("ClientMember", "FailoverTime", "Greeting", "Group", "GroupRules", "GroupStore", "LockFiles", "NodeCondition", "OpenPort", "Peers", "ProcessKey", "StillRows", "Successors", "TlsNode");
+
     /** The database mode has no public interface, because only the starter's own store may decide about nodes and their keys. */
     @Test
     void usesOnlyThePublicTypesOfCore() {
         noClasses()
                 .should()
                 .dependOnClassesThat(resideInAPackage(ROOT + ".internal..")
-                        .and(resideOutsideOfPackage(ROOT + ".internal.group"))
-                        .and(resideOutsideOfPackage(ROOT + ".internal.tls"))
-                        .and(resideOutsideOfPackage(ROOT + ".internal.transactions"))
+                        .and(resideOutsideOfPackage(ROOT + ".internal.turn.*"))
                         .and(DescribedPredicate.not(JavaClass.Predicates.equivalentTo(LogText.class)))
                         .and(DescribedPredicate.not(JavaClass.Predicates.equivalentTo(BackOff.class)))
                         .and(DescribedPredicate.not(JavaClass.Predicates.equivalentTo(ListenerType.class)))
                         .and(DescribedPredicate.not(JavaClass.Predicates.equivalentTo(LaterAnswer.class)))
                         .and(DescribedPredicate.describe(
-                                "are no interfaces of the stores",
-                                type -> !STORE_TYPES.contains(outermost(type).getSimpleName()))))
+                                "are not about the stores or the membership",
+                                type -> Stream.of(STORE_TYPES, MEMBERSHIP_TYPES).noneMatch(names -> names.contains(outermost(type).getSimpleName())))))
                 .check(STARTER);
     }
 

@@ -81,7 +81,7 @@ class ReferencePageTest {
 
     private static void appendKeys(StringBuilder page, String prefix, String type) throws IOException {
         page.append("\nThe keys below `distributed-supervisor." + prefix + "`:\n\n| Key | |\n|---|---|\n");
-        javadocs(Files.readString(SOURCES.resolve("internal/settings/SupervisorProperties.java"))).stream()
+        javadocs(Files.readString(SOURCES.resolve("internal/setup/SupervisorProperties.java"))).stream()
                 .filter(each -> each.subject().contains("record " + type + "("))
                 .findFirst()
                 .orElseThrow()

@@ -1,9 +1,9 @@
 package io.github.distributedsupervisor.test;
 
-import io.github.distributedsupervisor.internal.decisions.RunPlanner;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
-import io.github.distributedsupervisor.internal.transactions.ChildClass;
+import io.github.distributedsupervisor.internal.time.RunPlanner;
+import io.github.distributedsupervisor.internal.turn.classes.ChildClass;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.UUID;

@@ -1,7 +1,7 @@
 package io.github.distributedsupervisor.test;
 
-import io.github.distributedsupervisor.internal.protocol.Envelope;
-import io.github.distributedsupervisor.internal.protocol.Reply;
+import io.github.distributedsupervisor.internal.calls.content.Envelope;
+import io.github.distributedsupervisor.internal.calls.content.Reply;
 import io.github.distributedsupervisor.internal.streams.MethodCall;
 import io.github.distributedsupervisor.test.internal.probe.TestThread;
 import java.util.List;

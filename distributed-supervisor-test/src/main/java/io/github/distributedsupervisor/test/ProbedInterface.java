@@ -1,7 +1,7 @@
 package io.github.distributedsupervisor.test;
 
-import io.github.distributedsupervisor.internal.messaging.TypedMethods;
-import io.github.distributedsupervisor.internal.protocol.Envelope.Kind;
+import io.github.distributedsupervisor.internal.calls.TypedMethods;
+import io.github.distributedsupervisor.internal.calls.content.Envelope.Kind;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;

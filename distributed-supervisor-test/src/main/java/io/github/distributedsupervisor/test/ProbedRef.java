@@ -2,7 +2,7 @@ package io.github.distributedsupervisor.test;
 
 import io.github.distributedsupervisor.ChildRef;
 import io.github.distributedsupervisor.exception.CallCycleException;
-import io.github.distributedsupervisor.internal.protocol.Envelope.Kind;
+import io.github.distributedsupervisor.internal.calls.content.Envelope.Kind;
 import io.github.distributedsupervisor.internal.support.CurrentChild;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;

@@ -1,9 +1,9 @@
 package io.github.distributedsupervisor.test;
 
-import io.github.distributedsupervisor.internal.calls.CallNumber;
-import io.github.distributedsupervisor.internal.calls.OnceMethod;
-import io.github.distributedsupervisor.internal.protocol.Envelope;
-import io.github.distributedsupervisor.internal.protocol.Reply;
+import io.github.distributedsupervisor.internal.calls.content.CallNumber;
+import io.github.distributedsupervisor.internal.calls.content.Envelope;
+import io.github.distributedsupervisor.internal.calls.content.OnceMethod;
+import io.github.distributedsupervisor.internal.calls.content.Reply;
 import java.util.ArrayDeque;
 import java.util.Map;
 import java.util.NavigableSet;

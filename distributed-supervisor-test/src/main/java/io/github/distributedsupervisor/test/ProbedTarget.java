@@ -1,7 +1,7 @@
 package io.github.distributedsupervisor.test;
 
-import io.github.distributedsupervisor.internal.protocol.Envelope;
-import io.github.distributedsupervisor.internal.protocol.Reply;
+import io.github.distributedsupervisor.internal.calls.content.Envelope;
+import io.github.distributedsupervisor.internal.calls.content.Reply;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package io.github.distributedsupervisor.test;
 
 import io.github.distributedsupervisor.Stateful;
+import io.github.distributedsupervisor.internal.codec.CapturedState;
 import io.github.distributedsupervisor.internal.codec.DefaultCodec;
-import io.github.distributedsupervisor.internal.state.CapturedState;
 import io.github.distributedsupervisor.spi.MessageCodec;
 import java.io.IOException;
 import java.io.UncheckedIOException;

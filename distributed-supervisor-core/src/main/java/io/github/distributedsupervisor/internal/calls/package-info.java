@@ -1,4 +1,4 @@
-/** The methods that callers can use, and what travels with a call: the caller's context, the child's exception. Uses no Hazelcast. */
+/** Brings a call to the node of its child, and the answer back. */
 @NullMarked
 package io.github.distributedsupervisor.internal.calls;
 

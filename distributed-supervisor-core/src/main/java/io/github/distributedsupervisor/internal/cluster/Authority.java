@@ -1,9 +1,10 @@
 package io.github.distributedsupervisor.internal.cluster;
 
-import io.github.distributedsupervisor.internal.decisions.Electorate;
-import io.github.distributedsupervisor.internal.decisions.NodeState;
-import io.github.distributedsupervisor.internal.group.Standing;
-import io.github.distributedsupervisor.internal.protocol.Announcement;
+import io.github.distributedsupervisor.internal.placement.decisions.NodeState;
+import io.github.distributedsupervisor.internal.time.ClusterTime;
+import io.github.distributedsupervisor.internal.transport.Announcement;
+import io.github.distributedsupervisor.internal.transport.Electorate;
+import io.github.distributedsupervisor.internal.transport.Standing;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;

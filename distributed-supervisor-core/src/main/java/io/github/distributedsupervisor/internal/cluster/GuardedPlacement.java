@@ -1,7 +1,7 @@
 package io.github.distributedsupervisor.internal.cluster;
 
-import io.github.distributedsupervisor.internal.decisions.LeastLoadedPlacement;
-import io.github.distributedsupervisor.internal.decisions.PartitionOwnerPlacement;
+import io.github.distributedsupervisor.internal.placement.decisions.LeastLoadedPlacement;
+import io.github.distributedsupervisor.internal.placement.decisions.PartitionOwnerPlacement;
 import io.github.distributedsupervisor.internal.support.FatalError;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.spi.PlacementStrategy;

@@ -9,7 +9,6 @@ import com.hazelcast.partition.MigrationState;
 import com.hazelcast.partition.PartitionLostEvent;
 import com.hazelcast.partition.PartitionLostListener;
 import com.hazelcast.partition.ReplicaMigrationEvent;
-import io.github.distributedsupervisor.internal.group.ClientMember;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.transport.NodeIds;
 import io.github.distributedsupervisor.internal.transport.PartitionInternals;

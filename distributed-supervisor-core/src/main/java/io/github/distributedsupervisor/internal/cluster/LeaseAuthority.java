@@ -1,6 +1,6 @@
 package io.github.distributedsupervisor.internal.cluster;
 
-import io.github.distributedsupervisor.internal.decisions.NodeState;
+import io.github.distributedsupervisor.internal.placement.decisions.NodeState;
 import java.util.Set;
 
 /** Tells whether this node may run children, and confirms the leases of other nodes. Any thread. */

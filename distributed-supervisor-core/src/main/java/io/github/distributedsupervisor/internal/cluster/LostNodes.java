@@ -1,7 +1,7 @@
 package io.github.distributedsupervisor.internal.cluster;
 
 import io.github.distributedsupervisor.SupervisorNode;
-import io.github.distributedsupervisor.internal.decisions.ClusterView;
+import io.github.distributedsupervisor.internal.placement.decisions.ClusterView;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.support.Time;
 import java.util.HashMap;

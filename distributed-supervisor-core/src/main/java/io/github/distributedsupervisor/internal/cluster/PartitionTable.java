@@ -4,7 +4,6 @@ import com.hazelcast.cluster.Member;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.partition.Partition;
 import com.hazelcast.partition.PartitionService;
-import io.github.distributedsupervisor.internal.group.ClientMember;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.transport.NodeIds;
 import java.util.Collections;

@@ -1,8 +1,8 @@
 package io.github.distributedsupervisor.internal.cluster;
 
-import io.github.distributedsupervisor.internal.protocol.NodeReply;
-import io.github.distributedsupervisor.internal.protocol.NodeRequest;
 import io.github.distributedsupervisor.internal.support.Threads;
+import io.github.distributedsupervisor.internal.transport.NodeReply;
+import io.github.distributedsupervisor.internal.transport.NodeRequest;
 import io.github.distributedsupervisor.internal.transport.Transport;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;

@@ -1,7 +1,7 @@
 package io.github.distributedsupervisor.internal.cluster;
 
-import io.github.distributedsupervisor.internal.decisions.NodeState;
-import io.github.distributedsupervisor.internal.protocol.Announcement;
+import io.github.distributedsupervisor.internal.placement.decisions.NodeState;
+import io.github.distributedsupervisor.internal.transport.Announcement;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.Set;

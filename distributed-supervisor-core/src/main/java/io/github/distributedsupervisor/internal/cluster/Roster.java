@@ -1,7 +1,7 @@
 package io.github.distributedsupervisor.internal.cluster;
 
-import io.github.distributedsupervisor.internal.decisions.Electorate;
-import io.github.distributedsupervisor.internal.protocol.Announcement;
+import io.github.distributedsupervisor.internal.transport.Announcement;
+import io.github.distributedsupervisor.internal.transport.Electorate;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.github.distributedsupervisor.internal.cluster;
 
-import io.github.distributedsupervisor.internal.decisions.ClusterView;
-import io.github.distributedsupervisor.internal.decisions.NodeState;
-import io.github.distributedsupervisor.internal.protocol.NodeReply;
+import io.github.distributedsupervisor.internal.placement.decisions.ClusterView;
+import io.github.distributedsupervisor.internal.placement.decisions.NodeState;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Phase;
+import io.github.distributedsupervisor.internal.transport.NodeReply;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

@@ -3,8 +3,6 @@ package io.github.distributedsupervisor.internal.codec;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.exception.InvalidMessageException;
 import io.github.distributedsupervisor.internal.codec.Layout.Member;
-import io.github.distributedsupervisor.internal.state.CapturedState;
-import io.github.distributedsupervisor.internal.state.StateCodec;
 import io.github.distributedsupervisor.internal.support.DurableCodec;
 import io.github.distributedsupervisor.internal.support.SavedClasses;
 import io.github.distributedsupervisor.internal.support.SizeLimits;

@@ -1,7 +1,7 @@
 package io.github.distributedsupervisor.internal.codec;
 
+import io.github.distributedsupervisor.internal.codec.StateCodec.Decoded;
 import io.github.distributedsupervisor.internal.codec.Worker.Written;
-import io.github.distributedsupervisor.internal.state.StateCodec.Decoded;
 import io.github.distributedsupervisor.internal.support.SizeLimits;
 import java.util.Arrays;
 import java.util.HashSet;

@@ -3,7 +3,7 @@ package io.github.distributedsupervisor.internal.codec;
 import io.github.distributedsupervisor.SavedObject;
 import io.github.distributedsupervisor.internal.codec.Classes.Plan;
 import io.github.distributedsupervisor.internal.codec.Cycles.Later;
-import io.github.distributedsupervisor.internal.state.StateCodec.Decoded;
+import io.github.distributedsupervisor.internal.codec.StateCodec.Decoded;
 import io.github.distributedsupervisor.internal.support.FailureText;
 import io.github.distributedsupervisor.internal.support.SensitiveMarks;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.github.distributedsupervisor.internal.codec;
 
-import io.github.distributedsupervisor.internal.state.StateCodec.Decoded;
+import io.github.distributedsupervisor.internal.codec.StateCodec.Decoded;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Array;
 import java.lang.reflect.GenericArrayType;

@@ -1,6 +1,6 @@
 package io.github.distributedsupervisor.internal.codec;
 
-import io.github.distributedsupervisor.internal.state.StateCodec.Decoded;
+import io.github.distributedsupervisor.internal.codec.StateCodec.Decoded;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.apache.fory.Fory;

@@ -1,10 +1,10 @@
 package io.github.distributedsupervisor.internal.host;
 
 import io.github.distributedsupervisor.ChildStatus;
-import io.github.distributedsupervisor.internal.protocol.NodeRequest.Query.Listing;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.SleepingChildren;
+import io.github.distributedsupervisor.internal.transport.NodeRequest.Query.Listing;
 import io.github.distributedsupervisor.operations.ChildCounts;
 import java.util.HashSet;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.github.distributedsupervisor.internal.host;
 
 import io.github.distributedsupervisor.ChildStatus;
-import io.github.distributedsupervisor.internal.protocol.NodeRequest.Query.Listing;
+import io.github.distributedsupervisor.internal.transport.NodeRequest.Query.Listing;
 import io.github.distributedsupervisor.operations.ChildCounts;
 import java.util.EnumMap;
 import java.util.HashMap;

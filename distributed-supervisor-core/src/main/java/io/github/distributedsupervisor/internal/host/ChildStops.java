@@ -2,14 +2,14 @@ package io.github.distributedsupervisor.internal.host;
 
 import static io.github.distributedsupervisor.internal.host.ChildLife.NO_REPLY;
 
-import io.github.distributedsupervisor.internal.child.Confirmation;
-import io.github.distributedsupervisor.internal.child.RunningChild;
-import io.github.distributedsupervisor.internal.decisions.ClusterView;
-import io.github.distributedsupervisor.internal.decisions.RunPlanner;
 import io.github.distributedsupervisor.internal.host.HostedChild.Stage;
-import io.github.distributedsupervisor.internal.protocol.NodeReply;
+import io.github.distributedsupervisor.internal.placement.decisions.ClusterView;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
-import io.github.distributedsupervisor.internal.state.ChildChange;
+import io.github.distributedsupervisor.internal.time.RunPlanner;
+import io.github.distributedsupervisor.internal.transport.NodeReply;
+import io.github.distributedsupervisor.internal.turn.ChildChange;
+import io.github.distributedsupervisor.internal.turn.Confirmation;
+import io.github.distributedsupervisor.internal.turn.RunningChild;
 import java.util.Arrays;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;

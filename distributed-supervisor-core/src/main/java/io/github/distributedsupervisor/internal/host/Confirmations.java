@@ -1,11 +1,11 @@
 package io.github.distributedsupervisor.internal.host;
 
 import io.github.distributedsupervisor.ChildContext.Checkpoint;
-import io.github.distributedsupervisor.internal.child.Confirmation;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Outcome;
 import io.github.distributedsupervisor.internal.records.RecordSaves;
 import io.github.distributedsupervisor.internal.support.Timer;
+import io.github.distributedsupervisor.internal.turn.Confirmation;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;

@@ -5,9 +5,7 @@ import io.github.distributedsupervisor.Restart;
 import io.github.distributedsupervisor.RestartBackOff;
 import io.github.distributedsupervisor.RestartIntensity;
 import io.github.distributedsupervisor.exception.ChildStateUnreadableException;
-import io.github.distributedsupervisor.internal.child.InstanceEnd;
-import io.github.distributedsupervisor.internal.child.RestartDelay;
-import io.github.distributedsupervisor.internal.decisions.FailedStarts;
+import io.github.distributedsupervisor.internal.placement.decisions.FailedStarts;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.ReceiptFrame;
 import io.github.distributedsupervisor.internal.records.RestartHistory;
@@ -15,6 +13,8 @@ import io.github.distributedsupervisor.internal.records.SpecNotes;
 import io.github.distributedsupervisor.internal.support.BackOff;
 import io.github.distributedsupervisor.internal.support.FatalError;
 import io.github.distributedsupervisor.internal.support.Time;
+import io.github.distributedsupervisor.internal.turn.InstanceEnd;
+import io.github.distributedsupervisor.internal.turn.RestartDelay;
 import org.jspecify.annotations.Nullable;
 
 /**

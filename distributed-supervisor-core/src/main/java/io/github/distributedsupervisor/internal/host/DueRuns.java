@@ -1,9 +1,6 @@
 package io.github.distributedsupervisor.internal.host;
 
 import io.github.distributedsupervisor.Due;
-import io.github.distributedsupervisor.internal.child.RunningChild;
-import io.github.distributedsupervisor.internal.child.RunningChild.DueRun;
-import io.github.distributedsupervisor.internal.decisions.RunPlanner;
 import io.github.distributedsupervisor.internal.host.HostedChild.Alarm;
 import io.github.distributedsupervisor.internal.records.BetweenRuns;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
@@ -11,11 +8,14 @@ import io.github.distributedsupervisor.internal.records.RecordSaves;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.records.StoredSpec.PastRun;
 import io.github.distributedsupervisor.internal.records.StoredSpec.PlannedRun;
-import io.github.distributedsupervisor.internal.state.ChildChange;
 import io.github.distributedsupervisor.internal.support.ControlThread;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.support.Timer;
+import io.github.distributedsupervisor.internal.time.RunPlanner;
+import io.github.distributedsupervisor.internal.turn.ChildChange;
+import io.github.distributedsupervisor.internal.turn.RunningChild;
+import io.github.distributedsupervisor.internal.turn.RunningChild.DueRun;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;

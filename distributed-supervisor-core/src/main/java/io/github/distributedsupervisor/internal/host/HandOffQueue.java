@@ -1,8 +1,8 @@
 package io.github.distributedsupervisor.internal.host;
 
-import io.github.distributedsupervisor.internal.protocol.NodeReply;
 import io.github.distributedsupervisor.internal.support.ControlThread;
 import io.github.distributedsupervisor.internal.support.Window;
+import io.github.distributedsupervisor.internal.transport.NodeReply;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;

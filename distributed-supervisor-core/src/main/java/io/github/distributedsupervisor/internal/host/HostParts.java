@@ -1,8 +1,5 @@
 package io.github.distributedsupervisor.internal.host;
 
-import io.github.distributedsupervisor.internal.child.Mailbox;
-import io.github.distributedsupervisor.internal.child.RunningChild;
-import io.github.distributedsupervisor.internal.protocol.NodeRequest;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.RecordSaves;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
@@ -10,6 +7,9 @@ import io.github.distributedsupervisor.internal.support.ControlThread;
 import io.github.distributedsupervisor.internal.support.EventDispatcher;
 import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.support.Time;
+import io.github.distributedsupervisor.internal.transport.NodeRequest;
+import io.github.distributedsupervisor.internal.turn.Mailbox;
+import io.github.distributedsupervisor.internal.turn.RunningChild;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;

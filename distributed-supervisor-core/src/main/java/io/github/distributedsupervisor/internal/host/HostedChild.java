@@ -1,14 +1,14 @@
 package io.github.distributedsupervisor.internal.host;
 
 import io.github.distributedsupervisor.StartReason;
-import io.github.distributedsupervisor.internal.child.Mailbox;
-import io.github.distributedsupervisor.internal.child.RunningChild;
 import io.github.distributedsupervisor.internal.cluster.PartitionTable;
-import io.github.distributedsupervisor.internal.decisions.LocalChild;
-import io.github.distributedsupervisor.internal.protocol.NodeReply;
+import io.github.distributedsupervisor.internal.placement.decisions.LocalChild;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
+import io.github.distributedsupervisor.internal.transport.NodeReply;
+import io.github.distributedsupervisor.internal.turn.Mailbox;
+import io.github.distributedsupervisor.internal.turn.RunningChild;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -70,7 +70,7 @@ public final class HostedChild {
     /** When it began to handle messages; {@link #NOT_OPEN} when it does not. */
     private long openedAtMillis = NOT_OPEN;
 
-    /** See {@link io.github.distributedsupervisor.internal.child.Reception#failedOverAt}. */
+    /** See {@link io.github.distributedsupervisor.internal.turn.Reception#failedOverAt}. */
     volatile long failedOverAt;
 
     /** The alarm for its next run. */

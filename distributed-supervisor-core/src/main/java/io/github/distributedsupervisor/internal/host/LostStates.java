@@ -2,9 +2,9 @@ package io.github.distributedsupervisor.internal.host;
 
 import io.github.distributedsupervisor.Shutdown;
 import io.github.distributedsupervisor.StopReason;
-import io.github.distributedsupervisor.internal.child.RunningChild;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.support.LogText;
+import io.github.distributedsupervisor.internal.turn.RunningChild;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 

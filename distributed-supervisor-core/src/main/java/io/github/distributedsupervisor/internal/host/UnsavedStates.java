@@ -1,12 +1,12 @@
 package io.github.distributedsupervisor.internal.host;
 
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
-import io.github.distributedsupervisor.internal.protocol.NodeReply;
-import io.github.distributedsupervisor.internal.protocol.NodeRequest.ChildRequest;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.records.StoredSpec.PlannedRun;
 import io.github.distributedsupervisor.internal.support.LogText;
+import io.github.distributedsupervisor.internal.transport.NodeReply;
+import io.github.distributedsupervisor.internal.transport.NodeRequest.ChildRequest;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -2,7 +2,7 @@ package io.github.distributedsupervisor.internal.node;
 
 import io.github.distributedsupervisor.ChildRef;
 import io.github.distributedsupervisor.DistributedSupervisor;
-import io.github.distributedsupervisor.internal.messaging.TypedMethods;
+import io.github.distributedsupervisor.internal.calls.TypedMethods;
 import io.github.distributedsupervisor.internal.support.Settings;
 import java.time.Duration;
 import java.util.Objects;

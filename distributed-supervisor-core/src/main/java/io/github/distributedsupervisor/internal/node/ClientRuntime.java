@@ -3,7 +3,6 @@ package io.github.distributedsupervisor.internal.node;
 import io.github.distributedsupervisor.exception.NodeUnavailableException;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
-import io.github.distributedsupervisor.internal.facade.LocalNode;
 import io.github.distributedsupervisor.internal.support.Settings;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;

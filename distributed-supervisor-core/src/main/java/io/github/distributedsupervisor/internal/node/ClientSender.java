@@ -2,15 +2,15 @@ package io.github.distributedsupervisor.internal.node;
 
 import io.github.distributedsupervisor.exception.NodeUnavailableException;
 import io.github.distributedsupervisor.exception.UnknownChildTypeException;
-import io.github.distributedsupervisor.internal.calls.CallerContexts;
-import io.github.distributedsupervisor.internal.child.Observing;
-import io.github.distributedsupervisor.internal.group.ClientMember;
+import io.github.distributedsupervisor.internal.calls.content.CallerContexts;
+import io.github.distributedsupervisor.internal.cluster.ClientMember;
+import io.github.distributedsupervisor.internal.delivery.SendingNode;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
 import io.github.distributedsupervisor.internal.host.HostedChild;
-import io.github.distributedsupervisor.internal.outbox.SendingNode;
 import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.support.Time;
-import io.github.distributedsupervisor.internal.transactions.MessageTable;
+import io.github.distributedsupervisor.internal.turn.Observing;
+import io.github.distributedsupervisor.internal.turn.transactions.MessageTable;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,8 @@
 package io.github.distributedsupervisor.internal.node;
 
 import io.github.distributedsupervisor.internal.codec.DefaultCodec;
-import io.github.distributedsupervisor.internal.decisions.LeastLoadedPlacement;
-import io.github.distributedsupervisor.internal.decisions.PartitionOwnerPlacement;
+import io.github.distributedsupervisor.internal.placement.decisions.LeastLoadedPlacement;
+import io.github.distributedsupervisor.internal.placement.decisions.PartitionOwnerPlacement;
 import java.lang.reflect.Proxy;
 import java.util.Map;
 import java.util.TreeMap;

@@ -2,9 +2,9 @@ package io.github.distributedsupervisor.internal.node;
 
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
-import io.github.distributedsupervisor.internal.decisions.NodeState;
 import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.host.DrainTime;
+import io.github.distributedsupervisor.internal.placement.decisions.NodeState;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.Threads;
 import io.github.distributedsupervisor.internal.support.Time;

@@ -1,17 +1,15 @@
 package io.github.distributedsupervisor.internal.node;
 
 import com.hazelcast.core.HazelcastInstance;
-import io.github.distributedsupervisor.internal.child.ChildWatch;
-import io.github.distributedsupervisor.internal.cluster.ClusterTime;
+import io.github.distributedsupervisor.internal.calls.Channels;
 import io.github.distributedsupervisor.internal.cluster.NodeIdentity;
-import io.github.distributedsupervisor.internal.facade.DefaultSupervisor;
-import io.github.distributedsupervisor.internal.facade.LocalNode;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
-import io.github.distributedsupervisor.internal.messaging.Channels;
 import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.support.ThreadPools;
-import io.github.distributedsupervisor.internal.transactions.ChildClass;
-import io.github.distributedsupervisor.internal.transactions.TypeKind;
+import io.github.distributedsupervisor.internal.time.ClusterTime;
+import io.github.distributedsupervisor.internal.turn.ChildWatch;
+import io.github.distributedsupervisor.internal.turn.classes.ChildClass;
+import io.github.distributedsupervisor.internal.turn.transactions.TypeKind;
 import io.github.distributedsupervisor.spi.ChildFactory;
 import java.util.Map;
 import java.util.Set;

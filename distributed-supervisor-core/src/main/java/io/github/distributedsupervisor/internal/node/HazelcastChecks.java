@@ -7,9 +7,9 @@ import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.instance.EndpointQualifier;
 import io.github.distributedsupervisor.exception.UnfitHazelcastException;
 import io.github.distributedsupervisor.exception.UnfitHazelcastException.Reason;
-import io.github.distributedsupervisor.internal.group.ClientMember;
+import io.github.distributedsupervisor.internal.cluster.ClientMember;
 import io.github.distributedsupervisor.internal.support.LogText;
-import io.github.distributedsupervisor.internal.tls.OpenPort;
+import io.github.distributedsupervisor.internal.transport.OpenPort;
 import org.slf4j.Logger;
 
 /** Refuses a Hazelcast instance on which a supervisor cannot run, and warns of dangerous settings. */

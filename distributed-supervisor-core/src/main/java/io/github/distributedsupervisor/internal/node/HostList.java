@@ -2,8 +2,7 @@ package io.github.distributedsupervisor.internal.node;
 
 import io.github.distributedsupervisor.SupervisorNode;
 import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
-import io.github.distributedsupervisor.internal.decisions.NodeState;
-import io.github.distributedsupervisor.internal.facade.CoordinatorClient;
+import io.github.distributedsupervisor.internal.placement.decisions.NodeState;
 import io.github.distributedsupervisor.internal.support.LogText;
 import java.util.Objects;
 import java.util.Set;

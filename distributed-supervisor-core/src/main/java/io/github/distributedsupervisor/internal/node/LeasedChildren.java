@@ -2,9 +2,9 @@ package io.github.distributedsupervisor.internal.node;
 
 import io.github.distributedsupervisor.internal.cluster.LeaseKeeper;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
-import io.github.distributedsupervisor.internal.coordinator.Checks;
 import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.host.UnsavedStates;
+import io.github.distributedsupervisor.internal.placement.Checks;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 
 /** Stops the children of this node when its lease ends, and lets them run when it has one. */

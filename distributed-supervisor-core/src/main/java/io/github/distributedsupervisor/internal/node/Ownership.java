@@ -1,28 +1,28 @@
 package io.github.distributedsupervisor.internal.node;
 
 import io.github.distributedsupervisor.internal.cluster.Authority;
-import io.github.distributedsupervisor.internal.cluster.ClusterTime;
 import io.github.distributedsupervisor.internal.cluster.Lease;
 import io.github.distributedsupervisor.internal.cluster.NodeIdentity;
-import io.github.distributedsupervisor.internal.database.GroupGuard;
-import io.github.distributedsupervisor.internal.database.GroupSetup;
-import io.github.distributedsupervisor.internal.group.GroupRules;
-import io.github.distributedsupervisor.internal.group.ListChanges;
-import io.github.distributedsupervisor.internal.group.LockFiles;
-import io.github.distributedsupervisor.internal.group.Successors;
-import io.github.distributedsupervisor.internal.quorum.QuorumGuard;
-import io.github.distributedsupervisor.internal.quorum.QuorumSetup;
+import io.github.distributedsupervisor.internal.cluster.database.GroupGuard;
+import io.github.distributedsupervisor.internal.cluster.database.GroupRules;
+import io.github.distributedsupervisor.internal.cluster.database.GroupSetup;
+import io.github.distributedsupervisor.internal.cluster.database.ListChanges;
+import io.github.distributedsupervisor.internal.cluster.database.LockFiles;
+import io.github.distributedsupervisor.internal.cluster.database.Successors;
+import io.github.distributedsupervisor.internal.cluster.majority.QuorumGuard;
+import io.github.distributedsupervisor.internal.cluster.majority.QuorumSetup;
 import io.github.distributedsupervisor.internal.records.Records;
 import io.github.distributedsupervisor.internal.records.Registry;
-import io.github.distributedsupervisor.internal.records.memory.MapRecords;
+import io.github.distributedsupervisor.internal.records.map.MapRecords;
+import io.github.distributedsupervisor.internal.records.rows.ClusterDatabase;
 import io.github.distributedsupervisor.internal.records.rows.RowNode;
 import io.github.distributedsupervisor.internal.records.rows.RowRecords;
 import io.github.distributedsupervisor.internal.records.rows.RowRules;
-import io.github.distributedsupervisor.internal.store.ClusterDatabase;
-import io.github.distributedsupervisor.internal.store.StoreSetup;
+import io.github.distributedsupervisor.internal.records.rows.StoreSetup;
 import io.github.distributedsupervisor.internal.support.EventDispatcher;
 import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.support.Threads;
+import io.github.distributedsupervisor.internal.time.ClusterTime;
 import java.nio.file.Path;
 
 /** Who decides which nodes run children, and where the valid record of a child is. */

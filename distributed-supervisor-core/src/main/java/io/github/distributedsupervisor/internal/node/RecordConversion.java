@@ -1,10 +1,10 @@
 package io.github.distributedsupervisor.internal.node;
 
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
+import io.github.distributedsupervisor.internal.codec.CapturedState;
 import io.github.distributedsupervisor.internal.codec.DefaultCodec;
 import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
-import io.github.distributedsupervisor.internal.state.CapturedState;
 import io.github.distributedsupervisor.internal.support.FailureText;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.SizeLimits;

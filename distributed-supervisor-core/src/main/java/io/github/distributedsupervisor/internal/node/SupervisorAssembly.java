@@ -1,16 +1,13 @@
 package io.github.distributedsupervisor.internal.node;
 
 import io.github.distributedsupervisor.DistributedSupervisor;
-import io.github.distributedsupervisor.internal.cluster.ClockWatch;
+import io.github.distributedsupervisor.internal.cluster.ClientMember;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
-import io.github.distributedsupervisor.internal.facade.CoordinatorClient;
-import io.github.distributedsupervisor.internal.facade.DefaultSupervisor;
-import io.github.distributedsupervisor.internal.facade.LocalNode;
-import io.github.distributedsupervisor.internal.group.ClientMember;
-import io.github.distributedsupervisor.internal.store.ClusterDatabase;
+import io.github.distributedsupervisor.internal.records.rows.ClusterDatabase;
 import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.support.ThreadPools;
+import io.github.distributedsupervisor.internal.time.ClockWatch;
 import io.github.distributedsupervisor.internal.transport.DisconnectedMembers;
 import io.github.distributedsupervisor.internal.transport.HazelcastTransport;
 import java.util.Objects;

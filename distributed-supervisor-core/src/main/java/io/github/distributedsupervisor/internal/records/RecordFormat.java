@@ -6,7 +6,7 @@ import static io.github.distributedsupervisor.internal.records.WireValues.writeN
 import static io.github.distributedsupervisor.internal.records.WireValues.writeText;
 
 import io.github.distributedsupervisor.internal.records.WireValues.Input;
-import io.github.distributedsupervisor.internal.transactions.StoredChild;
+import io.github.distributedsupervisor.internal.turn.transactions.StoredChild;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInput;

@@ -1,6 +1,6 @@
 package io.github.distributedsupervisor.internal.streams;
 
-import io.github.distributedsupervisor.internal.protocol.Envelope;
+import io.github.distributedsupervisor.internal.calls.content.Envelope;
 import java.util.HashMap;
 import java.util.Map;
 

@@ -2,10 +2,10 @@ package io.github.distributedsupervisor.internal.streams;
 
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.StopReason;
-import io.github.distributedsupervisor.internal.child.BackgroundWork;
-import io.github.distributedsupervisor.internal.child.Invoker;
-import io.github.distributedsupervisor.internal.protocol.Envelope;
-import io.github.distributedsupervisor.internal.protocol.Reply;
+import io.github.distributedsupervisor.internal.calls.content.Envelope;
+import io.github.distributedsupervisor.internal.calls.content.Reply;
+import io.github.distributedsupervisor.internal.turn.BackgroundWork;
+import io.github.distributedsupervisor.internal.turn.Invoker;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -1,7 +1,7 @@
 package io.github.distributedsupervisor.internal.streams;
 
 import io.github.distributedsupervisor.exception.StreamEndedException.Reason;
-import io.github.distributedsupervisor.internal.protocol.Reply;
+import io.github.distributedsupervisor.internal.calls.content.Reply;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** Counts the streams that a node serves or reads, up to their limit. Any thread. */

@@ -1,8 +1,8 @@
 package io.github.distributedsupervisor.internal.streams;
 
 import io.github.distributedsupervisor.exception.StreamEndedException.Reason;
-import io.github.distributedsupervisor.internal.protocol.Envelope;
-import io.github.distributedsupervisor.internal.protocol.Reply;
+import io.github.distributedsupervisor.internal.calls.content.Envelope;
+import io.github.distributedsupervisor.internal.calls.content.Reply;
 import io.github.distributedsupervisor.internal.support.LogText;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;

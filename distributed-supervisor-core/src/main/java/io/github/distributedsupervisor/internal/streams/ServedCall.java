@@ -2,9 +2,9 @@ package io.github.distributedsupervisor.internal.streams;
 
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.StopReason;
-import io.github.distributedsupervisor.internal.child.BackgroundWork;
-import io.github.distributedsupervisor.internal.child.Invoker;
-import io.github.distributedsupervisor.internal.protocol.Envelope;
+import io.github.distributedsupervisor.internal.calls.content.Envelope;
+import io.github.distributedsupervisor.internal.turn.BackgroundWork;
+import io.github.distributedsupervisor.internal.turn.Invoker;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,7 @@
 package io.github.distributedsupervisor.internal.streams;
 
-import io.github.distributedsupervisor.internal.protocol.Envelope;
-import io.github.distributedsupervisor.internal.protocol.Payload;
+import io.github.distributedsupervisor.internal.calls.content.Envelope;
+import io.github.distributedsupervisor.internal.calls.content.Payload;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;

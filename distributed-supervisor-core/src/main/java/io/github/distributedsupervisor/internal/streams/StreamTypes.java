@@ -1,9 +1,9 @@
 package io.github.distributedsupervisor.internal.streams;
 
 import io.github.distributedsupervisor.Unconfirmed;
-import io.github.distributedsupervisor.internal.calls.ChildMethods;
-import io.github.distributedsupervisor.internal.calls.ReturnTypes;
-import io.github.distributedsupervisor.internal.calls.UncallableException;
+import io.github.distributedsupervisor.internal.calls.content.ChildMethods;
+import io.github.distributedsupervisor.internal.calls.content.ReturnTypes;
+import io.github.distributedsupervisor.internal.calls.content.UncallableException;
 import io.github.distributedsupervisor.spi.StreamType;
 import java.lang.reflect.Method;
 import java.util.HashMap;

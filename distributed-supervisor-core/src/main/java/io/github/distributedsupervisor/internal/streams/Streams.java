@@ -1,13 +1,13 @@
 package io.github.distributedsupervisor.internal.streams;
 
-import io.github.distributedsupervisor.internal.child.Invoker;
-import io.github.distributedsupervisor.internal.protocol.Envelope;
-import io.github.distributedsupervisor.internal.protocol.Reply;
+import io.github.distributedsupervisor.internal.calls.content.Envelope;
+import io.github.distributedsupervisor.internal.calls.content.Reply;
 import io.github.distributedsupervisor.internal.support.FailureText;
 import io.github.distributedsupervisor.internal.support.FatalError;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.SharedSpace;
 import io.github.distributedsupervisor.internal.support.Time;
+import io.github.distributedsupervisor.internal.turn.Invoker;
 import io.github.distributedsupervisor.operations.OpenStreams;
 import io.github.distributedsupervisor.spi.MessageCodec;
 import java.util.Map;

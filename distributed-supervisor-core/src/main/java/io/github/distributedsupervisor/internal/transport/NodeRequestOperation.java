@@ -2,8 +2,6 @@ package io.github.distributedsupervisor.internal.transport;
 
 import com.hazelcast.nio.ObjectDataInput;
 import com.hazelcast.nio.ObjectDataOutput;
-import io.github.distributedsupervisor.internal.protocol.NodeReply;
-import io.github.distributedsupervisor.internal.protocol.NodeRequest;
 import io.github.distributedsupervisor.internal.support.FailureText;
 import java.io.IOException;
 import java.util.Objects;

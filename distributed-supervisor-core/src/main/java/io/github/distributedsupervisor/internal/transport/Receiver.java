@@ -1,9 +1,7 @@
 package io.github.distributedsupervisor.internal.transport;
 
-import io.github.distributedsupervisor.internal.protocol.Envelope;
-import io.github.distributedsupervisor.internal.protocol.NodeReply;
-import io.github.distributedsupervisor.internal.protocol.NodeRequest;
-import io.github.distributedsupervisor.internal.protocol.Reply;
+import io.github.distributedsupervisor.internal.calls.content.Envelope;
+import io.github.distributedsupervisor.internal.calls.content.Reply;
 import java.util.function.Consumer;
 
 /** Receives the messages and requests of other nodes. Called on Hazelcast threads, so it must not block. */

@@ -1,10 +1,8 @@
 package io.github.distributedsupervisor.internal.transport;
 
 import io.github.distributedsupervisor.exception.OutcomeUnknownException;
-import io.github.distributedsupervisor.internal.protocol.Envelope;
-import io.github.distributedsupervisor.internal.protocol.NodeReply;
-import io.github.distributedsupervisor.internal.protocol.NodeRequest;
-import io.github.distributedsupervisor.internal.protocol.Reply;
+import io.github.distributedsupervisor.internal.calls.content.Envelope;
+import io.github.distributedsupervisor.internal.calls.content.Reply;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 

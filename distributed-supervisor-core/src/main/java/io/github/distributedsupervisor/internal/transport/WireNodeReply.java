@@ -2,8 +2,7 @@ package io.github.distributedsupervisor.internal.transport;
 
 import com.hazelcast.nio.ObjectDataInput;
 import com.hazelcast.nio.ObjectDataOutput;
-import io.github.distributedsupervisor.internal.protocol.NodeReply;
-import io.github.distributedsupervisor.internal.protocol.Reply;
+import io.github.distributedsupervisor.internal.calls.content.Reply;
 import io.github.distributedsupervisor.internal.records.FailureFormat;
 import io.github.distributedsupervisor.internal.records.RegistrySerialization;
 import io.github.distributedsupervisor.internal.support.FailureText;

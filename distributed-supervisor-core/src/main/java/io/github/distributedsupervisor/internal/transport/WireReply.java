@@ -2,9 +2,9 @@ package io.github.distributedsupervisor.internal.transport;
 
 import com.hazelcast.nio.ObjectDataInput;
 import com.hazelcast.nio.ObjectDataOutput;
-import io.github.distributedsupervisor.internal.calls.Thrown;
-import io.github.distributedsupervisor.internal.protocol.Payload;
-import io.github.distributedsupervisor.internal.protocol.Reply;
+import io.github.distributedsupervisor.internal.calls.content.Payload;
+import io.github.distributedsupervisor.internal.calls.content.Reply;
+import io.github.distributedsupervisor.internal.calls.content.Thrown;
 import io.github.distributedsupervisor.internal.records.RegistrySerialization;
 import io.github.distributedsupervisor.internal.support.FailureText;
 import java.io.IOException;

@@ -1,5 +1,5 @@
 /**
- * Sends messages and requests between nodes, and defines their format. Beside {@code tls}, the only package that
+ * Sends messages and requests between nodes, and defines their format. This is the only package that
  * uses Hazelcast's internals.
  *
  * <h2>Order</h2>
@@ -42,6 +42,11 @@
  *
  * <p>A timeout is explained from what the caller's node already knows, because the child's node may not answer. So each
  * node looks at its connection pools four times a second, and adds an exhausted one to its announcement for 5 s.
+ *
+ * <h2>TLS</h2>
+ *
+ * <p>All connections of a member use mutual TLS. {@code TlsNode} and {@code TlsChannels} use Hazelcast's
+ * internals; the other classes know only the JDK's {@code SSLEngine}.
  */
 @NullMarked
 package io.github.distributedsupervisor.internal.transport;

@@ -6,7 +6,6 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.exception.InvalidMessageException;
-import io.github.distributedsupervisor.internal.state.CapturedState;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.distributedsupervisor.FormerName;
 import io.github.distributedsupervisor.SavedObject;
 import io.github.distributedsupervisor.Sensitive;
-import io.github.distributedsupervisor.internal.state.StateCodec.Decoded;
+import io.github.distributedsupervisor.internal.codec.StateCodec.Decoded;
 import io.github.distributedsupervisor.internal.support.ValueTree;
 import io.github.distributedsupervisor.operations.StateNode;
 import io.github.distributedsupervisor.operations.StateNode.Kind;

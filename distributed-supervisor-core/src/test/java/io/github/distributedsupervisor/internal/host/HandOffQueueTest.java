@@ -3,10 +3,10 @@ package io.github.distributedsupervisor.internal.host;
 import static io.github.distributedsupervisor.internal.host.HandOffQueue.AT_A_TIME;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.distributedsupervisor.internal.protocol.NodeReply;
 import io.github.distributedsupervisor.internal.support.ControlThread;
 import io.github.distributedsupervisor.internal.support.RecordedTimers;
 import io.github.distributedsupervisor.internal.support.Timer;
+import io.github.distributedsupervisor.internal.transport.NodeReply;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;

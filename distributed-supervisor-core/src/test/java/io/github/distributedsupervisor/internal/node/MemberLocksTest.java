@@ -2,8 +2,8 @@ package io.github.distributedsupervisor.internal.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.distributedsupervisor.internal.quorum.ProcessLocks.Sight;
-import io.github.distributedsupervisor.internal.quorum.QuorumGuardTest.Clocks;
+import io.github.distributedsupervisor.internal.cluster.majority.ProcessLocks.Sight;
+import io.github.distributedsupervisor.internal.cluster.majority.QuorumGuardTest.Clocks;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

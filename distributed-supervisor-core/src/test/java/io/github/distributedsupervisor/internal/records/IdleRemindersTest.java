@@ -2,8 +2,8 @@ package io.github.distributedsupervisor.internal.records;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.distributedsupervisor.internal.decisions.RunPlanner;
 import io.github.distributedsupervisor.internal.records.StoredSpec.PlannedRun;
+import io.github.distributedsupervisor.internal.time.RunPlanner;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.util.List;

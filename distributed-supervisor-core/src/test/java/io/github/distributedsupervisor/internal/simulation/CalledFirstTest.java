@@ -3,7 +3,7 @@ package io.github.distributedsupervisor.internal.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.distributedsupervisor.Restart;
-import io.github.distributedsupervisor.internal.protocol.NodeRequest;
+import io.github.distributedsupervisor.internal.transport.NodeRequest;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.github.distributedsupervisor.internal.simulation;
 
-import io.github.distributedsupervisor.internal.group.Group;
-import io.github.distributedsupervisor.internal.group.GroupRules;
-import io.github.distributedsupervisor.internal.group.ListChanges;
-import io.github.distributedsupervisor.internal.group.Standing;
-import io.github.distributedsupervisor.internal.group.Successors;
+import io.github.distributedsupervisor.internal.cluster.database.GroupRules;
+import io.github.distributedsupervisor.internal.cluster.database.ListChanges;
+import io.github.distributedsupervisor.internal.cluster.database.Successors;
+import io.github.distributedsupervisor.internal.records.Group;
+import io.github.distributedsupervisor.internal.transport.Standing;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.distributedsupervisor.Restart;
 import io.github.distributedsupervisor.exception.NodeUnavailableException;
-import io.github.distributedsupervisor.internal.group.Group;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
-import io.github.distributedsupervisor.internal.transactions.StoredChild;
+import io.github.distributedsupervisor.internal.records.Group;
+import io.github.distributedsupervisor.internal.turn.transactions.StoredChild;
 import io.github.distributedsupervisor.operations.NodeRole;
 import java.nio.ByteBuffer;
 import java.time.Duration;

@@ -3,11 +3,11 @@ package io.github.distributedsupervisor.internal.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.github.distributedsupervisor.internal.protocol.NodeRequest.ChildRequest;
-import io.github.distributedsupervisor.internal.protocol.Reply;
+import io.github.distributedsupervisor.internal.calls.content.Reply;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.FastFailover;
 import io.github.distributedsupervisor.internal.records.Phase;
+import io.github.distributedsupervisor.internal.transport.NodeRequest.ChildRequest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

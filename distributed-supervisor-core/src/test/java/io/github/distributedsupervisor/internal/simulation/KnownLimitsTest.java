@@ -2,7 +2,7 @@ package io.github.distributedsupervisor.internal.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.distributedsupervisor.internal.protocol.NodeRequest.ChildRequest;
+import io.github.distributedsupervisor.internal.transport.NodeRequest.ChildRequest;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;

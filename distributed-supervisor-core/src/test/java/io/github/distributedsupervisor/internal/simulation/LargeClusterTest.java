@@ -2,11 +2,11 @@ package io.github.distributedsupervisor.internal.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.distributedsupervisor.internal.decisions.Electorate;
-import io.github.distributedsupervisor.internal.decisions.NodeState;
-import io.github.distributedsupervisor.internal.protocol.NodeReply;
-import io.github.distributedsupervisor.internal.protocol.NodeRequest;
-import io.github.distributedsupervisor.internal.protocol.NodeRequest.MembershipRequest;
+import io.github.distributedsupervisor.internal.placement.decisions.NodeState;
+import io.github.distributedsupervisor.internal.transport.Electorate;
+import io.github.distributedsupervisor.internal.transport.NodeReply;
+import io.github.distributedsupervisor.internal.transport.NodeRequest;
+import io.github.distributedsupervisor.internal.transport.NodeRequest.MembershipRequest;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -3,8 +3,8 @@ package io.github.distributedsupervisor.internal.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.distributedsupervisor.ChildFailure;
-import io.github.distributedsupervisor.internal.protocol.NodeRequest.ChildRequest;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.transport.NodeRequest.ChildRequest;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,10 +2,10 @@ package io.github.distributedsupervisor.internal.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.distributedsupervisor.internal.decisions.Electorate;
-import io.github.distributedsupervisor.internal.decisions.NodeState;
-import io.github.distributedsupervisor.internal.protocol.Announcement;
-import io.github.distributedsupervisor.internal.protocol.NodeRequest.MembershipRequest;
+import io.github.distributedsupervisor.internal.placement.decisions.NodeState;
+import io.github.distributedsupervisor.internal.transport.Announcement;
+import io.github.distributedsupervisor.internal.transport.Electorate;
+import io.github.distributedsupervisor.internal.transport.NodeRequest.MembershipRequest;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;

@@ -3,7 +3,7 @@ package io.github.distributedsupervisor.internal.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.github.distributedsupervisor.internal.protocol.NodeRequest.ChildRequest;
+import io.github.distributedsupervisor.internal.transport.NodeRequest.ChildRequest;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;

@@ -1,19 +1,19 @@
 package io.github.distributedsupervisor.internal.simulation;
 
 import io.github.distributedsupervisor.ChildSpec;
+import io.github.distributedsupervisor.internal.calls.Channels;
+import io.github.distributedsupervisor.internal.calls.content.Envelope;
+import io.github.distributedsupervisor.internal.calls.content.Reply;
 import io.github.distributedsupervisor.internal.cluster.MemberListener;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
+import io.github.distributedsupervisor.internal.delivery.MessageSender;
+import io.github.distributedsupervisor.internal.delivery.PostOffice;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
-import io.github.distributedsupervisor.internal.messaging.Channels;
-import io.github.distributedsupervisor.internal.outbox.MessageSender;
-import io.github.distributedsupervisor.internal.outbox.PostOffice;
-import io.github.distributedsupervisor.internal.protocol.Envelope;
-import io.github.distributedsupervisor.internal.protocol.Reply;
 import io.github.distributedsupervisor.internal.records.rows.MemoryRows;
 import io.github.distributedsupervisor.internal.simulation.SimulatedMessages.Rule;
 import io.github.distributedsupervisor.internal.support.SharedSpace;
 import io.github.distributedsupervisor.internal.support.SizeLimits;
-import io.github.distributedsupervisor.internal.transactions.MessageTable;
+import io.github.distributedsupervisor.internal.turn.transactions.MessageTable;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletionException;

@@ -1,8 +1,8 @@
 package io.github.distributedsupervisor.internal.simulation;
 
 import io.github.distributedsupervisor.ChildContext.Checkpoint;
-import io.github.distributedsupervisor.internal.decisions.FailedStarts;
-import io.github.distributedsupervisor.internal.decisions.Placement;
+import io.github.distributedsupervisor.internal.placement.decisions.FailedStarts;
+import io.github.distributedsupervisor.internal.placement.decisions.Placement;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Phase;
 import java.util.ArrayList;

@@ -6,8 +6,8 @@ import static io.github.distributedsupervisor.internal.simulation.RowScript.TOLE
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.github.distributedsupervisor.internal.group.Group;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.records.Group;
 import io.github.distributedsupervisor.internal.records.Outcome;
 import java.time.Duration;
 import java.util.List;

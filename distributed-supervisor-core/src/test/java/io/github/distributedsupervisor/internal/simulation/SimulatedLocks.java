@@ -1,6 +1,6 @@
 package io.github.distributedsupervisor.internal.simulation;
 
-import io.github.distributedsupervisor.internal.quorum.ProcessLocks;
+import io.github.distributedsupervisor.internal.cluster.majority.ProcessLocks;
 import java.util.HashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;

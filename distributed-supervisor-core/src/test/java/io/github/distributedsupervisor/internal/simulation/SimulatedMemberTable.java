@@ -1,6 +1,6 @@
 package io.github.distributedsupervisor.internal.simulation;
 
-import io.github.distributedsupervisor.internal.group.StillRows;
+import io.github.distributedsupervisor.internal.cluster.database.StillRows;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;

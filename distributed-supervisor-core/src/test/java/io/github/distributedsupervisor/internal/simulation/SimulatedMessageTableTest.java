@@ -2,9 +2,9 @@ package io.github.distributedsupervisor.internal.simulation;
 
 import io.github.distributedsupervisor.MessageDeliveryContract;
 import io.github.distributedsupervisor.internal.records.rows.MemoryRows;
-import io.github.distributedsupervisor.internal.transactions.MessageTable;
-import io.github.distributedsupervisor.internal.transactions.StoredChild;
-import io.github.distributedsupervisor.internal.transactions.StoredMessage;
+import io.github.distributedsupervisor.internal.turn.transactions.MessageTable;
+import io.github.distributedsupervisor.internal.turn.transactions.StoredChild;
+import io.github.distributedsupervisor.internal.turn.transactions.StoredMessage;
 import java.util.Set;
 import java.util.function.Function;
 import org.junit.jupiter.api.BeforeEach;

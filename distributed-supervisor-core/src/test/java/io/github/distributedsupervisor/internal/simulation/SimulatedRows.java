@@ -1,10 +1,10 @@
 package io.github.distributedsupervisor.internal.simulation;
 
-import io.github.distributedsupervisor.internal.group.Group;
+import io.github.distributedsupervisor.internal.records.Group;
 import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.rows.MemoryRows;
-import io.github.distributedsupervisor.internal.store.RowTable.Version;
-import io.github.distributedsupervisor.internal.transactions.Transactions;
+import io.github.distributedsupervisor.internal.records.rows.RowTable.Version;
+import io.github.distributedsupervisor.internal.turn.transactions.Transactions;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.Supplier;

@@ -2,9 +2,9 @@ package io.github.distributedsupervisor.internal.simulation;
 
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Phase;
+import io.github.distributedsupervisor.internal.records.rows.RowTable;
 import io.github.distributedsupervisor.internal.simulation.TurnReferee.Turn;
-import io.github.distributedsupervisor.internal.store.RowTable;
-import io.github.distributedsupervisor.internal.transactions.StoredChild;
+import io.github.distributedsupervisor.internal.turn.transactions.StoredChild;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;

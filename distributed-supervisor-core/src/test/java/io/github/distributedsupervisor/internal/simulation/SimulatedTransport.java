@@ -1,9 +1,9 @@
 package io.github.distributedsupervisor.internal.simulation;
 
-import io.github.distributedsupervisor.internal.protocol.Envelope;
-import io.github.distributedsupervisor.internal.protocol.NodeReply;
-import io.github.distributedsupervisor.internal.protocol.NodeRequest;
-import io.github.distributedsupervisor.internal.protocol.Reply;
+import io.github.distributedsupervisor.internal.calls.content.Envelope;
+import io.github.distributedsupervisor.internal.calls.content.Reply;
+import io.github.distributedsupervisor.internal.transport.NodeReply;
+import io.github.distributedsupervisor.internal.transport.NodeRequest;
 import io.github.distributedsupervisor.internal.transport.Receiver;
 import io.github.distributedsupervisor.internal.transport.Transport;
 import java.util.concurrent.CompletableFuture;

@@ -7,7 +7,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.github.distributedsupervisor.ChildFailure;
 import io.github.distributedsupervisor.Restart;
-import io.github.distributedsupervisor.internal.coordinator.ReconcileLoop;
+import io.github.distributedsupervisor.internal.placement.ReconcileLoop;
 import io.github.distributedsupervisor.internal.records.PoisonSuspicion;
 import java.time.Duration;
 import java.util.List;

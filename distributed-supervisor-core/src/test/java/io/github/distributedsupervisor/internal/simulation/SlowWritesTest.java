@@ -3,9 +3,9 @@ package io.github.distributedsupervisor.internal.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.distributedsupervisor.Restart;
-import io.github.distributedsupervisor.internal.protocol.NodeRequest.ChildRequest;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Phase;
+import io.github.distributedsupervisor.internal.transport.NodeRequest.ChildRequest;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;

@@ -3,8 +3,8 @@ package io.github.distributedsupervisor.internal.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.github.distributedsupervisor.internal.protocol.NodeRequest.ChildRequest;
 import io.github.distributedsupervisor.internal.simulation.SimulatedTransactions.Fate;
+import io.github.distributedsupervisor.internal.transport.NodeRequest.ChildRequest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

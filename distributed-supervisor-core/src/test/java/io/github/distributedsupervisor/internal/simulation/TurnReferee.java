@@ -1,10 +1,10 @@
 package io.github.distributedsupervisor.internal.simulation;
 
-import io.github.distributedsupervisor.internal.calls.OnceMethod;
-import io.github.distributedsupervisor.internal.calls.ValueHash;
-import io.github.distributedsupervisor.internal.decisions.RunPlanner;
+import io.github.distributedsupervisor.internal.calls.content.OnceMethod;
+import io.github.distributedsupervisor.internal.calls.content.ValueHash;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
-import io.github.distributedsupervisor.internal.state.Receipts;
+import io.github.distributedsupervisor.internal.time.RunPlanner;
+import io.github.distributedsupervisor.internal.turn.Receipts;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;

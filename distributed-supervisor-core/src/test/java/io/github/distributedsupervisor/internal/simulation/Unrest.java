@@ -1,7 +1,7 @@
 package io.github.distributedsupervisor.internal.simulation;
 
-import io.github.distributedsupervisor.internal.protocol.NodeRequest;
-import io.github.distributedsupervisor.internal.protocol.NodeRequest.ChildRequest;
+import io.github.distributedsupervisor.internal.transport.NodeRequest;
+import io.github.distributedsupervisor.internal.transport.NodeRequest.ChildRequest;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashMap;

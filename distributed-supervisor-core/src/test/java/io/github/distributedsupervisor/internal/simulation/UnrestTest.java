@@ -2,7 +2,7 @@ package io.github.distributedsupervisor.internal.simulation;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.github.distributedsupervisor.internal.protocol.NodeRequest.ChildRequest;
+import io.github.distributedsupervisor.internal.transport.NodeRequest.ChildRequest;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;

@@ -1,7 +1,7 @@
 package io.github.distributedsupervisor.internal.simulation;
 
-import io.github.distributedsupervisor.internal.cluster.ClusterTime;
 import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
+import io.github.distributedsupervisor.internal.time.ClusterTime;
 
 /** A directory that can treat every node as a member. */
 final class WeakDirectory extends NodeDirectory {

@@ -4,7 +4,7 @@ import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Condition;
 import io.github.distributedsupervisor.internal.records.Outcome;
 import io.github.distributedsupervisor.internal.records.Registry;
-import io.github.distributedsupervisor.internal.records.memory.MapRecords;
+import io.github.distributedsupervisor.internal.records.map.MapRecords;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;

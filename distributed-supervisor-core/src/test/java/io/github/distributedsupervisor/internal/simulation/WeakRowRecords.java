@@ -8,8 +8,8 @@ import io.github.distributedsupervisor.internal.records.Outcome;
 import io.github.distributedsupervisor.internal.records.Registry;
 import io.github.distributedsupervisor.internal.records.rows.RowRecords;
 import io.github.distributedsupervisor.internal.records.rows.RowRules;
-import io.github.distributedsupervisor.internal.store.RowTable.Version;
-import io.github.distributedsupervisor.internal.store.StoreSetup;
+import io.github.distributedsupervisor.internal.records.rows.RowTable.Version;
+import io.github.distributedsupervisor.internal.records.rows.StoreSetup;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,8 @@
 package io.github.distributedsupervisor.internal.simulation;
 
-import io.github.distributedsupervisor.internal.group.Group;
-import io.github.distributedsupervisor.internal.group.GroupRules;
-import io.github.distributedsupervisor.internal.group.Standing;
+import io.github.distributedsupervisor.internal.cluster.database.GroupRules;
+import io.github.distributedsupervisor.internal.records.Group;
+import io.github.distributedsupervisor.internal.transport.Standing;
 import java.util.Collection;
 import java.util.Set;
 

@@ -2,12 +2,10 @@ package io.github.distributedsupervisor.internal.transport;
 
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.jet.impl.util.Util;
-import io.github.distributedsupervisor.internal.child.PlainCodec;
-import io.github.distributedsupervisor.internal.protocol.Envelope;
-import io.github.distributedsupervisor.internal.protocol.NodeReply;
-import io.github.distributedsupervisor.internal.protocol.NodeRequest;
-import io.github.distributedsupervisor.internal.protocol.Reply;
+import io.github.distributedsupervisor.internal.calls.content.Envelope;
+import io.github.distributedsupervisor.internal.calls.content.Reply;
 import io.github.distributedsupervisor.internal.support.SizeLimits;
+import io.github.distributedsupervisor.internal.turn.PlainCodec;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 

@@ -1,6 +1,6 @@
 package io.github.distributedsupervisor.boot.actuate;
 
-import io.github.distributedsupervisor.boot.internal.member.OwnMember;
+import io.github.distributedsupervisor.boot.internal.setup.member.OwnMember;
 import java.util.Map;
 import java.util.Objects;
 import org.springframework.boot.health.contributor.Health;

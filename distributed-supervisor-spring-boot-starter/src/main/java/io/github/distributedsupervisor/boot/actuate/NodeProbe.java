@@ -2,9 +2,9 @@ package io.github.distributedsupervisor.boot.actuate;
 
 import com.hazelcast.core.HazelcastInstance;
 import io.github.distributedsupervisor.DistributedSupervisor;
-import io.github.distributedsupervisor.boot.internal.discovery.CompatibleMembers;
-import io.github.distributedsupervisor.internal.group.ClientMember;
-import io.github.distributedsupervisor.internal.group.NodeCondition;
+import io.github.distributedsupervisor.boot.internal.setup.member.CompatibleMembers;
+import io.github.distributedsupervisor.internal.cluster.ClientMember;
+import io.github.distributedsupervisor.internal.cluster.NodeCondition;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

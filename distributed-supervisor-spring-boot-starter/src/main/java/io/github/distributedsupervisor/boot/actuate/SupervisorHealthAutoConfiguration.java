@@ -1,8 +1,8 @@
 package io.github.distributedsupervisor.boot.actuate;
 
 import io.github.distributedsupervisor.DistributedSupervisor;
-import io.github.distributedsupervisor.boot.internal.member.OwnMember;
-import io.github.distributedsupervisor.boot.internal.pool.PoolProblem;
+import io.github.distributedsupervisor.boot.internal.jdbc.pool.PoolProblem;
+import io.github.distributedsupervisor.boot.internal.setup.member.OwnMember;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;

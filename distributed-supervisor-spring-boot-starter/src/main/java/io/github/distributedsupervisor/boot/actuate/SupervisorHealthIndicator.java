@@ -2,7 +2,7 @@ package io.github.distributedsupervisor.boot.actuate;
 
 import io.github.distributedsupervisor.ChildStatus;
 import io.github.distributedsupervisor.DistributedSupervisor;
-import io.github.distributedsupervisor.boot.internal.pool.PoolProblem;
+import io.github.distributedsupervisor.boot.internal.jdbc.pool.PoolProblem;
 import io.github.distributedsupervisor.operations.AuditReport;
 import io.github.distributedsupervisor.operations.MessageBacklog;
 import io.github.distributedsupervisor.operations.NodeReport;

@@ -4,7 +4,7 @@ import io.github.distributedsupervisor.ChildStatus;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.DistributedSupervisorBuilder;
 import io.github.distributedsupervisor.boot.DistributedSupervisorCustomizer;
-import io.github.distributedsupervisor.boot.internal.member.OwnMember;
+import io.github.distributedsupervisor.boot.internal.setup.member.OwnMember;
 import io.github.distributedsupervisor.operations.MessageBacklog;
 import io.github.distributedsupervisor.operations.MessageOperations;
 import io.github.distributedsupervisor.operations.NodeReport;

@@ -1,9 +1,9 @@
 package io.github.distributedsupervisor.boot.actuate;
 
 import io.github.distributedsupervisor.DistributedSupervisor;
-import io.github.distributedsupervisor.boot.internal.settings.ProcessRole;
-import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
-import io.github.distributedsupervisor.internal.transactions.SupervisorOfTest;
+import io.github.distributedsupervisor.boot.internal.setup.ProcessRole;
+import io.github.distributedsupervisor.boot.internal.setup.SupervisorProperties;
+import io.github.distributedsupervisor.internal.turn.transactions.SupervisorOfTest;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;

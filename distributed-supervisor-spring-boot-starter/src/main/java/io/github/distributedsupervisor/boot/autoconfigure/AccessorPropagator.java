@@ -1,7 +1,7 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
-import io.github.distributedsupervisor.boot.internal.Credentials;
-import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
+import io.github.distributedsupervisor.boot.internal.context.Credentials;
+import io.github.distributedsupervisor.boot.internal.setup.InvalidSupervisorSetupException;
 import io.github.distributedsupervisor.exception.InvalidMessageException;
 import io.github.distributedsupervisor.spi.ContextPropagator;
 import io.micrometer.context.ContextRegistry;

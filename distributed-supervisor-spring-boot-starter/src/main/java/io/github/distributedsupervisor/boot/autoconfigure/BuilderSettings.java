@@ -2,8 +2,8 @@ package io.github.distributedsupervisor.boot.autoconfigure;
 
 import io.github.distributedsupervisor.DistributedSupervisorBuilder;
 import io.github.distributedsupervisor.Quorum;
-import io.github.distributedsupervisor.boot.internal.settings.GivenProperties;
-import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
+import io.github.distributedsupervisor.boot.internal.setup.GivenProperties;
+import io.github.distributedsupervisor.boot.internal.setup.SupervisorProperties;
 import io.github.distributedsupervisor.spi.PlacementStrategy;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,13 +1,13 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
 import io.github.distributedsupervisor.DistributedSupervisorBuilder;
-import io.github.distributedsupervisor.boot.internal.PrincipalPropagator;
-import io.github.distributedsupervisor.boot.internal.SecurityPropagator;
-import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
-import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
-import io.github.distributedsupervisor.internal.transactions.CarriedContext;
-import io.github.distributedsupervisor.internal.transactions.CarriedContext.Role;
-import io.github.distributedsupervisor.internal.transactions.CarriedContext.Travel;
+import io.github.distributedsupervisor.boot.internal.context.PrincipalPropagator;
+import io.github.distributedsupervisor.boot.internal.context.SecurityPropagator;
+import io.github.distributedsupervisor.boot.internal.setup.InvalidSupervisorSetupException;
+import io.github.distributedsupervisor.boot.internal.setup.SupervisorProperties;
+import io.github.distributedsupervisor.internal.turn.transactions.CarriedContext;
+import io.github.distributedsupervisor.internal.turn.transactions.CarriedContext.Role;
+import io.github.distributedsupervisor.internal.turn.transactions.CarriedContext.Travel;
 import io.github.distributedsupervisor.spi.ContextPropagator;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,11 +1,11 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
+import io.github.distributedsupervisor.boot.internal.brokers.Broker;
 import io.github.distributedsupervisor.boot.internal.children.ChildChecks;
 import io.github.distributedsupervisor.boot.internal.children.ChildListeners;
 import io.github.distributedsupervisor.boot.internal.children.ChildMethodWarnings;
 import io.github.distributedsupervisor.boot.internal.children.ChildSchedules;
 import io.github.distributedsupervisor.boot.internal.children.ChildSchedulingBypass;
-import io.github.distributedsupervisor.boot.internal.listeners.Broker;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;

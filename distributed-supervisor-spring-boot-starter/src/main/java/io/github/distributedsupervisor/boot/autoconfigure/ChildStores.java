@@ -1,6 +1,6 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
-import io.github.distributedsupervisor.boot.internal.store.JdbcClusterDatabase;
+import io.github.distributedsupervisor.boot.internal.jdbc.JdbcClusterDatabase;
 
 /** Creates the store of a supervisor. */
 @FunctionalInterface

@@ -1,10 +1,10 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
-import io.github.distributedsupervisor.boot.internal.member.HazelcastConfigs;
-import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
-import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
-import io.github.distributedsupervisor.boot.internal.store.OnlyProcess;
-import io.github.distributedsupervisor.boot.internal.store.VolatileDatabase;
+import io.github.distributedsupervisor.boot.internal.jdbc.OnlyProcess;
+import io.github.distributedsupervisor.boot.internal.jdbc.VolatileDatabase;
+import io.github.distributedsupervisor.boot.internal.setup.InvalidSupervisorSetupException;
+import io.github.distributedsupervisor.boot.internal.setup.SupervisorProperties;
+import io.github.distributedsupervisor.boot.internal.setup.member.HazelcastConfigs;
 import java.nio.file.Path;
 import java.util.List;
 import javax.sql.DataSource;

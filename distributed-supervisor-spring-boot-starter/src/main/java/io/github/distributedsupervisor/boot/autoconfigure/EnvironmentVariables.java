@@ -1,6 +1,6 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
-import io.github.distributedsupervisor.boot.internal.settings.PropertyNames;
+import io.github.distributedsupervisor.boot.internal.setup.PropertyNames;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

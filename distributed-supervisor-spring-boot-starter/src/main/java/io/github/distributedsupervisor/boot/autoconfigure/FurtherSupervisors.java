@@ -1,11 +1,11 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
 import io.github.distributedsupervisor.DistributedSupervisor;
-import io.github.distributedsupervisor.boot.internal.settings.EmptyValues;
-import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
-import io.github.distributedsupervisor.boot.internal.settings.PropertyNames;
-import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
-import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties.DeclaredChild;
+import io.github.distributedsupervisor.boot.internal.setup.EmptyValues;
+import io.github.distributedsupervisor.boot.internal.setup.InvalidSupervisorSetupException;
+import io.github.distributedsupervisor.boot.internal.setup.PropertyNames;
+import io.github.distributedsupervisor.boot.internal.setup.SupervisorProperties;
+import io.github.distributedsupervisor.boot.internal.setup.SupervisorProperties.DeclaredChild;
 import java.util.ArrayList;
 import java.util.List;
 import org.springframework.aot.AotDetector;

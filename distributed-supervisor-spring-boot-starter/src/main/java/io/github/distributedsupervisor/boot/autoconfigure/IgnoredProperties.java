@@ -1,7 +1,7 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
-import io.github.distributedsupervisor.boot.internal.settings.PropertyNames;
-import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
+import io.github.distributedsupervisor.boot.internal.setup.PropertyNames;
+import io.github.distributedsupervisor.boot.internal.setup.SupervisorProperties;
 import io.github.distributedsupervisor.internal.support.LogText;
 import java.util.List;
 import java.util.Set;

@@ -1,6 +1,6 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
-import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
+import io.github.distributedsupervisor.boot.internal.setup.SupervisorProperties;
 import io.github.distributedsupervisor.internal.support.LogText;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

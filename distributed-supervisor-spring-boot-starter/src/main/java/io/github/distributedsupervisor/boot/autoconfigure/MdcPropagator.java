@@ -1,6 +1,6 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
-import io.github.distributedsupervisor.boot.internal.Credentials;
+import io.github.distributedsupervisor.boot.internal.context.Credentials;
 import io.github.distributedsupervisor.spi.ContextPropagator;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,15 +1,15 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
 import io.github.distributedsupervisor.DistributedSupervisor;
-import io.github.distributedsupervisor.boot.internal.settings.ClusterType;
-import io.github.distributedsupervisor.boot.internal.settings.GivenProperties;
-import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
-import io.github.distributedsupervisor.boot.internal.settings.OutageTolerance;
-import io.github.distributedsupervisor.boot.internal.settings.ProcessRole;
-import io.github.distributedsupervisor.boot.internal.settings.PropertyNames;
-import io.github.distributedsupervisor.boot.internal.settings.SetUp;
-import io.github.distributedsupervisor.boot.internal.settings.SetUpRules;
-import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
+import io.github.distributedsupervisor.boot.internal.setup.ClusterType;
+import io.github.distributedsupervisor.boot.internal.setup.GivenProperties;
+import io.github.distributedsupervisor.boot.internal.setup.InvalidSupervisorSetupException;
+import io.github.distributedsupervisor.boot.internal.setup.OutageTolerance;
+import io.github.distributedsupervisor.boot.internal.setup.ProcessRole;
+import io.github.distributedsupervisor.boot.internal.setup.PropertyNames;
+import io.github.distributedsupervisor.boot.internal.setup.SetUp;
+import io.github.distributedsupervisor.boot.internal.setup.SetUpRules;
+import io.github.distributedsupervisor.boot.internal.setup.SupervisorProperties;
 import java.time.Duration;
 import org.springframework.boot.context.properties.bind.BindHandler;
 import org.springframework.core.env.Environment;

@@ -2,11 +2,11 @@ package io.github.distributedsupervisor.boot.autoconfigure;
 
 import com.hazelcast.config.Config;
 import com.hazelcast.core.HazelcastInstance;
-import io.github.distributedsupervisor.boot.internal.discovery.JoiningClient;
-import io.github.distributedsupervisor.boot.internal.member.OwnMember;
-import io.github.distributedsupervisor.boot.internal.settings.ProcessRole;
-import io.github.distributedsupervisor.boot.internal.settings.SetUp;
-import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
+import io.github.distributedsupervisor.boot.internal.setup.ProcessRole;
+import io.github.distributedsupervisor.boot.internal.setup.SetUp;
+import io.github.distributedsupervisor.boot.internal.setup.SupervisorProperties;
+import io.github.distributedsupervisor.boot.internal.setup.member.JoiningClient;
+import io.github.distributedsupervisor.boot.internal.setup.member.OwnMember;
 import org.springframework.beans.factory.support.AbstractBeanDefinition;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.beans.factory.support.BeanDefinitionRegistryPostProcessor;

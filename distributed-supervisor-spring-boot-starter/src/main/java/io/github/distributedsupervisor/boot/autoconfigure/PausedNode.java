@@ -2,7 +2,7 @@ package io.github.distributedsupervisor.boot.autoconfigure;
 
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.SupervisorNode;
-import io.github.distributedsupervisor.boot.internal.settings.ProcessRole;
+import io.github.distributedsupervisor.boot.internal.setup.ProcessRole;
 import io.github.distributedsupervisor.internal.support.LogText;
 import java.time.Duration;
 import java.util.Collection;

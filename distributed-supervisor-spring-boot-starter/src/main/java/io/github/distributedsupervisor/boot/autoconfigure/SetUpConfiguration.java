@@ -1,11 +1,11 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
-import io.github.distributedsupervisor.boot.internal.settings.ClusterType;
-import io.github.distributedsupervisor.boot.internal.settings.SetUp;
-import io.github.distributedsupervisor.boot.internal.settings.SetUpRules;
-import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
+import io.github.distributedsupervisor.boot.internal.setup.ClusterType;
+import io.github.distributedsupervisor.boot.internal.setup.SetUp;
+import io.github.distributedsupervisor.boot.internal.setup.SetUpRules;
+import io.github.distributedsupervisor.boot.internal.setup.SupervisorProperties;
 import io.github.distributedsupervisor.internal.support.LogText;
-import io.github.distributedsupervisor.internal.transactions.SupervisorOfTest;
+import io.github.distributedsupervisor.internal.turn.transactions.SupervisorOfTest;
 import org.slf4j.Logger;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;

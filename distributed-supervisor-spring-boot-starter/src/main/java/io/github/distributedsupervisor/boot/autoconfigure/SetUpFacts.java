@@ -1,12 +1,12 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
-import io.github.distributedsupervisor.boot.internal.settings.GivenProperties;
-import io.github.distributedsupervisor.boot.internal.settings.PropertyNames;
-import io.github.distributedsupervisor.boot.internal.settings.SetUpRules;
-import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
-import io.github.distributedsupervisor.boot.internal.settings.TrainingRun;
-import io.github.distributedsupervisor.boot.internal.store.StoreDatabase;
-import io.github.distributedsupervisor.internal.transactions.RowsOfTest;
+import io.github.distributedsupervisor.boot.internal.jdbc.StoreDatabase;
+import io.github.distributedsupervisor.boot.internal.setup.GivenProperties;
+import io.github.distributedsupervisor.boot.internal.setup.PropertyNames;
+import io.github.distributedsupervisor.boot.internal.setup.SetUpRules;
+import io.github.distributedsupervisor.boot.internal.setup.SupervisorProperties;
+import io.github.distributedsupervisor.boot.internal.setup.TrainingRun;
+import io.github.distributedsupervisor.internal.turn.transactions.RowsOfTest;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;

@@ -1,8 +1,8 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
 import io.github.distributedsupervisor.ChildSpec;
-import io.github.distributedsupervisor.boot.internal.settings.Placeholders;
-import io.github.distributedsupervisor.boot.internal.settings.Placeholders.Unresolved;
+import io.github.distributedsupervisor.boot.internal.setup.Placeholders;
+import io.github.distributedsupervisor.boot.internal.setup.Placeholders.Unresolved;
 import io.github.distributedsupervisor.internal.support.LogText;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
-import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
+import io.github.distributedsupervisor.boot.internal.setup.InvalidSupervisorSetupException;
 import org.springframework.boot.SpringBootVersion;
 
 /** Refuses a Spring Boot that lacks classes of which the starter is made. This class uses only what version 3 has. */

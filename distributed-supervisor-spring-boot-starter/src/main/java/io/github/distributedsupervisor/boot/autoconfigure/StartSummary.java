@@ -1,7 +1,7 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
-import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
-import io.github.distributedsupervisor.boot.internal.store.DatabaseKind;
+import io.github.distributedsupervisor.boot.internal.jdbc.DatabaseKind;
+import io.github.distributedsupervisor.boot.internal.setup.SupervisorProperties;
 import io.github.distributedsupervisor.internal.support.LogText;
 import java.util.ArrayList;
 import java.util.List;

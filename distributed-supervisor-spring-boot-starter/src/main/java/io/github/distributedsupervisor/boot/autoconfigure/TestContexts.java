@@ -1,8 +1,8 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
 import com.hazelcast.config.NetworkConfig;
-import io.github.distributedsupervisor.boot.internal.settings.PropertyNames;
-import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
+import io.github.distributedsupervisor.boot.internal.setup.PropertyNames;
+import io.github.distributedsupervisor.boot.internal.setup.SupervisorProperties;
 import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;

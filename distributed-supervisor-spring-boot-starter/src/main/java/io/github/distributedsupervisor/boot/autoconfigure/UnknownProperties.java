@@ -1,10 +1,10 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
-import io.github.distributedsupervisor.boot.internal.settings.EmptyValues;
-import io.github.distributedsupervisor.boot.internal.settings.NearestName;
-import io.github.distributedsupervisor.boot.internal.settings.PropertyNames;
-import io.github.distributedsupervisor.boot.internal.settings.RemovedProperties;
-import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
+import io.github.distributedsupervisor.boot.internal.setup.EmptyValues;
+import io.github.distributedsupervisor.boot.internal.setup.NearestName;
+import io.github.distributedsupervisor.boot.internal.setup.PropertyNames;
+import io.github.distributedsupervisor.boot.internal.setup.RemovedProperties;
+import io.github.distributedsupervisor.boot.internal.setup.SupervisorProperties;
 import io.github.distributedsupervisor.internal.support.LogText;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;

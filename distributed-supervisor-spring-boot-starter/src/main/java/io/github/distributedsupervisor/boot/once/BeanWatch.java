@@ -1,7 +1,7 @@
 package io.github.distributedsupervisor.boot.once;
 
 import io.github.distributedsupervisor.ChildContext;
-import io.github.distributedsupervisor.boot.internal.listeners.KafkaBeans;
+import io.github.distributedsupervisor.boot.internal.brokers.KafkaBeans;
 import io.github.distributedsupervisor.internal.support.LogText;
 import java.time.Duration;
 import org.slf4j.Logger;

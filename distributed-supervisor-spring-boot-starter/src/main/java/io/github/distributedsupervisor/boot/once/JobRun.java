@@ -1,9 +1,9 @@
 package io.github.distributedsupervisor.boot.once;
 
-import io.github.distributedsupervisor.internal.transactions.CurrentRun;
-import io.github.distributedsupervisor.internal.transactions.NotCommittedException;
-import io.github.distributedsupervisor.internal.transactions.UnknownCommitException;
-import io.github.distributedsupervisor.internal.transactions.WorkInterruptedException;
+import io.github.distributedsupervisor.internal.turn.transactions.CurrentRun;
+import io.github.distributedsupervisor.internal.turn.transactions.NotCommittedException;
+import io.github.distributedsupervisor.internal.turn.transactions.UnknownCommitException;
+import io.github.distributedsupervisor.internal.turn.transactions.WorkInterruptedException;
 import java.lang.reflect.UndeclaredThrowableException;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BooleanSupplier;

@@ -1,6 +1,6 @@
 package io.github.distributedsupervisor.boot.once;
 
-import io.github.distributedsupervisor.boot.internal.settings.SetUp;
+import io.github.distributedsupervisor.boot.internal.setup.SetUp;
 import java.lang.reflect.Method;
 import java.util.Set;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;

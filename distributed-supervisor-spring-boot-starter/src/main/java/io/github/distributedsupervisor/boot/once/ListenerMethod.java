@@ -1,7 +1,7 @@
 package io.github.distributedsupervisor.boot.once;
 
 import io.github.distributedsupervisor.ChildContext;
-import io.github.distributedsupervisor.boot.internal.listeners.BrokerListener;
+import io.github.distributedsupervisor.boot.internal.brokers.BrokerListener;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;

@@ -2,7 +2,7 @@ package io.github.distributedsupervisor.boot.once;
 
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.DistributedSupervisorBuilder;
-import io.github.distributedsupervisor.boot.internal.listeners.ListenerOwner;
+import io.github.distributedsupervisor.boot.internal.brokers.ListenerOwner;
 import java.time.Duration;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;

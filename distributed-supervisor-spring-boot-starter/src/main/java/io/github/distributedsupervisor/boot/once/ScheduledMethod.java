@@ -1,6 +1,6 @@
 package io.github.distributedsupervisor.boot.once;
 
-import io.github.distributedsupervisor.boot.internal.transactions.TurnInterceptor;
+import io.github.distributedsupervisor.boot.internal.jdbc.transactions.TurnInterceptor;
 import io.micrometer.observation.ObservationRegistry;
 import java.lang.reflect.Method;
 import java.util.concurrent.CompletionException;

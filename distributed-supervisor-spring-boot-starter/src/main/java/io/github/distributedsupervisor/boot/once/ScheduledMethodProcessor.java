@@ -1,6 +1,6 @@
 package io.github.distributedsupervisor.boot.once;
 
-import io.github.distributedsupervisor.boot.internal.transactions.TurnInterceptor;
+import io.github.distributedsupervisor.boot.internal.jdbc.transactions.TurnInterceptor;
 import java.lang.reflect.Method;
 import java.util.LinkedHashSet;
 import java.util.Map;

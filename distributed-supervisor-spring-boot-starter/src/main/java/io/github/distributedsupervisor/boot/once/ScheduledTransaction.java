@@ -1,7 +1,7 @@
 package io.github.distributedsupervisor.boot.once;
 
 import io.github.distributedsupervisor.Durable;
-import io.github.distributedsupervisor.boot.internal.transactions.TransactionalJob;
+import io.github.distributedsupervisor.boot.internal.jdbc.transactions.TransactionalJob;
 import java.lang.reflect.Method;
 import java.util.List;
 

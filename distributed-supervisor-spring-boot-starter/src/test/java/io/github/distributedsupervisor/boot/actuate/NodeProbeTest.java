@@ -2,7 +2,7 @@ package io.github.distributedsupervisor.boot.actuate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.distributedsupervisor.internal.group.NodeCondition;
+import io.github.distributedsupervisor.internal.cluster.NodeCondition;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

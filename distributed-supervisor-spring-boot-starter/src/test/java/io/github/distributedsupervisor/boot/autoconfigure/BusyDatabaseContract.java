@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.DistributedSupervisor;
-import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
-import io.github.distributedsupervisor.boot.internal.store.StoreSchema;
-import io.github.distributedsupervisor.boot.internal.store.Tables;
-import io.github.distributedsupervisor.internal.transactions.StoredChild;
+import io.github.distributedsupervisor.boot.internal.jdbc.StoreSchema;
+import io.github.distributedsupervisor.boot.internal.jdbc.Tables;
+import io.github.distributedsupervisor.boot.internal.setup.SupervisorProperties;
+import io.github.distributedsupervisor.internal.turn.transactions.StoredChild;
 import java.sql.Connection;
 import java.util.ArrayList;
 import java.util.List;

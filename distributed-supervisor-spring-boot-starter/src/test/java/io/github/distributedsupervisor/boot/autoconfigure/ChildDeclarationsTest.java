@@ -7,7 +7,7 @@ import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.SupervisedChild;
-import io.github.distributedsupervisor.boot.internal.diagnostics.InvalidSupervisorSetupFailureAnalyzer;
+import io.github.distributedsupervisor.boot.internal.setup.diagnostics.InvalidSupervisorSetupFailureAnalyzer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;

@@ -10,7 +10,7 @@ import io.github.distributedsupervisor.boot.autoconfigure.annotated.Clerk;
 import io.github.distributedsupervisor.boot.autoconfigure.annotated.Greeting;
 import io.github.distributedsupervisor.boot.autoconfigure.notachild.NotAChildPackage;
 import io.github.distributedsupervisor.boot.internal.children.ChildTypes;
-import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
+import io.github.distributedsupervisor.boot.internal.setup.InvalidSupervisorSetupException;
 import io.github.distributedsupervisor.spi.ChildFactory;
 import java.util.List;
 import org.assertj.core.api.ThrowableAssertAlternative;

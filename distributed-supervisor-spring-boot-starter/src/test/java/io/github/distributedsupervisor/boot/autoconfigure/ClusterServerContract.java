@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.zaxxer.hikari.HikariDataSource;
-import io.github.distributedsupervisor.internal.group.GroupStore;
-import io.github.distributedsupervisor.internal.store.StoreBusyException;
+import io.github.distributedsupervisor.internal.records.GroupStore;
+import io.github.distributedsupervisor.internal.records.rows.StoreBusyException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -3,8 +3,8 @@ package io.github.distributedsupervisor.boot.autoconfigure;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jayway.jsonpath.JsonPath;
-import io.github.distributedsupervisor.boot.internal.settings.RemovedProperties;
-import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
+import io.github.distributedsupervisor.boot.internal.setup.RemovedProperties;
+import io.github.distributedsupervisor.boot.internal.setup.SupervisorProperties;
 import java.io.IOException;
 import java.lang.reflect.Parameter;
 import java.lang.reflect.RecordComponent;

@@ -11,7 +11,7 @@ import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.boot.RoleChangedEvent;
 import io.github.distributedsupervisor.boot.applications.Applications;
 import io.github.distributedsupervisor.boot.once.OncePerCluster;
-import io.github.distributedsupervisor.internal.group.Group;
+import io.github.distributedsupervisor.internal.records.Group;
 import io.github.distributedsupervisor.operations.NodeRole.Kind;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;

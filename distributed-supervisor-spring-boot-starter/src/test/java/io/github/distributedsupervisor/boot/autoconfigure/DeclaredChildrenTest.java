@@ -21,7 +21,7 @@ import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.Restart;
 import io.github.distributedsupervisor.boot.internal.children.ChildTypes;
 import io.github.distributedsupervisor.boot.internal.children.SpringChildFactory;
-import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
+import io.github.distributedsupervisor.boot.internal.setup.InvalidSupervisorSetupException;
 import io.github.distributedsupervisor.exception.ChildAlreadyStartedException;
 import io.github.distributedsupervisor.exception.ChildStartException;
 import io.github.distributedsupervisor.exception.InvalidArgumentException;

@@ -4,7 +4,7 @@ import static io.github.distributedsupervisor.boot.autoconfigure.KubernetesManif
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.Gson;
-import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
+import io.github.distributedsupervisor.boot.internal.setup.SupervisorProperties;
 import io.kubernetes.client.openapi.models.V1Deployment;
 import io.kubernetes.client.openapi.models.V1NetworkPolicy;
 import io.kubernetes.client.openapi.models.V1PodDisruptionBudget;

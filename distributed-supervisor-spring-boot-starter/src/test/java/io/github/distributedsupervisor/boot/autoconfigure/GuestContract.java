@@ -7,7 +7,7 @@ import com.hazelcast.core.HazelcastInstance;
 import io.github.distributedsupervisor.TimeLimits;
 import io.github.distributedsupervisor.boot.ChildStoppedEvent;
 import io.github.distributedsupervisor.boot.StoreWentBackEvent;
-import io.github.distributedsupervisor.internal.group.Group;
+import io.github.distributedsupervisor.internal.records.Group;
 import io.github.distributedsupervisor.operations.NodeRole;
 import java.io.IOException;
 import java.nio.file.Path;

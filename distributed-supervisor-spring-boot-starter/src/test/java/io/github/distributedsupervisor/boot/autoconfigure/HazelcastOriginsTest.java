@@ -15,7 +15,7 @@ import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.StopReason;
 import io.github.distributedsupervisor.SupervisedChild;
-import io.github.distributedsupervisor.boot.internal.member.HazelcastConfigs;
+import io.github.distributedsupervisor.boot.internal.setup.member.HazelcastConfigs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,9 +1,9 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
-import static io.github.distributedsupervisor.internal.transactions.MessageTable.Types.NONE_HALTED;
+import static io.github.distributedsupervisor.internal.turn.transactions.MessageTable.Types.NONE_HALTED;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.distributedsupervisor.internal.transactions.MessageTable;
+import io.github.distributedsupervisor.internal.turn.transactions.MessageTable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -48,7 +48,7 @@ class MariaDbIndexesIT {
     @CsvSource({"RENAME INDEX # TO `new #`, false", "DROP INDEX #, true", "ALTER INDEX # INVISIBLE, true"})
     void eachQueryGoesOn(String change, boolean warns, CapturedOutput output) {
         LoggingSystem.get(getClass().getClassLoader())
-                .setLogLevel("io.github.distributedsupervisor.boot.internal.store.IndexHints", LogLevel.WARN);
+                .setLogLevel("io.github.distributedsupervisor.boot.internal.jdbc.IndexHints", LogLevel.WARN);
         start().insert(new MessageTable.NewMessage("a:1", 1, false, new byte[1]));
         List<Runnable> running = new ArrayList<>();
         for (Consumer<MessageTable> query : QUERIES) {

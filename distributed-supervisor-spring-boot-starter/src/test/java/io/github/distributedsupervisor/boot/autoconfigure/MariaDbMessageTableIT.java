@@ -2,9 +2,9 @@ package io.github.distributedsupervisor.boot.autoconfigure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.distributedsupervisor.internal.transactions.MessageFailure;
-import io.github.distributedsupervisor.internal.transactions.MessageTable;
-import io.github.distributedsupervisor.internal.transactions.StoredMessage;
+import io.github.distributedsupervisor.internal.turn.transactions.MessageFailure;
+import io.github.distributedsupervisor.internal.turn.transactions.MessageTable;
+import io.github.distributedsupervisor.internal.turn.transactions.StoredMessage;
 import java.sql.Connection;
 import java.sql.Statement;
 import java.util.Collections;

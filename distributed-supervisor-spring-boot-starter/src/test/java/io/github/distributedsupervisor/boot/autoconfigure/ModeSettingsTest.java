@@ -2,13 +2,13 @@ package io.github.distributedsupervisor.boot.autoconfigure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
-import io.github.distributedsupervisor.boot.internal.store.Dialect;
-import io.github.distributedsupervisor.boot.internal.store.LockDirectory;
-import io.github.distributedsupervisor.boot.internal.store.SchemaScript;
-import io.github.distributedsupervisor.internal.group.Group;
-import io.github.distributedsupervisor.internal.group.GroupStore;
-import io.github.distributedsupervisor.internal.store.ClusterDatabase;
+import io.github.distributedsupervisor.boot.internal.jdbc.Dialect;
+import io.github.distributedsupervisor.boot.internal.jdbc.LockDirectory;
+import io.github.distributedsupervisor.boot.internal.jdbc.SchemaScript;
+import io.github.distributedsupervisor.boot.internal.setup.InvalidSupervisorSetupException;
+import io.github.distributedsupervisor.internal.records.Group;
+import io.github.distributedsupervisor.internal.records.GroupStore;
+import io.github.distributedsupervisor.internal.records.rows.ClusterDatabase;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,9 +2,9 @@ package io.github.distributedsupervisor.boot.autoconfigure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
-import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
-import io.github.distributedsupervisor.boot.internal.store.DatabaseKind;
+import io.github.distributedsupervisor.boot.internal.jdbc.DatabaseKind;
+import io.github.distributedsupervisor.boot.internal.setup.InvalidSupervisorSetupException;
+import io.github.distributedsupervisor.boot.internal.setup.SupervisorProperties;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;

@@ -7,7 +7,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import io.github.distributedsupervisor.ChildInfo;
 import io.github.distributedsupervisor.ChildStatus;
 import io.github.distributedsupervisor.DistributedSupervisor;
-import io.github.distributedsupervisor.boot.internal.store.StoreDatabase;
+import io.github.distributedsupervisor.boot.internal.jdbc.StoreDatabase;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -10,7 +10,7 @@ import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.EntityChild;
 import io.github.distributedsupervisor.SupervisedEntity;
 import io.github.distributedsupervisor.boot.DurableEventListener;
-import io.github.distributedsupervisor.boot.internal.events.DurableListeners;
+import io.github.distributedsupervisor.boot.internal.listeners.DurableListeners;
 import jakarta.annotation.PostConstruct;
 import java.time.Duration;
 import java.time.Instant;

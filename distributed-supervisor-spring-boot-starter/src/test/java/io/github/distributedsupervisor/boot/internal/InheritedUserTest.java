@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.boot.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.distributedsupervisor.boot.internal.context.SecurityPropagator;
 import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
 import java.util.function.Supplier;

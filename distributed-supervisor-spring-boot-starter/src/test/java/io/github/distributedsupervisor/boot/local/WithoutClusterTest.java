@@ -8,7 +8,7 @@ import static org.mockito.Mockito.verifyNoInteractions;
 import com.hazelcast.core.HazelcastInstance;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.EntityName;
-import io.github.distributedsupervisor.boot.internal.store.StoreDatabase;
+import io.github.distributedsupervisor.boot.internal.jdbc.StoreDatabase;
 import io.github.distributedsupervisor.boot.local.Depot.Order;
 import io.github.distributedsupervisor.exception.ChildCallTimeoutException;
 import io.github.distributedsupervisor.exception.ChildNotFoundException;

@@ -11,7 +11,7 @@ import io.github.distributedsupervisor.boot.messages.Post.Refused;
 import io.github.distributedsupervisor.exception.InvalidMessageException;
 import io.github.distributedsupervisor.exception.MessageTooLargeException;
 import io.github.distributedsupervisor.exception.UnknownChildTypeException;
-import io.github.distributedsupervisor.internal.calls.MessageContent;
+import io.github.distributedsupervisor.internal.calls.content.MessageContent;
 import io.github.distributedsupervisor.operations.FailedMessage;
 import io.github.distributedsupervisor.operations.FailedMessage.Status;
 import io.github.distributedsupervisor.operations.MessageBacklog;

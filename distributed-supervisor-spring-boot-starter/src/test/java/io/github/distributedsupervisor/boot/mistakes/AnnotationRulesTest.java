@@ -8,7 +8,7 @@ import io.github.distributedsupervisor.EntityChild;
 import io.github.distributedsupervisor.SupervisedChild;
 import io.github.distributedsupervisor.SupervisedEntity;
 import io.github.distributedsupervisor.boot.NodeUpEvent;
-import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
+import io.github.distributedsupervisor.boot.internal.setup.InvalidSupervisorSetupException;
 import io.github.distributedsupervisor.test.ChildProbe;
 import io.micrometer.core.instrument.Counter;
 import org.junit.jupiter.api.Test;

@@ -12,7 +12,7 @@ import io.github.distributedsupervisor.EntityName;
 import io.github.distributedsupervisor.boot.operations.Club.Member;
 import io.github.distributedsupervisor.exception.ChildUnavailableException;
 import io.github.distributedsupervisor.exception.InvalidNameException;
-import io.github.distributedsupervisor.internal.calls.MessageContent;
+import io.github.distributedsupervisor.internal.calls.content.MessageContent;
 import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.operations.ChildPage;
 import io.github.distributedsupervisor.operations.ChildQuery;

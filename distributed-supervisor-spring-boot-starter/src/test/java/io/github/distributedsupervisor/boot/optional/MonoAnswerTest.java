@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.SupervisedChild;
-import io.github.distributedsupervisor.boot.internal.MonoAnswer;
+import io.github.distributedsupervisor.boot.internal.streams.MonoAnswer;
 import io.github.distributedsupervisor.internal.support.LaterAnswer;
 import io.github.distributedsupervisor.test.ChildProbe;
 import io.github.distributedsupervisor.test.SupervisorCluster;

@@ -9,7 +9,7 @@ import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.SupervisedChild;
 import io.github.distributedsupervisor.boot.applications.Applications;
-import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
+import io.github.distributedsupervisor.boot.internal.setup.InvalidSupervisorSetupException;
 import io.github.distributedsupervisor.boot.once.OncePerCluster;
 import java.io.IOException;
 import java.nio.file.Files;

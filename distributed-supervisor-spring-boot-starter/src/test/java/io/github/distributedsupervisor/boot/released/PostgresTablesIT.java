@@ -2,8 +2,8 @@ package io.github.distributedsupervisor.boot.released;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.distributedsupervisor.boot.internal.store.StoreSchema;
-import io.github.distributedsupervisor.boot.internal.store.Tables;
+import io.github.distributedsupervisor.boot.internal.jdbc.StoreSchema;
+import io.github.distributedsupervisor.boot.internal.jdbc.Tables;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
-import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties.InitializeSchema;
-import io.github.distributedsupervisor.boot.internal.store.SchemaScript;
-import io.github.distributedsupervisor.boot.internal.store.StoreSchema;
-import io.github.distributedsupervisor.boot.internal.store.Tables;
+import io.github.distributedsupervisor.boot.internal.jdbc.SchemaScript;
+import io.github.distributedsupervisor.boot.internal.jdbc.StoreSchema;
+import io.github.distributedsupervisor.boot.internal.jdbc.Tables;
+import io.github.distributedsupervisor.boot.internal.setup.InvalidSupervisorSetupException;
+import io.github.distributedsupervisor.boot.internal.setup.SupervisorProperties.InitializeSchema;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
 import java.sql.ResultSet;

@@ -7,7 +7,7 @@ import io.github.distributedsupervisor.ChildContext;
 import io.github.distributedsupervisor.Durable;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.boot.autoconfigure.SupervisorRunner;
-import io.github.distributedsupervisor.internal.transactions.ChildClass;
+import io.github.distributedsupervisor.internal.turn.classes.ChildClass;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

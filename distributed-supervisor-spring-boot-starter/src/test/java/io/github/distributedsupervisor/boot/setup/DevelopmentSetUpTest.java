@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.github.distributedsupervisor.DistributedSupervisor;
-import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
-import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
+import io.github.distributedsupervisor.boot.internal.setup.InvalidSupervisorSetupException;
+import io.github.distributedsupervisor.boot.internal.setup.SupervisorProperties;
 import io.github.distributedsupervisor.test.SupervisorCluster;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

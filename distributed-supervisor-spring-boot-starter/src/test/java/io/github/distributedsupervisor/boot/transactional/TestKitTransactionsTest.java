@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
+import io.github.distributedsupervisor.boot.internal.setup.InvalidSupervisorSetupException;
 import io.github.distributedsupervisor.boot.once.OncePerCluster;
 import io.github.distributedsupervisor.boot.transactional.TransactionalShop.Cart;
 import io.github.distributedsupervisor.boot.transactional.TransactionalShop.Refused;

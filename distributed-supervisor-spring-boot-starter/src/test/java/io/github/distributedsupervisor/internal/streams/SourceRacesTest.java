@@ -10,8 +10,8 @@ import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.when;
 
 import io.github.distributedsupervisor.Child;
-import io.github.distributedsupervisor.internal.child.BackgroundWork;
-import io.github.distributedsupervisor.internal.protocol.Envelope;
+import io.github.distributedsupervisor.internal.calls.content.Envelope;
+import io.github.distributedsupervisor.internal.turn.BackgroundWork;
 import java.util.concurrent.Flow;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.BeforeEach;

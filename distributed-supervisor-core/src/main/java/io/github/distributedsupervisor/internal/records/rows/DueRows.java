@@ -3,7 +3,6 @@ package io.github.distributedsupervisor.internal.records.rows;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.Records;
-import io.github.distributedsupervisor.internal.store.RowTable;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

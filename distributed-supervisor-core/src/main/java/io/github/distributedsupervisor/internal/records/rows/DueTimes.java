@@ -2,7 +2,6 @@ package io.github.distributedsupervisor.internal.records.rows;
 
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Phase;
-import io.github.distributedsupervisor.internal.store.RowTable;
 import io.github.distributedsupervisor.internal.support.LimitedWarnings;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.Portions;

@@ -4,8 +4,6 @@ import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Outcome;
 import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.Registry;
-import io.github.distributedsupervisor.internal.store.StoreWrites;
-import io.github.distributedsupervisor.internal.store.Wait;
 import io.github.distributedsupervisor.internal.support.Timer;
 import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;

@@ -2,11 +2,8 @@ package io.github.distributedsupervisor.internal.records.rows;
 
 import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.RecordFormat;
-import io.github.distributedsupervisor.internal.store.RowTable;
-import io.github.distributedsupervisor.internal.store.RowTable.Version;
-import io.github.distributedsupervisor.internal.store.StoreReader;
-import io.github.distributedsupervisor.internal.store.WriteResult;
-import io.github.distributedsupervisor.internal.transactions.StoredChild;
+import io.github.distributedsupervisor.internal.records.rows.RowTable.Version;
+import io.github.distributedsupervisor.internal.turn.transactions.StoredChild;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;

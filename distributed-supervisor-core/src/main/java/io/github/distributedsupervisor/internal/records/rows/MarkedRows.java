@@ -2,7 +2,6 @@ package io.github.distributedsupervisor.internal.records.rows;
 
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Phase;
-import io.github.distributedsupervisor.internal.store.RowTable;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

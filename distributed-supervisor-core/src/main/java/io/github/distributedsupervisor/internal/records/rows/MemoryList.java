@@ -1,7 +1,7 @@
 package io.github.distributedsupervisor.internal.records.rows;
 
-import io.github.distributedsupervisor.internal.group.Group;
-import io.github.distributedsupervisor.internal.group.GroupStore;
+import io.github.distributedsupervisor.internal.records.Group;
+import io.github.distributedsupervisor.internal.records.GroupStore;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 

@@ -1,11 +1,10 @@
 package io.github.distributedsupervisor.internal.records.rows;
 
-import io.github.distributedsupervisor.internal.group.Group;
+import io.github.distributedsupervisor.internal.records.Group;
 import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.SleepingChildren;
-import io.github.distributedsupervisor.internal.store.RowTable;
-import io.github.distributedsupervisor.internal.store.RowTable.Version;
-import io.github.distributedsupervisor.internal.transactions.StoredChild;
+import io.github.distributedsupervisor.internal.records.rows.RowTable.Version;
+import io.github.distributedsupervisor.internal.turn.transactions.StoredChild;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -1,10 +1,10 @@
 package io.github.distributedsupervisor.internal.records.rows;
 
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
-import io.github.distributedsupervisor.internal.decisions.ClusterView;
-import io.github.distributedsupervisor.internal.decisions.NodeFacts;
-import io.github.distributedsupervisor.internal.group.Group;
+import io.github.distributedsupervisor.internal.placement.decisions.ClusterView;
+import io.github.distributedsupervisor.internal.placement.decisions.NodeFacts;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.records.Group;
 import io.github.distributedsupervisor.internal.records.Registry;
 import io.github.distributedsupervisor.internal.records.SleepingChildren;
 import io.github.distributedsupervisor.internal.support.Time;

@@ -1,14 +1,11 @@
 package io.github.distributedsupervisor.internal.records.rows;
 
-import io.github.distributedsupervisor.internal.group.Group;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.records.Group;
 import io.github.distributedsupervisor.internal.records.Outcome;
 import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.Registry;
-import io.github.distributedsupervisor.internal.store.MapWrites;
-import io.github.distributedsupervisor.internal.store.RowTable;
-import io.github.distributedsupervisor.internal.store.RowTable.Version;
-import io.github.distributedsupervisor.internal.store.Wait;
+import io.github.distributedsupervisor.internal.records.rows.RowTable.Version;
 import io.github.distributedsupervisor.internal.support.Portions;
 import java.util.ArrayList;
 import java.util.EnumSet;

@@ -1,16 +1,15 @@
 package io.github.distributedsupervisor.internal.records.rows;
 
-import io.github.distributedsupervisor.internal.group.Group;
 import io.github.distributedsupervisor.internal.records.BetweenRuns;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.FastFailover;
+import io.github.distributedsupervisor.internal.records.Group;
 import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.RecordFormat;
 import io.github.distributedsupervisor.internal.records.RecordMerge;
 import io.github.distributedsupervisor.internal.records.Records;
 import io.github.distributedsupervisor.internal.records.ShortTolerance;
-import io.github.distributedsupervisor.internal.store.RowTable;
-import io.github.distributedsupervisor.internal.store.RowTable.Version;
+import io.github.distributedsupervisor.internal.records.rows.RowTable.Version;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,7 +1,6 @@
 package io.github.distributedsupervisor.internal.records.rows;
 
 import io.github.distributedsupervisor.internal.records.SleepingChildren.Filter;
-import io.github.distributedsupervisor.internal.store.RowTable;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;

@@ -4,7 +4,6 @@ import io.github.distributedsupervisor.ChildStatus;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.SleepingChildren;
-import io.github.distributedsupervisor.internal.store.RowTable;
 import io.github.distributedsupervisor.operations.ChildCounts;
 import java.util.EnumMap;
 import java.util.HashMap;

@@ -2,7 +2,6 @@ package io.github.distributedsupervisor.internal.records.rows;
 
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Outcome;
-import io.github.distributedsupervisor.internal.store.RowTable;
 import io.github.distributedsupervisor.internal.support.Batches;
 import io.github.distributedsupervisor.internal.support.Timer;
 import java.util.Optional;

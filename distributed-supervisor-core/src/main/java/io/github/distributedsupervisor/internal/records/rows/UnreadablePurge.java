@@ -2,9 +2,7 @@ package io.github.distributedsupervisor.internal.records.rows;
 
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.RecordStoreException;
-import io.github.distributedsupervisor.internal.store.RowTable;
-import io.github.distributedsupervisor.internal.store.RowTable.Version;
-import io.github.distributedsupervisor.internal.store.StoreBusyException;
+import io.github.distributedsupervisor.internal.records.rows.RowTable.Version;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.Timer;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.github.distributedsupervisor.boot.internal.children;
 
-import io.github.distributedsupervisor.internal.transactions.IdReaders;
+import io.github.distributedsupervisor.internal.turn.classes.IdReaders;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.Collection;

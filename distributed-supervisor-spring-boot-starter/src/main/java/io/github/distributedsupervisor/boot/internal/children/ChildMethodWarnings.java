@@ -4,7 +4,7 @@ import io.github.distributedsupervisor.Cast;
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.Stateful;
-import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
+import io.github.distributedsupervisor.boot.internal.setup.InvalidSupervisorSetupException;
 import io.github.distributedsupervisor.internal.support.LogText;
 import java.lang.reflect.Method;
 import java.util.Arrays;

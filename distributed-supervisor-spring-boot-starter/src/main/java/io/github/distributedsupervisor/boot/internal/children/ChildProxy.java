@@ -2,10 +2,10 @@ package io.github.distributedsupervisor.boot.internal.children;
 
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.Stateful;
-import io.github.distributedsupervisor.boot.internal.ReactorFailures;
-import io.github.distributedsupervisor.boot.internal.transactions.TurnInterceptor;
-import io.github.distributedsupervisor.internal.transactions.ChildClass;
-import io.github.distributedsupervisor.internal.transactions.ChildTransaction;
+import io.github.distributedsupervisor.boot.internal.jdbc.transactions.TurnInterceptor;
+import io.github.distributedsupervisor.boot.internal.streams.ReactorFailures;
+import io.github.distributedsupervisor.internal.turn.classes.ChildClass;
+import io.github.distributedsupervisor.internal.turn.transactions.ChildTransaction;
 import java.lang.reflect.Method;
 import java.lang.reflect.UndeclaredThrowableException;
 import java.util.Collections;

@@ -1,6 +1,6 @@
 package io.github.distributedsupervisor.boot.internal.children;
 
-import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
+import io.github.distributedsupervisor.boot.internal.setup.InvalidSupervisorSetupException;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.ArrayList;

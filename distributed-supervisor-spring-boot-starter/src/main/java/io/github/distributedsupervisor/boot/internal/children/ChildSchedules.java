@@ -1,8 +1,8 @@
 package io.github.distributedsupervisor.boot.internal.children;
 
 import io.github.distributedsupervisor.Child;
-import io.github.distributedsupervisor.boot.internal.settings.Placeholders;
-import io.github.distributedsupervisor.internal.transactions.ChildMailbox;
+import io.github.distributedsupervisor.boot.internal.setup.Placeholders;
+import io.github.distributedsupervisor.internal.turn.transactions.ChildMailbox;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;

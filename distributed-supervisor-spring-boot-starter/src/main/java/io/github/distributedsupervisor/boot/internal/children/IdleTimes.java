@@ -1,8 +1,8 @@
 package io.github.distributedsupervisor.boot.internal.children;
 
 import io.github.distributedsupervisor.ChildSpec;
-import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
-import io.github.distributedsupervisor.internal.transactions.ChildClass;
+import io.github.distributedsupervisor.boot.internal.setup.InvalidSupervisorSetupException;
+import io.github.distributedsupervisor.internal.turn.classes.ChildClass;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;

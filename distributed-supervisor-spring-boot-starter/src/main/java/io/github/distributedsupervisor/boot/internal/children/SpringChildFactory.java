@@ -2,12 +2,12 @@ package io.github.distributedsupervisor.boot.internal.children;
 
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.DistributedSupervisor;
-import io.github.distributedsupervisor.boot.internal.settings.Placeholders;
-import io.github.distributedsupervisor.internal.transactions.ChildClass;
-import io.github.distributedsupervisor.internal.transactions.ChildMailbox;
-import io.github.distributedsupervisor.internal.transactions.ChildTransaction;
-import io.github.distributedsupervisor.internal.transactions.HookedFactory;
-import io.github.distributedsupervisor.internal.transactions.SupervisorOfChild;
+import io.github.distributedsupervisor.boot.internal.setup.Placeholders;
+import io.github.distributedsupervisor.internal.turn.classes.ChildClass;
+import io.github.distributedsupervisor.internal.turn.transactions.ChildMailbox;
+import io.github.distributedsupervisor.internal.turn.transactions.ChildTransaction;
+import io.github.distributedsupervisor.internal.turn.transactions.HookedFactory;
+import io.github.distributedsupervisor.internal.turn.transactions.SupervisorOfChild;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;

@@ -1,10 +1,10 @@
 package io.github.distributedsupervisor.test.internal.database;
 
-import io.github.distributedsupervisor.internal.group.GroupStore;
+import io.github.distributedsupervisor.internal.records.GroupStore;
+import io.github.distributedsupervisor.internal.records.rows.ClusterDatabase;
 import io.github.distributedsupervisor.internal.records.rows.MemoryList;
 import io.github.distributedsupervisor.internal.records.rows.MemoryRows;
-import io.github.distributedsupervisor.internal.store.ClusterDatabase;
-import io.github.distributedsupervisor.internal.store.RowTable;
+import io.github.distributedsupervisor.internal.records.rows.RowTable;
 import io.github.distributedsupervisor.test.internal.database.MemoryDatabase.Rows;
 import io.github.distributedsupervisor.test.internal.transactions.MemoryMessages;
 import java.nio.file.Path;

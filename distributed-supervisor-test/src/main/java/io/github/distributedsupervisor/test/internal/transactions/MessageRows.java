@@ -1,11 +1,11 @@
 package io.github.distributedsupervisor.test.internal.transactions;
 
-import io.github.distributedsupervisor.internal.calls.MessageContent;
-import io.github.distributedsupervisor.internal.transactions.MessageFailure;
-import io.github.distributedsupervisor.internal.transactions.MessageTable;
-import io.github.distributedsupervisor.internal.transactions.MessageTable.Head;
-import io.github.distributedsupervisor.internal.transactions.MessageTable.NewMessage;
-import io.github.distributedsupervisor.internal.transactions.StoredMessage;
+import io.github.distributedsupervisor.internal.calls.content.MessageContent;
+import io.github.distributedsupervisor.internal.turn.transactions.MessageFailure;
+import io.github.distributedsupervisor.internal.turn.transactions.MessageTable;
+import io.github.distributedsupervisor.internal.turn.transactions.MessageTable.Head;
+import io.github.distributedsupervisor.internal.turn.transactions.MessageTable.NewMessage;
+import io.github.distributedsupervisor.internal.turn.transactions.StoredMessage;
 import io.github.distributedsupervisor.operations.FailedMessage.Status;
 import io.github.distributedsupervisor.operations.MessageBacklog;
 import java.time.Duration;

@@ -9,7 +9,7 @@ import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.compatibility.payloads.Payloads.Order;
 import io.github.distributedsupervisor.exception.InvalidMessageException;
 import io.github.distributedsupervisor.internal.codec.DefaultCodec;
-import io.github.distributedsupervisor.internal.transactions.ChildRules;
+import io.github.distributedsupervisor.internal.turn.classes.ChildRules;
 import java.io.Serializable;
 import java.lang.reflect.RecordComponent;
 import java.math.BigDecimal;

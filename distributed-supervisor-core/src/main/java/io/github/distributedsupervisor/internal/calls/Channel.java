@@ -1,0 +1,536 @@
+package io.github.distributedsupervisor.internal.calls;
+
+import io.github.distributedsupervisor.exception.SupervisorException;
+import io.github.distributedsupervisor.internal.calls.content.Envelope;
+import io.github.distributedsupervisor.internal.calls.content.Reply;
+import io.github.distributedsupervisor.internal.support.BackOff;
+import io.github.distributedsupervisor.internal.support.SharedSpace;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.Iterator;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends all messages of this node to one child, in order. Many messages are sent before the first reply arrives. When
+ * one is refused, the channel waits for the replies to all the others. Then it puts the refused messages back at the
+ * front, looks for the child again and starts a new session. This is a go-back-N protocol that resends
+ * only messages that were certainly not executed, and calls that take effect once.
+ */
+final class Channel {
+
+    private static final int WINDOW = 1_024;
+    private static final BackOff PAUSES = BackOff.doubling(2, 100);
+    private static final long IDLE_NANOS = 10_000_000_000L;
+    /** A message that was not refused within this time is in the mailbox. */
+    private static final long REFUSAL_NANOS = 1_000_000_000L;
+
+    private final String name;
+    private final Channels channels;
+    private final ReentrantLock lock = new ReentrantLock();
+    private final ArrayDeque<Pending> waiting = new ArrayDeque<>();
+    /** Sent, oldest first. Replies arrive in almost the same order, so a message is found near the head. */
+    private final ArrayDeque<Pending> underWay = new ArrayDeque<>();
+
+    private final SharedSpace.Part space;
+    private final List<Pending> refused = new ArrayList<>();
+    private volatile @Nullable String route;
+    private @Nullable String hint;
+    private Whereabouts.Found delay = Whereabouts.Found.ON_ITS_WAY;
+    private boolean recovering;
+    private boolean searching;
+
+    /** Whether the search may start a child. The oldest message decides. */
+    private boolean creating;
+
+    /** The tenant of that message. */
+    private @Nullable String creator;
+
+    /** The numbers of the open calls that take effect once; null before the first. */
+    private @Nullable NavigableSet<Long> open;
+
+    /** How many of the waiting messages have arrived since the search began. It may not have seen their child. */
+    private int arrived;
+
+    private boolean flushing;
+    private boolean full;
+    private boolean retired;
+    /** Whether {@link Channels} checks the deadlines of this channel. */
+    private boolean watched;
+
+    private long session;
+    private long nextSequence;
+    private long sent;
+    /** The number of the last message that the child has taken. Earlier ones cannot be refused any more. */
+    private long taken;
+
+    private long pauseMillis;
+    private long usedNanos;
+    /** Whether the child has taken a message, or was being handed off, since the last check of the deadlines. */
+    private boolean reached;
+    /** When the child was last known to be working through the messages of this channel. */
+    private long reachedNanos;
+    /** When the child last answered, or the oldest of an unbroken series of messages began to wait. */
+    private volatile long progressNanos;
+
+    Channel(String name, Channels channels) {
+        this.name = name;
+        this.channels = channels;
+        this.reachedNanos = channels.time.nanos();
+        this.session = channels.nextSession();
+        this.space = channels.capacity().space().part();
+    }
+
+    /** Accepts a message. Returns false when this channel has been retired; the caller must then use a new one. */
+    boolean send(Pending pending) {
+        lock.lock();
+        try {
+            if (channels.isClosed()) {
+                throw ChannelFailures.closed(name);
+            }
+            if (retired) {
+                return false;
+            }
+            if (waiting.size() + underWay.size() + refused.size()
+                    >= channels.capacity().perChild()) {
+                throw ChannelFailures.tooMany(name, channels.capacity().perChild());
+            }
+            if (!watched) {
+                progressNanos = channels.time.nanos();
+                channels.watch(this);
+                watched = true;
+            }
+            if (!space.reserve(pending.size())) {
+                throw ChannelFailures.noSpace(name, pending, channels.capacity().space());
+            }
+            if (pending.repeatable != null) {
+                open = open == null ? new ConcurrentSkipListSet<>() : open;
+                pending.repeatable.open(channels.callNumbers.incrementAndGet(), open);
+            }
+            if (pending.blocks == Pending.Blocks.REQUEST) {
+                pending.queuedNanos = channels.time.nanos();
+            }
+            channels.requests.countWaiting(pending, 1);
+            waiting.add(pending);
+            arrived++;
+            flush();
+            if (!pending.delivered && !pending.isDone() && pending.kind.isAnswered()) {
+                pending.queued = true;
+                pending.queuedNanos = channels.time.nanos();
+            }
+            return true;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Frees what the message has used before it tells the sender, who may send the next one at once. */
+    private void finish(Pending pending, @Nullable Reply reply, @Nullable RuntimeException failure) {
+        if (pending.markDone()) {
+            space.release(pending.size());
+            channels.requests.countWaiting(pending, -1);
+            channels.finish(pending, reply, failure);
+        }
+    }
+
+    /**
+     * Sends the messages that can be sent now. The caller holds the lock. Replies can arrive while this runs, even on
+     * the same thread.
+     */
+    private void flush() {
+        if (flushing) {
+            return;
+        }
+        flushing = true;
+        try {
+            while (settle() && !waiting.isEmpty() && underWay.size() < WINDOW && !searching) {
+                if (findRoute()) {
+                    if (isHeldBack(waiting.element())) {
+                        return; // until the next reply or check of the deadlines
+                    }
+                    transmit(waiting.remove());
+                }
+            }
+        } finally {
+            flushing = false;
+        }
+    }
+
+    /**
+     * Returns whether new messages may be sent. After a refusal this is possible when no other can follow; the
+     * refused messages are then put back into the queue.
+     */
+    private boolean settle() {
+        if (!recovering) {
+            return true;
+        }
+        if (!underWay.isEmpty() && underWay.getLast().number > taken) {
+            return false;
+        }
+        refused.sort(Comparator.comparingLong(pending -> pending.sequence));
+        for (int i = refused.size() - 1; i >= 0; i--) {
+            waiting.addFirst(refused.get(i));
+        }
+        refused.clear();
+        recovering = false;
+        session = channels.nextSession();
+        nextSequence = 0;
+        route = null;
+        return true;
+    }
+
+    private boolean isHeldBack(Pending next) {
+        return channels.requests.holdsBack(
+                next, name, !underWay.isEmpty(), Objects.requireNonNull(route), channels.whereabouts);
+    }
+
+    boolean hasRoute() {
+        return route != null;
+    }
+
+    private boolean findRoute() {
+        if (route == null) {
+            // not directly after a refusal, because the mailbox on this node may be sealed
+            if (pauseMillis == 0 && hint == null && channels.whereabouts.isHere(name)) {
+                route = channels.self.get();
+            } else {
+                search();
+            }
+        }
+        return route != null;
+    }
+
+    private void search() {
+        searching = true;
+        creating = waiting.element().creates;
+        creator = waiting.element().tenant;
+        arrived = 0;
+        String hinted = hint;
+        hint = null;
+        if (hinted != null && pauseMillis <= PAUSES.firstMillis()) {
+            pauseLonger(); // until a message is accepted, because two nodes may refer to each other
+            channels.later(PAUSES.firstMillis(), () -> found(Whereabouts.Found.at(hinted), null));
+            return;
+        }
+        channels.later(pauseMillis, () -> find().whenCompleteAsync(this::found, Runnable::run));
+    }
+
+    private CompletableFuture<Whereabouts.Found> find() {
+        try {
+            return creating ? channels.whereabouts.find(name, creator) : channels.whereabouts.findExisting(name);
+        } catch (RuntimeException e) {
+            return CompletableFuture.failedFuture(
+                    e); // too much load, or the node is shutting down: treat this like any failed search
+        }
+    }
+
+    private void found(Whereabouts.@Nullable Found found, @Nullable Throwable failure) {
+        List<Pending> unreachable = new ArrayList<>();
+        lock.lock();
+        try {
+            searching = false;
+            if (found != null && (!found.exists() || found.refusal() != null)) {
+                int newer = found.exists() ? 0 : arrived;
+                if (!found.exists() && found.remains() == null && found.answer() == null) {
+                    waiting.stream().limit(Math.max(0, waiting.size() - newer)).forEach(Pending::foundNoReceipts);
+                }
+                for (int i = waiting.size() - newer; i > 0 && wasSearchedFor(waiting.element()); i--) {
+                    unreachable.add(waiting.remove());
+                }
+            } else if (found == null || found.node() == null) {
+                Whereabouts.Found delayed = found == null ? Whereabouts.Found.ON_ITS_WAY : found;
+                // an attempt that is still under way must not hide why the store has refused the last one
+                delay = delay.isDelayedByStore() && delayed.equals(Whereabouts.Found.ON_ITS_WAY) ? delay : delayed;
+                pauseLonger();
+                pauseMillis = Math.max(pauseMillis, delayed.pauseMillis());
+            } else {
+                route = found.node();
+                delay = delay.isDelayedByStore() ? Whereabouts.Found.ON_ITS_WAY : delay;
+            }
+            flush();
+        } finally {
+            lock.unlock();
+            for (Pending pending : unreachable) {
+                if (pending.repeatable != null && found != null) {
+                    pending.repeatable.remains = found.remains();
+                }
+                Reply answer = found != null && pending.creates ? found.answer() : null;
+                finish(pending, answer, answer == null ? ChannelFailures.unreachable(name, found) : null);
+            }
+        }
+        if (found != null && found.waitMillis() > 0) {
+            refuseHopeless(found);
+        }
+    }
+
+    /** What {@code onStart} has answered to one tenant does not hold for another. */
+    private boolean wasSearchedFor(Pending pending) {
+        return !pending.creates || (creating && Objects.equals(creator, pending.tenant));
+    }
+
+    private void pauseLonger() {
+        pauseMillis = PAUSES.after(pauseMillis);
+    }
+
+    private void transmit(Pending pending) {
+        if (pending.isDone()) {
+            return;
+        }
+        pending.sequence = nextSequence++;
+        pending.number = ++sent;
+        pending.delivered = true;
+        underWay.add(pending);
+        channels.requests.countSent(pending, 1);
+        pending.sentNanos = channels.time.nanos();
+        Envelope envelope = pending.envelope(name, channels.self.get(), session);
+        try {
+            channels.wire.transmit(Objects.requireNonNull(route), envelope, reply -> replied(pending, reply));
+        } catch (RuntimeException e) {
+            // this message cannot be sent, which leaves a gap in the sequence, so a new session is needed
+            endTransmission(pending);
+            recovering = true;
+            SupervisorException failure = e instanceof SupervisorException known
+                    ? known
+                    : new SupervisorException("cannot send to child '" + name + "'", e);
+            finish(pending, null, failure);
+        }
+    }
+
+    private boolean endTransmission(Pending pending) {
+        boolean wasUnderWay = underWay.remove(pending);
+        if (wasUnderWay) {
+            channels.requests.countSent(pending, -1);
+        }
+        return wasUnderWay;
+    }
+
+    private void replied(Pending pending, Reply reply) {
+        boolean known = false;
+        boolean toBeRepeated = false;
+        boolean late = reply instanceof Reply.Refused refusal && refusal.reason() == Reply.Reason.LATE;
+        lock.lock();
+        try {
+            known = endTransmission(pending);
+            boolean first = !recovering;
+            if (late) {
+                full = false; // the child has not taken it, and earlier messages may still wait
+            } else if (reply instanceof Reply.Refused refusal) {
+                recovering = true;
+                toBeRepeated = known;
+                learnFrom(refusal, first);
+            } else if (reply instanceof Reply.Lost lost) {
+                recovering = true;
+                pauseLonger();
+                if (pending.repeatable != null) {
+                    pending.repeatable.loss = lost.cause();
+                    reached = true; // the casts behind it must not expire while it is retried
+                    pending.looksForReceiptFirst();
+                    toBeRepeated = known;
+                }
+            } else {
+                pauseMillis = 0;
+                full = false;
+                reached = true;
+                if (!(reply instanceof Reply.Invalid || reply instanceof Reply.TooLarge)) {
+                    taken = Math.max(taken, pending.number);
+                }
+            }
+            if (toBeRepeated) {
+                pending.delivered = false;
+                refused.add(pending);
+            }
+            flush();
+        } finally {
+            lock.unlock();
+            if (!known) {
+                channels.countLateReply(); // its deadline has passed, although the sender may not have been told yet
+            } else if (late) {
+                finish(pending, null, ChannelFailures.notBegun(name));
+            } else if (!toBeRepeated) {
+                finish(pending, reply, null);
+            }
+        }
+    }
+
+    private void learnFrom(Reply.Refused refusal, boolean first) {
+        if (refusal.reason() != Reply.Reason.OUT_OF_ORDER) {
+            full = refusal.reason() == Reply.Reason.FULL;
+        }
+        if (refusal.betterNode() != null) {
+            hint = refusal.betterNode();
+            reached = true;
+        } else if (first && refusal.reason() != Reply.Reason.OUT_OF_ORDER) {
+            pauseLonger(); // only once for all messages that were sent together
+        }
+    }
+
+    /** Looks for the child again before the next message, because it is no longer on this node. */
+    void avoid(String node) {
+        lock.lock();
+        try {
+            if (node.equals(route)) {
+                recovering = true;
+                flush();
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Fails all messages whose deadline has passed. Returns false when no message is left that must be checked again. */
+    boolean expire(long nowNanos) {
+        List<Pending> expired = new ArrayList<>();
+        lock.lock();
+        try {
+            usedNanos = nowNanos; // a tick follows each message, so sending needs no clock for this
+            if (reached) {
+                progressNanos = nowNanos;
+            }
+            Pending oldest = underWay.peek();
+            if (reached || (oldest != null && nowNanos - oldest.sentNanos > REFUSAL_NANOS)) {
+                reached = false;
+                reachedNanos = nowNanos;
+            }
+            boolean unreachable = nowNanos - reachedNanos >= Pending.CAST_NANOS;
+            Pending.takeExpired(waiting.iterator(), nowNanos, unreachable, expired);
+            Pending.takeExpired(refused.iterator(), nowNanos, unreachable, expired);
+            Pending.takeExpired(underWay.iterator(), nowNanos, false, expired);
+            expired.stream().filter(each -> each.delivered).forEach(each -> channels.requests.countSent(each, -1));
+            if (!expired.isEmpty() || (!waiting.isEmpty() && waiting.element().isRefusableRequest())) {
+                flush();
+            }
+            watched = !waiting.isEmpty() || !underWay.isEmpty() || !refused.isEmpty();
+            return watched;
+        } finally {
+            lock.unlock();
+            finishLate(expired); // always, because they have been removed from all lists
+        }
+    }
+
+    boolean isStalledSince(long nanos) {
+        return progressNanos - nanos <= 0;
+    }
+
+    /** Whether unsent calls wait behind a request that is this old, however regularly the child answers. */
+    boolean isBehindSince(long nanos) {
+        lock.lock();
+        try {
+            return !waiting.isEmpty() && requests().anyMatch(pending -> pending.queuedNanos - nanos <= 0);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    int waitingRequests() {
+        lock.lock();
+        try {
+            return (int) requests().count();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private Stream<Pending> requests() {
+        return Stream.of(waiting, refused, underWay)
+                .flatMap(Collection::stream)
+                .filter(pending -> pending.blocks == Pending.Blocks.REQUEST);
+    }
+
+    /** Fails at most this many unsent calls of requests. Returns how many. */
+    int refuseRequests(int max) {
+        return refuse(
+                max,
+                Pending::isRefusableRequest,
+                () -> ChannelFailures.tooManyRequests(
+                        name, route == null ? delay.delay() : null, channels.requests.limit()));
+    }
+
+    /** Fails the calls whose time ends before the child can have a node. */
+    private void refuseHopeless(Whereabouts.Found found) {
+        long earliest = channels.time.nanos() + TimeUnit.MILLISECONDS.toNanos(found.waitMillis());
+        refuse(
+                Integer.MAX_VALUE,
+                pending -> pending.isRefusable() && pending.deadlineNanos - earliest < 0,
+                () -> ChannelFailures.unavailable(name, found.delay()));
+    }
+
+    /** Fails unsent calls, the newest first. */
+    private int refuse(int max, Predicate<Pending> which, Supplier<RuntimeException> failure) {
+        List<Pending> chosen = new ArrayList<>();
+        lock.lock();
+        try {
+            for (Iterator<Pending> each = waiting.descendingIterator(); each.hasNext() && chosen.size() < max; ) {
+                Pending pending = each.next();
+                if (which.test(pending)) {
+                    each.remove();
+                    chosen.add(pending);
+                }
+            }
+            flush();
+        } finally {
+            lock.unlock();
+            chosen.forEach(pending -> finish(pending, null, failure.get()));
+        }
+        return chosen.size();
+    }
+
+    boolean hasUnsentCasts() {
+        lock.lock();
+        try {
+            long now = channels.time.nanos();
+            return Stream.of(waiting, refused, underWay)
+                    .flatMap(Collection::stream)
+                    .anyMatch(pending -> !pending.kind.isAnswered()
+                            && (!pending.delivered || now - pending.sentNanos < REFUSAL_NANOS));
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Returns whether the channel has been idle for long. Then it accepts no more messages. */
+    boolean retireIfIdle(long nowNanos) {
+        lock.lock();
+        try {
+            retired = !watched && !searching && nowNanos - usedNanos > IDLE_NANOS;
+            return retired;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Fails all messages, because the supervisor is closed. */
+    void close() {
+        List<Pending> ended = new ArrayList<>();
+        lock.lock();
+        try {
+            ended.addAll(waiting);
+            ended.addAll(refused);
+            ended.addAll(underWay);
+            waiting.clear();
+            refused.clear();
+            underWay.clear();
+        } finally {
+            lock.unlock();
+        }
+        for (Pending pending : ended) {
+            finish(pending, null, ChannelFailures.cutShort(name, pending));
+        }
+    }
+
+    private void finishLate(List<Pending> all) {
+        for (Pending pending : all) {
+            finish(pending, null, ChannelFailures.late(name, pending, full, delay.delay()));
+        }
+    }
+}

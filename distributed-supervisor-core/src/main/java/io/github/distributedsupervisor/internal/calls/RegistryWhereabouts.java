@@ -1,0 +1,262 @@
+package io.github.distributedsupervisor.internal.calls;
+
+import io.github.distributedsupervisor.ChildFailure;
+import io.github.distributedsupervisor.internal.calls.content.Reply;
+import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
+import io.github.distributedsupervisor.internal.host.ChildHost;
+import io.github.distributedsupervisor.internal.host.ChildTypes;
+import io.github.distributedsupervisor.internal.placement.decisions.ClusterView;
+import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.records.FastFailover;
+import io.github.distributedsupervisor.internal.records.Phase;
+import io.github.distributedsupervisor.internal.records.RecordLookup;
+import io.github.distributedsupervisor.internal.records.RecordLookup.Search;
+import io.github.distributedsupervisor.internal.records.StoredSpec;
+import io.github.distributedsupervisor.internal.support.Timer;
+import io.github.distributedsupervisor.internal.transport.NodeReply;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the node of a child: this node, or the host in the child's record. Starts children that are asleep or have an
+ * on-demand type.
+ */
+public final class RegistryWhereabouts implements Whereabouts {
+
+    /** A search that never ends would hold up all later messages to that name. After this time, it begins again. */
+    private static final long CONFIRMATION_MILLIS = 10_000;
+
+    private static final String MAY_STILL_RUN =
+            "a lost node may still run it, until cluster.outage-tolerance is over or an operator accepts the loss (acceptLostNodes)";
+
+    private final NodeDirectory directory;
+    private final RecordLookup records;
+    private final ChildHost host;
+    private final ChildTypes types;
+    private final BooleanSupplier cutOff;
+    private final Supplier<CompletableFuture<@Nullable Void>> leaseRound;
+    private final BiFunction<String, @Nullable StoredSpec, CompletableFuture<NodeReply>> wake;
+    private final Timer timer;
+
+    public RegistryWhereabouts(
+            NodeDirectory directory,
+            RecordLookup records,
+            ChildHost host,
+            ChildTypes types,
+            BooleanSupplier cutOff,
+            Supplier<CompletableFuture<@Nullable Void>> leaseRound,
+            BiFunction<String, @Nullable StoredSpec, CompletableFuture<NodeReply>> wake,
+            Timer timer) {
+        this.directory = directory;
+        this.records = records;
+        this.host = host;
+        this.types = types;
+        this.cutOff = cutOff;
+        this.leaseRound = leaseRound;
+        this.wake = wake;
+        this.timer = timer;
+    }
+
+    @Override
+    public boolean isHere(String name) {
+        return host.hosts(name);
+    }
+
+    @Override
+    public void requireAccess() {
+        directory.requireAccess();
+    }
+
+    @Override
+    public boolean isSilent(String node) {
+        return directory.isSilent(node);
+    }
+
+    @Override
+    public boolean isFailing() {
+        return directory.isFailing();
+    }
+
+    @Override
+    public boolean databaseFails() {
+        return directory.databaseFails();
+    }
+
+    @Override
+    public CompletableFuture<Found> find(String name) {
+        return find(name, null);
+    }
+
+    @Override
+    public CompletableFuture<Found> find(String name, @Nullable String tenant) {
+        StoredSpec template = types.onDemand(name);
+        return search(name, template == null ? null : Ownership.createdBy(tenant, template, types));
+    }
+
+    @Override
+    public CompletableFuture<Found> findExisting(String name) {
+        return search(name, null);
+    }
+
+    /** @param creates the child to start if there is none */
+    private CompletableFuture<Found> search(String name, @Nullable StoredSpec creates) {
+        if (isHere(name)) {
+            return CompletableFuture.completedFuture(Found.at(directory.self()));
+        }
+        boolean wasCutOff = cutOff.getAsBoolean();
+        return records.hint(name)
+                .thenComposeAsync(
+                        record -> record == null && (wasCutOff || cutOff.getAsBoolean())
+                                // this node has lost contact with the others, so the record may exist there; the
+                                // channel searches again later
+                                ? CompletableFuture.completedFuture(whileCutOff())
+                                : interpret(name, record, creates),
+                        Runnable::run);
+    }
+
+    private Found whileCutOff() {
+        String shortage = directory.shortage();
+        return shortage == null ? Found.ON_ITS_WAY : Found.delayed(shortage);
+    }
+
+    private CompletableFuture<Found> interpret(
+            String name, @Nullable ChildRecord record, @Nullable StoredSpec creates) {
+        if (record == null || !record.live()) {
+            Search search =
+                    record == null ? records.searchWithoutHint(directory.coordinatorOf(name) != null) : Search.NOWHERE;
+            String shortage = search == Search.IN_WHOLE_CLUSTER ? directory.shortage() : null;
+            if (shortage != null) {
+                return CompletableFuture.completedFuture(Found.delayed(shortage));
+            }
+            return search != Search.NOWHERE || creates != null ? wake(name, creates) : ended(record);
+        }
+        if (record.phase() == Phase.PASSIVE) {
+            return wake(name, creates);
+        }
+        if (record.phase() == Phase.RELEASED && record.spec().notes().suspended()) {
+            return findSuspended(record);
+        }
+        Found found = locate(record);
+        // the coordinator puts the child first, and answers when it runs
+        return found.equals(Found.ON_ITS_WAY) && directory.view().needsClaim(record)
+                ? wake(name, creates)
+                : CompletableFuture.completedFuture(found);
+    }
+
+    private CompletableFuture<Found> findSuspended(ChildRecord record) {
+        String name = record.name();
+        if (types.declares(name)) {
+            return CompletableFuture.completedFuture(Found.ON_ITS_WAY);
+        }
+        return types.startsOnDemand(name) && name.startsWith(record.spec().type() + ":")
+                ? wake(name, types.onDemand(name))
+                : CompletableFuture.completedFuture(
+                        Found.refused(
+                                "was stopped, because it is no longer declared. Its state is kept. Declare it again, or call supervisor.update(spec) to run it without a declaration"));
+    }
+
+    private Found locate(ChildRecord record) {
+        ChildFailure failure = record.history().lastFailure();
+        if (record.phase() == Phase.QUARANTINED) {
+            return Found.refused("is quarantined"
+                    + (failure == null ? "" : ", last because of " + failure.summary())
+                    + "; release it from quarantine when the cause is fixed");
+        }
+        if (record.unreadable() && failure != null) {
+            return Found.refused("cannot be found: " + failure.summary());
+        }
+        String node = record.host();
+        boolean there = node != null && record.phase() != Phase.STOPPING && directory.isMember(node);
+        boolean takenAtOnce = FastFailover.isPromised(record) && records.searchWithoutHint(true) == Search.AT_ONCE;
+        String shortage = takenAtOnce || (there && !directory.self().equals(node)) ? null : directory.shortage();
+        long wait = node != null && !directory.isMember(node) ? records.waitMillis(record) : 0;
+        if (shortage != null || wait > 0) {
+            return Found.delayedFor(wait, Objects.requireNonNullElse(shortage, MAY_STILL_RUN));
+        }
+        String stopped = records.whyStoppedHere(record);
+        if (stopped != null) {
+            return Found.delayedByStore(stopped);
+        }
+        if (node == null || !there) {
+            return isTypeKnown(record.spec().type()) ? Found.ON_ITS_WAY : Found.delayed(typeNowhere(record));
+        }
+        return Found.at(node);
+    }
+
+    /** Whether a node can run the type. Also true while no node accepts children, because this is not known then. */
+    private boolean isTypeKnown(String type) {
+        ClusterView view = directory.view();
+        return view.readyNodes().isEmpty() || !view.nodesFor(type).isEmpty();
+    }
+
+    private static String typeNowhere(ChildRecord record) {
+        String type = record.spec().type();
+        return "no node has the child type '" + type + "'. Start a node whose application has a class with"
+                + " @SupervisedChild(\"" + type + "\"), or terminate the child";
+    }
+
+    private CompletableFuture<Found> wake(String name, @Nullable StoredSpec creates) {
+        return wake.apply(name, creates).thenComposeAsync(reply -> interpret(name, reply), Runnable::run);
+    }
+
+    private CompletableFuture<Found> interpret(String name, NodeReply reply) {
+        Reply.Failed thrown = reply.thrown();
+        if (thrown != null) {
+            return (reply.hasReceipts() ? findRemains(name) : CompletableFuture.completedFuture(Found.NOTHING))
+                    .thenApplyAsync(found -> found.answering(thrown), Runnable::run);
+        }
+        return reply.status() == NodeReply.Status.NONE
+                ? findRemains(name)
+                : CompletableFuture.completedFuture(afterWake(name, reply));
+    }
+
+    /** A tombstone has the answers to repeated calls. It may be only in its row, or may have just been restored. */
+    private CompletableFuture<Found> findRemains(String name) {
+        return records.read(name)
+                .thenComposeAsync(
+                        record -> record != null && record.live()
+                                ? CompletableFuture.completedFuture(Found.ON_ITS_WAY)
+                                : ended(record),
+                        Runnable::run);
+    }
+
+    /** A receipt answers a call only when it is confirmed, as for a child that runs. */
+    private CompletableFuture<Found> ended(@Nullable ChildRecord tombstone) {
+        if (tombstone == null || !tombstone.hasReceipts(directory.epochMillis())) {
+            return CompletableFuture.completedFuture(Found.NOTHING);
+        }
+        return timer.limit(records.whenFinal(tombstone, leaseRound), CONFIRMATION_MILLIS)
+                .thenComposeAsync(
+                        stored -> stored
+                                ? remainsOf(tombstone)
+                                : CompletableFuture.completedFuture(Found.delayed("its end is not stored yet")),
+                        Runnable::run);
+    }
+
+    /** Reads again, because the confirmation may have come only after a merge, which has replaced the tombstone. */
+    private CompletableFuture<Found> remainsOf(ChildRecord tombstone) {
+        return records.read(tombstone.name())
+                .thenApplyAsync(
+                        now -> now != null && !now.live() && now.startId().equals(tombstone.startId())
+                                ? Found.ended(now.state())
+                                : Found.ON_ITS_WAY,
+                        Runnable::run);
+    }
+
+    private Found afterWake(String name, NodeReply reply) {
+        if (reply.status() == NodeReply.Status.OK || reply.status() == NodeReply.Status.TAKEN) {
+            String node = reply.host();
+            return node == null ? Found.ON_ITS_WAY : Found.at(node);
+        }
+        ChildFailure failure = reply.failure();
+        return failure != null && records.isOutage(failure)
+                ? Found.delayedByStore(String.valueOf(failure.message()))
+                : Found.refused(
+                        (types.startsOnDemand(name) ? "did not start with its first message: " : "cannot be found: ")
+                                + reply.text());
+    }
+}

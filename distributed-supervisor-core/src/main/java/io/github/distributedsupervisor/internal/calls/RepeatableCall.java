@@ -1,0 +1,90 @@
+package io.github.distributedsupervisor.internal.calls;
+
+import io.github.distributedsupervisor.exception.ChildCallTimeoutException;
+import io.github.distributedsupervisor.exception.OutcomeUnknownException;
+import io.github.distributedsupervisor.internal.calls.content.CallNumber;
+import io.github.distributedsupervisor.internal.calls.content.CallRules;
+import io.github.distributedsupervisor.internal.calls.content.OnceMethod;
+import io.github.distributedsupervisor.internal.calls.content.Payload;
+import io.github.distributedsupervisor.internal.calls.content.Rejection;
+import io.github.distributedsupervisor.internal.calls.content.Reply;
+import io.github.distributedsupervisor.internal.turn.OnceCall;
+import io.github.distributedsupervisor.spi.MessageCodec;
+import java.util.Collections;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Objects;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** What the sender knows about a call that takes effect once, which its channel repeats when the answer is lost. */
+final class RepeatableCall {
+
+    private final OnceMethod method;
+    private final UUID sender;
+    private final Map<String, String> context;
+
+    /** The numbers of the open calls of its channel. */
+    private NavigableSet<Long> open = Collections.emptyNavigableSet();
+
+    private long number;
+
+    /** Why an attempt has no answer; null while the call has certainly not been executed. */
+    volatile @Nullable String loss;
+
+    /** The receipts in the tombstone of its child; null unless the child has ended. */
+    volatile byte @Nullable [] remains;
+
+    RepeatableCall(OnceMethod method, UUID sender, Map<String, String> context) {
+        this.method = method;
+        this.sender = sender;
+        this.context = context;
+    }
+
+    /** Called with the lock of the channel, so that no call with a higher number is sent before this one counts as open. */
+    void open(long newNumber, NavigableSet<Long> ofChannel) {
+        number = newNumber;
+        open = ofChannel;
+        open.add(number);
+    }
+
+    void close() {
+        open.remove(number);
+    }
+
+    CallNumber number() {
+        return new CallNumber(
+                sender, number, Math.min(number, Objects.requireNonNullElse(open.ceiling(0L), number)), method);
+    }
+
+    /** The reply that the child has given before it ended; null when there is none. Runs user code. */
+    @Nullable
+    Reply lastReply(Payload message, CallRules rules, MessageCodec codec, long now) {
+        byte[] saved = remains;
+        if (saved == null) {
+            return null;
+        }
+        Object[] parts = (Object[]) Objects.requireNonNull(message.value(codec));
+        return Objects.requireNonNull(OnceCall.of(method, number(), parts, context, rules, codec))
+                .replyFrom(saved, now);
+    }
+
+    /** After a lost attempt, no failure of a later one may claim that nothing was executed. */
+    Exception explain(Exception failure, @Nullable Reply reply, String child) {
+        boolean fromChild = reply instanceof Reply.TooLarge
+                || (reply instanceof Reply.Failed failed && !Rejection.ignoresReceipts(failed));
+        if (loss == null || fromChild) {
+            return failure;
+        }
+        if (failure instanceof ChildCallTimeoutException) {
+            return new ChildCallTimeoutException(
+                    failure.getMessage() + ". The call was repeated because of this: " + loss);
+        }
+        OutcomeUnknownException unknown = new OutcomeUnknownException(
+                "the answer of child '" + child + "' is lost (" + loss
+                        + "), and no repetition was answered; it may or may not have handled the call. If the time ran out, raise distributed-supervisor.call-timeout above the time of a failover",
+                null);
+        unknown.addSuppressed(failure); // not as the cause, which exception handlers would match
+        return unknown;
+    }
+}

@@ -1,0 +1,103 @@
+package io.github.distributedsupervisor.internal.calls;
+
+import io.github.distributedsupervisor.internal.calls.content.Reply;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the node of a child. */
+interface Whereabouts {
+
+    /** Whether this node has a mailbox for the child now. */
+    boolean isHere(String name);
+
+    /** Throws an exception when this node cannot know where children are. */
+    default void requireAccess() {}
+
+    /** Whether a node has stopped answering, although it is still a member. */
+    default boolean isSilent(String node) {
+        return false;
+    }
+
+    /** Whether a node or the database is known not to answer. */
+    default boolean isFailing() {
+        return false;
+    }
+
+    /** Whether the database refuses writes or does not answer, unless other nodes are known to reach it. */
+    default boolean databaseFails() {
+        return false;
+    }
+
+    /** Looks for the child in the records of the cluster. */
+    CompletableFuture<Found> find(String name);
+
+    /** Like {@link #find(String)}, for a message of a tenant, which owns an entity that the search creates. */
+    default CompletableFuture<Found> find(String name, @Nullable String tenant) {
+        return find(name);
+    }
+
+    /** Like {@link #find(String)}, but creates no child of an on-demand type. */
+    default CompletableFuture<Found> findExisting(String name) {
+        return find(name);
+    }
+
+    /**
+     * The result of a search.
+     *
+     * @param exists whether there is such a child
+     * @param node the node of the child; null while it is starting or moving
+     * @param refusal why it accepts no messages, or null
+     * @param delay why it has no node yet, for the exception of callers whose time runs out
+     * @param remains the receipts in the tombstone of a child that has ended, or null
+     * @param answer what {@code onStart} has thrown instead of letting the child exist, or null
+     * @param pauseMillis the least time until the next search
+     * @param waitMillis for how long the child is known to have no node, or 0
+     */
+    record Found(
+            boolean exists,
+            @Nullable String node,
+            @Nullable String refusal,
+            String delay,
+            byte @Nullable [] remains,
+            Reply.@Nullable Failed answer,
+            long pauseMillis,
+            long waitMillis) {
+
+        private static final long REFUSED_MILLIS = 400;
+
+        static final Found NOTHING = ended(null);
+        static final Found ON_ITS_WAY = delayed("it is starting, moving or failing over");
+
+        static Found ended(byte @Nullable [] remains) {
+            return new Found(false, null, null, "", remains, null, 0, 0);
+        }
+
+        Found answering(Reply.Failed thrown) {
+            return exists ? this : new Found(false, null, null, "", remains, thrown, 0, 0);
+        }
+
+        static Found at(String node) {
+            return new Found(true, node, null, "", null, null, 0, 0);
+        }
+
+        static Found refused(String why) {
+            return new Found(true, null, why, "", null, null, 0, 0);
+        }
+
+        static Found delayedByStore(String why) {
+            return new Found(true, null, null, why, null, null, REFUSED_MILLIS, 0);
+        }
+
+        boolean isDelayedByStore() {
+            return pauseMillis > 0;
+        }
+
+        static Found delayed(String why) {
+            return delayedFor(0, why);
+        }
+
+        static Found delayedFor(long millis, String why) {
+            return new Found(true, null, null, why, null, null, 0, millis);
+        }
+    }
+}

@@ -1,0 +1,51 @@
+package io.github.distributedsupervisor.internal.calls.content;
+
+import io.github.distributedsupervisor.SupervisedEntity;
+import io.github.distributedsupervisor.spi.ContextPropagator;
+import io.github.distributedsupervisor.spi.MessageCodec;
+import java.util.Base64;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads and compares tenants. A tenant is given as the text of its header, which is also how a record stores the owner
+ * of an entity.
+ *
+ * @param context carries the tenant; null in an application without tenants
+ */
+public record Tenants(@Nullable ContextPropagator context, MessageCodec codec) {
+
+    /** Follows the name of the entity. It does not name the owner. */
+    public static final String REFUSAL = "belongs to another tenant; nothing was executed. Put the tenant into the id,"
+            + " as in 'acme/4711'. If all tenants use the same entities, set @SupervisedEntity(sharedByTenants = true)";
+
+    /** Whether each child of this class belongs to one tenant. */
+    public static boolean own(Class<?> type) {
+        SupervisedEntity entity = type.getAnnotation(SupervisedEntity.class);
+        return entity != null ? !entity.sharedByTenants() : type.getSuperclass() != null && own(type.getSuperclass());
+    }
+
+    /** The tenant of a message; null when it has none. */
+    public @Nullable String in(Map<String, String> headers) {
+        return context == null ? null : headers.get(CallerContexts.HEADER + context.name());
+    }
+
+    /** Whether a caller may reach an entity. Equal tenants can have different bytes, so this may run user code. */
+    public boolean admits(@Nullable String owner, @Nullable String caller) {
+        if (owner == null || caller == null || owner.equals(caller)) {
+            return true;
+        }
+        Object first = identityOf(owner);
+        Object second = identityOf(caller);
+        return Objects.equals(first, second) || new ValueHash(codec).of(first) == new ValueHash(codec).of(second);
+    }
+
+    private @Nullable Object identityOf(String tenant) {
+        return Objects.requireNonNull(context).identityOf(valueOf(tenant));
+    }
+
+    Object valueOf(String tenant) {
+        return Objects.requireNonNull(codec.decode(Base64.getDecoder().decode(tenant)));
+    }
+}

@@ -1,0 +1,28 @@
+package io.github.distributedsupervisor.internal.cluster.database;
+
+import io.github.distributedsupervisor.internal.support.Settings;
+import java.time.Duration;
+
+/** How long a caller must wait to outlast a failover in the database set-up. */
+public final class FailoverTime {
+
+    /** For the change of the list of nodes, and the start of the child. */
+    private static final Duration START = Duration.ofSeconds(4);
+
+    private FailoverTime() {}
+
+    /** The lowest outage tolerance. With less, a standby could replace nodes that are healthy. */
+    public static Duration shortestTolerance(Duration lease) {
+        return lease.multipliedBy(3);
+    }
+
+    /** The slowest case is a silent machine: the others notice it after the heartbeat timeout, and then wait for its lease. */
+    public static Duration callTimeout(Duration heartbeatTimeout, Duration lease) {
+        return capped(
+                capped(heartbeatTimeout).plus(capped(lease).multipliedBy(2)).plus(START));
+    }
+
+    private static Duration capped(Duration duration) {
+        return duration.compareTo(Settings.LONGEST) > 0 ? Settings.LONGEST : duration;
+    }
+}

@@ -1,5 +1,0 @@
-/** Pure functions that turn records and members into actions. */
-@NullMarked
-package io.github.distributedsupervisor.internal.decisions;
-
-import org.jspecify.annotations.NullMarked;

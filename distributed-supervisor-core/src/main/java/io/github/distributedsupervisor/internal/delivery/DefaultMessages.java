@@ -1,0 +1,220 @@
+package io.github.distributedsupervisor.internal.delivery;
+
+import io.github.distributedsupervisor.exception.SupervisorException;
+import io.github.distributedsupervisor.internal.support.LogText;
+import io.github.distributedsupervisor.internal.turn.transactions.DelayedMessages;
+import io.github.distributedsupervisor.internal.turn.transactions.DurableListener;
+import io.github.distributedsupervisor.internal.turn.transactions.MessageTable;
+import io.github.distributedsupervisor.internal.turn.transactions.StoredMessage;
+import io.github.distributedsupervisor.operations.FailedMessage;
+import io.github.distributedsupervisor.operations.FailedPage;
+import io.github.distributedsupervisor.operations.MessageBacklog;
+import io.github.distributedsupervisor.operations.MessageOperations;
+import io.github.distributedsupervisor.operations.TypeBacklog;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.function.ToIntFunction;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Answers operators about durable messages. Runs on the thread of the caller.
+ *
+ * @param isOnNodes whether a node has a type
+ * @param recent the last count of each type
+ * @param changed lets the delivery find what has become due
+ */
+public record DefaultMessages(
+        SendingNode parts, Predicate<String> isOnNodes, Supplier<Map<String, MessageBacklog>> recent, Runnable changed)
+        implements MessageOperations, DelayedMessages {
+
+    private static final int MOST_AT_ONCE = 1_000;
+    private static final Pattern CURSOR = Pattern.compile("([0-2])-(\\d{1,18})");
+
+    public DefaultMessages(MessageSender.Parts node) {
+        this(node, node::isKnownElsewhere, node.office().counts::recent, node.office()::changed);
+    }
+
+    @Override
+    public MessageBacklog backlog() {
+        return MessageTable.sum(count().values());
+    }
+
+    private Map<String, MessageBacklog> count() {
+        return ask(() -> parts.table().backlog(parts.time().epochMillis()), Map.of());
+    }
+
+    @Override
+    public List<TypeBacklog> backlogByType() {
+        Set<String> paused = ask(parts.table()::pausedTypes);
+        Map<String, MessageBacklog> counted = count();
+        return Stream.of(counted.keySet(), paused, parts.types().receivers())
+                .flatMap(Set::stream)
+                .distinct()
+                .sorted()
+                .map(type ->
+                        new TypeBacklog(type, counted.getOrDefault(type, MessageBacklog.NONE), paused.contains(type)))
+                .toList();
+    }
+
+    @Override
+    public MessageBacklog recentBacklog() {
+        return MessageTable.sum(recent.get().values());
+    }
+
+    @Override
+    public Map<String, MessageBacklog> recentBacklogByType() {
+        Map<String, MessageBacklog> byType = new TreeMap<>(recent.get());
+        parts.types().receivers().forEach(type -> byType.putIfAbsent(type, MessageBacklog.NONE));
+        return byType;
+    }
+
+    @Override
+    public void releaseWithin(Duration time) {
+        long until = parts.time().epochMillis() + time.toMillis();
+        for (boolean more = parts.table().hasAny(); more; ) {
+            more = parts.table().releaseDelayed(until);
+        }
+        changed.run();
+    }
+
+    @Override
+    public List<FailedMessage> failed(int limit) {
+        return failed(null, null, limit).messages();
+    }
+
+    @Override
+    public FailedPage failed(@Nullable String type, @Nullable String cursor, int limit) {
+        if (limit < 1 || limit > MOST_AT_ONCE) {
+            throw new IllegalArgumentException("limit must be from 1 to " + MOST_AT_ONCE + ", but is " + limit);
+        }
+        MessageTable.Position after = cursor == null ? MessageTable.Position.FIRST : positionOf(cursor);
+        List<StoredMessage> rows = ask(() -> parts.table().failed(type, after, limit + 1), List.of());
+        MessageTable.Position last = rows.size() > limit ? MessageTable.Position.of(rows.get(limit - 1)) : null;
+        return new FailedPage(
+                rows.stream()
+                        .limit(limit)
+                        .map(row -> MessageParts.describe(parts.types(), row, Objects.requireNonNull(row.failure())))
+                        .toList(),
+                last == null ? null : last.rank() + "-" + last.id());
+    }
+
+    @Override
+    public Map<Long, Instant> nextAttempts(FailedPage page) {
+        List<Long> ids = page.messages().stream().map(FailedMessage::id).toList();
+        Map<Long, Instant> times = new TreeMap<>();
+        if (!ids.isEmpty()) {
+            ask(() -> parts.table().nextAttempts(ids)).forEach((id, at) -> times.put(id, Instant.ofEpochMilli(at)));
+        }
+        return times;
+    }
+
+    @Override
+    public Map<String, Long> retryingByType() {
+        return ask(parts.table()::retrying, Map.of());
+    }
+
+    private static MessageTable.Position positionOf(String cursor) {
+        Matcher read = CURSOR.matcher(cursor);
+        if (!read.matches()) {
+            throw new IllegalArgumentException("the cursor does not come from a page of failed messages");
+        }
+        return new MessageTable.Position(Integer.parseInt(read.group(1)), Long.parseLong(read.group(2)));
+    }
+
+    @Override
+    public void pause(String type) {
+        setPaused(type, true);
+    }
+
+    @Override
+    public void resume(String type) {
+        setPaused(type, false);
+    }
+
+    /** A misspelt type must not look paused while its mails go out. */
+    private void setPaused(String type, boolean paused) {
+        if (!isOnNodes.test(type)) {
+            List<String> known = backlogByType().stream().map(TypeBacklog::type).toList();
+            if (!known.contains(type)) {
+                throw new IllegalArgumentException(
+                        "no node and no message has the type '" + LogText.of(type) + "'; there are " + known);
+            }
+        }
+        DurableListener listener = paused ? null : parts.types().listenerOf(type);
+        List<String> names = listener == null ? List.of(type) : listener.names(); // a pause outlasts a renaming
+        ask(() -> {
+            names.forEach(name -> parts.table().setPaused(name, paused));
+            return true;
+        });
+        changed.run();
+    }
+
+    @Override
+    public boolean repeat(long id) {
+        return change(List.of(id), parts.table()::repeat) > 0;
+    }
+
+    @Override
+    public boolean discard(long id) {
+        return change(List.of(id), parts.table()::deleteByIds) > 0;
+    }
+
+    @Override
+    public long repeatAll(String type) {
+        return changeAll(type, true, parts.table()::repeat);
+    }
+
+    @Override
+    public long discardAll(String type) {
+        // messages that have only waited for a node with their type are sound once there is one
+        boolean receives = parts.types().knows(type) ? parts.types().receivers().contains(type) : isOnNodes.test(type);
+        return changeAll(type, !receives, parts.table()::discard);
+    }
+
+    /** Goes by the ids, so a message that fails again at once is not taken twice. */
+    private long changeAll(String type, boolean alsoNoted, ToIntFunction<List<Long>> statement) {
+        Objects.requireNonNull(type, "type");
+        long count = 0;
+        List<Long> ids = List.of(0L);
+        do {
+            long after = ids.get(ids.size() - 1);
+            ids = ask(() -> parts.table().failedIds(type, alsoNoted, after, MOST_AT_ONCE), List.of());
+            count += ids.isEmpty() ? 0 : change(ids, statement);
+        } while (ids.size() == MOST_AT_ONCE);
+        return count;
+    }
+
+    /** Returns whether the receiver had a message. */
+    public boolean deleteAll(String receiver) {
+        return ask(() -> parts.table().deleteAll(receiver), false);
+    }
+
+    private int change(List<Long> ids, ToIntFunction<List<Long>> statement) {
+        int count = ask(() -> statement.applyAsInt(ids), 0);
+        changed.run();
+        return count;
+    }
+
+    private <T> T ask(Supplier<T> statement, T withoutMessages) {
+        return ask(() -> parts.table().hasAny() ? statement.get() : withoutMessages);
+    }
+
+    static <T> T ask(Supplier<T> statement) {
+        try {
+            return statement.get();
+        } catch (RuntimeException e) {
+            throw new SupervisorException(
+                    "the database has not answered about durable messages: " + LogText.explain(e), e);
+        }
+    }
+}

@@ -1,0 +1,432 @@
+package io.github.distributedsupervisor.internal.delivery;
+
+import io.github.distributedsupervisor.internal.calls.content.MessageContent;
+import io.github.distributedsupervisor.internal.support.BackOff;
+import io.github.distributedsupervisor.internal.support.LimitedWarnings;
+import io.github.distributedsupervisor.internal.support.LogText;
+import io.github.distributedsupervisor.internal.turn.QueueOwner;
+import io.github.distributedsupervisor.internal.turn.Reception;
+import io.github.distributedsupervisor.internal.turn.transactions.EventRows;
+import io.github.distributedsupervisor.internal.turn.transactions.Gate.Ticket;
+import io.github.distributedsupervisor.internal.turn.transactions.StoredMessage;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+
+/**
+ * Reads the events of one listener in batches, runs them within its limits, and deletes the finished ones together. Each change ends
+ * in {@link #advance}, which begins what can begin. Any thread.
+ */
+final class EventQueue implements QueueOwner.Attempts {
+
+    private static final Logger LOG = LogText.logger(EventQueue.class);
+
+    private static final int BATCH = 200;
+    private static final long MILLI = 1_000_000;
+
+    /** While events keep coming, reads and deletions wait for a moment, so that more of them share a statement. */
+    private static final long READ_PAUSE = 10 * MILLI;
+
+    private static final long DELETE_PAUSE = 50 * MILLI;
+
+    /** An event that has waited longer is read again, because an operator may have paused its listener or discarded it. */
+    private static final long FRESH = 1_000 * MILLI;
+
+    private static final long AFTER_FAILURE = 1_000 * MILLI;
+
+    /** Precedes the first few retries after a conflict, for which the row gets no delay. */
+    private static final long AFTER_CONFLICT = 50 * MILLI;
+
+    private static final BackOff FAILED_DELETIONS = BackOff.doubling(1_000, 30_000);
+
+    /** If an event killed the node sooner after a failover, the whole listener would be quarantined instead of that event. */
+    private static final long AFTER_FAILOVER = 3_000 * MILLI;
+
+    /** While a move waits, methods that are younger than this may end without being followed by others. */
+    private static final long SHORT_METHOD = 2_000 * MILLI;
+
+    private final ListenerParts parts;
+    private final RunningMethods methods;
+    private final EventRows rows;
+    private final EventDelivery delivery;
+    private final NextPlace nextPlace;
+    private final LimitedWarnings warnings;
+    private final int batch;
+
+    // guarded by this object; times are in nanoseconds
+    private final ReadyEvents ready;
+    private final ReadAhead readAhead;
+    private final List<StoredMessage> finished = new ArrayList<>();
+
+    /** The events that a read must leave out. An id goes only when the change of its row has committed. */
+    private final Set<Long> known = new HashSet<>();
+
+    /** Those that may have been running when the last host was lost. */
+    private final Set<Long> suspects = new HashSet<>();
+
+    /** The events whose attempts have begun and not ended, by id. */
+    private final Map<Long, StoredMessage> begun = new HashMap<>();
+
+    /** The publishers that were purged during the read that is under way. */
+    private final Set<String> recalled = new HashSet<>();
+
+    private final Step reads;
+    private final Step runs;
+    private final Step deletions;
+    private int failedDeletions;
+    private long failedOverAt;
+    private boolean mayHaveUntried;
+    private boolean mayHaveRetries;
+    private Stage stage = Stage.OPEN;
+
+    /** Begins the move that waits for the attempts; null when none waits. */
+    private @Nullable Runnable move;
+
+    private enum Stage {
+        OPEN,
+        /** No attempt runs, and a move is about to stop the listener. */
+        HELD,
+        FINISHING,
+        OVER
+    }
+
+    /** One kind of work, with a limit and a time before which no more of it begins. */
+    private final class Step {
+        final int most;
+        int underWay;
+        long notBefore;
+        boolean alarmIsSet;
+
+        Step(int most, long firstPause) {
+            this.most = most;
+            pause(firstPause);
+        }
+
+        void pause(long nanos) {
+            notBefore = parts.time().nanos() + nanos;
+        }
+
+        boolean mayBegin() {
+            return mayBeginAfter(0);
+        }
+
+        boolean mayBeginAfter(long nanos) {
+            long early = Math.max(nanos, notBefore - parts.time().nanos());
+            if (underWay < most && early > 0 && !alarmIsSet) {
+                alarmIsSet = true;
+                after(early, () -> alarmIsSet = false);
+            }
+            return underWay < most && early <= 0;
+        }
+
+        /** @param work blocks, and returns what follows from it */
+        void begin(Supplier<Runnable> work) {
+            parts.threads().execute(() -> {
+                Runnable result = guarded(work);
+                change(() -> {
+                    underWay--;
+                    result.run();
+                });
+            });
+            underWay++;
+        }
+
+        private Runnable guarded(Supplier<Runnable> work) {
+            try {
+                return work.get();
+            } catch (Throwable e) {
+                warn(e);
+                return () -> pause(AFTER_FAILURE); // a sweep hints again
+            }
+        }
+    }
+
+    EventQueue(ListenerParts parts) {
+        Reception reception =
+                parts.host().receptionOf(parts.name(), parts.table().policies());
+        this.parts = parts;
+        this.ready = new ReadyEvents(parts.type().concurrency());
+        this.rows = parts.table().events();
+        this.warnings = new LimitedWarnings(LOG, parts.time(), 1, Duration.ofMinutes(1));
+        this.methods = new RunningMethods(parts);
+        this.delivery = new EventDelivery(parts, reception, methods);
+        this.nextPlace = new NextPlace(parts, () -> change(() -> {}));
+        this.batch = BATCH + parts.type().concurrency();
+        this.readAhead =
+                new ReadAhead(batch, parts.type().interval(), parts.time().nanos());
+        this.failedOverAt = reception.failedOverAt();
+        this.reads = new Step(1, failedOverAt > 0 ? AFTER_FAILOVER : 0);
+        this.runs = new Step(
+                parts.type().concurrency(),
+                reception.followsRest() ? 0 : parts.type().interval().toNanos());
+        this.deletions = new Step(1, 0);
+        reception.forgetFailover();
+    }
+
+    void hinted() {
+        change(() -> {
+            mayHaveUntried = true;
+            mayHaveRetries = true;
+        });
+    }
+
+    private synchronized void change(Runnable change) {
+        change.run();
+        notifyAll();
+        try {
+            advance();
+        } catch (RejectedExecutionException e) {
+            LOG.debug("the supervisor of child '{}' is closed", parts.name(), e);
+            nextPlace.release(); // the gate may outlive it
+        }
+    }
+
+    private void after(long nanos, Runnable change) {
+        parts.services().timer().after(Duration.ofNanos(nanos), () -> change(change), () -> {});
+    }
+
+    private void advance() {
+        ready.removeOlder(parts.time().nanos() - FRESH).forEach(this::readAgain);
+        if (stage == Stage.OPEN && move != null && runs.underWay == 0) {
+            stage = Stage.HELD;
+            move.run();
+        }
+        while (mayRun() && nextPlace.ask()) {
+            begin(ready.next());
+        }
+        // while nothing can be deleted, each further run might have to be repeated
+        if (stage == Stage.OPEN && (mayHaveUntried || mayHaveRetries) && known.size() < 5 * batch) {
+            readIfNeeded();
+        }
+        if (stage != Stage.OVER && !finished.isEmpty() && deletions.mayBegin()) {
+            List<StoredMessage> events = List.copyOf(finished);
+            deletions.begin(() -> delete(events));
+        }
+        // events that have waited long for their place are read again, and keep it
+        if (stage != Stage.OPEN || (nextPlace.isReady() && reads.underWay == 0 && !mayRun())) {
+            nextPlace.release();
+        }
+    }
+
+    private boolean mayRun() {
+        return stage == Stage.OPEN && ready.hasNext() && runs.mayBeginAfter(pauseForMove());
+    }
+
+    private long pauseForMove() {
+        if (move == null) {
+            return 0;
+        }
+        return methods.oldest()
+                .map(call -> call.beganNanos + SHORT_METHOD - parts.time().nanos())
+                .orElse(SHORT_METHOD);
+    }
+
+    private void readIfNeeded() {
+        long now = parts.time().nanos();
+        // the first read after a failover must find all suspects
+        int size = failedOverAt > 0 ? batch : readAhead.size(runs.most - runs.underWay, now);
+        boolean withRetries = 2 * ready.retries() < size;
+        boolean seeksUntried = mayHaveUntried;
+        boolean needed = 2 * ready.untried() < size && (seeksUntried || withRetries);
+        // an event would expire during a long interval, whose end comes back here
+        if (needed && (runs.notBefore - now <= FRESH / 2 || runs.mayBegin()) && reads.mayBegin()) {
+            Set<Long> except = Set.copyOf(known);
+            recalled.clear();
+            mayHaveUntried = false;
+            mayHaveRetries = mayHaveRetries && !withRetries;
+            reads.begin(() -> read(except, withRetries, seeksUntried, size));
+        }
+    }
+
+    private Runnable read(Set<Long> except, boolean withRetries, boolean seeksUntried, int size) {
+        long began = parts.time().nanos();
+        List<StoredMessage> events = new ArrayList<>(
+                parts.isPausedUnderFormerName() ? List.of() : rows.due(parts.name(), except, withRetries, size));
+        boolean full = events.size() == size;
+        boolean readsTwice = full && seeksUntried && events.stream().allMatch(event -> event.failure() != null);
+        if (readsTwice) {
+            events.addAll(rows.due(parts.name(), except, false, size)); // retries keep their low ids
+        }
+        return () -> {
+            for (StoredMessage event : events) {
+                known.add(event.id());
+                ready.add(event, parts.time().nanos());
+                if (event.dueSince() < failedOverAt) {
+                    suspects.add(event.id());
+                }
+            }
+            recalled.forEach(this::forget);
+            readAhead.readEnded(began, parts.time().nanos());
+            failedOverAt = 0;
+            mayHaveUntried |= seeksUntried && events.size() == (readsTwice ? 2 * size : size);
+            mayHaveRetries |= withRetries && full;
+            reads.pause(events.size() > 1 && !full ? READ_PAUSE : 0);
+        };
+    }
+
+    private Runnable delete(List<StoredMessage> events) {
+        try {
+            rows.delete(events);
+        } catch (RuntimeException e) {
+            warn(e);
+            boolean outage = parts.host().outage() != null;
+            return () -> deletionFailed(outage);
+        }
+        return () -> {
+            failedDeletions = 0;
+            finished.subList(0, events.size()).clear();
+            events.forEach(event -> known.remove(event.id()));
+            deletions.pause(events.size() < batch ? DELETE_PAUSE : 0);
+        };
+    }
+
+    /** Doubles the pause, because each wait for a locked row takes a connection from the other listeners. */
+    private void deletionFailed(boolean outage) {
+        failedDeletions = outage ? 0 : failedDeletions + 1;
+        deletions.pause(FAILED_DELETIONS.millis(failedDeletions) * MILLI);
+    }
+
+    private void begin(StoredMessage event) {
+        boolean suspected = suspects.remove(event.id());
+        runs.pause(parts.type().interval().toNanos());
+        readAhead.attemptBegins(parts.time().nanos());
+        Ticket place = nextPlace.ticket();
+        begun.put(event.id(), event);
+        runs.begin(() -> {
+            EventDelivery.Result result = attempt(event, suspected, place);
+            if (place != null) {
+                place.release();
+            }
+            return () -> ended(event, result);
+        });
+        nextPlace.taken();
+    }
+
+    private void readAgain(StoredMessage event) {
+        known.remove(event.id());
+        mayHaveUntried |= event.failure() == null;
+        mayHaveRetries = true;
+    }
+
+    private void ended(StoredMessage event, EventDelivery.Result result) {
+        begun.remove(event.id());
+        ready.ended(event);
+        switch (result) {
+            case FINISHED -> finished.add(event);
+            case NO_LONGER_DUE -> known.remove(event.id());
+            case DUE_AGAIN -> after(AFTER_CONFLICT, () -> readAgain(event));
+            case UNCHANGED -> after(AFTER_FAILURE, () -> readAgain(event));
+        }
+    }
+
+    private EventDelivery.Result attempt(StoredMessage event, boolean suspected, @Nullable Ticket place) {
+        try {
+            return delivery.attempt(event, suspected, place);
+        } catch (Throwable e) {
+            warn(e);
+            return EventDelivery.Result.UNCHANGED;
+        }
+    }
+
+    private void warn(Throwable failure) {
+        warnings.warn(parts.subject() + " cannot read or change its events: " + LogText.explain(failure));
+    }
+
+    @Override
+    public synchronized boolean any() {
+        return runs.underWay > 0;
+    }
+
+    @Override
+    public int oldest() {
+        return methods.oldest().map(call -> call.number).orElse(0);
+    }
+
+    @Override
+    public StackTraceElement[] stackOfOldest() {
+        return methods.oldest().map(call -> call.thread.getStackTrace()).orElse(new StackTraceElement[0]);
+    }
+
+    @Override
+    public Runnable holdWhenIdle(Runnable action) {
+        change(() -> move = action);
+        return () -> change(() -> {
+            if (action.equals(move)) {
+                move = null;
+                stage = stage == Stage.HELD ? Stage.OPEN : stage;
+            }
+        });
+    }
+
+    @Override
+    public void interrupt() {
+        methods.interruptAll();
+    }
+
+    @Override
+    public Runnable interruptionOfCurrent() {
+        return methods.interruptionOfCurrent();
+    }
+
+    @Override
+    public synchronized Map<String, Long> recall(String publisher) {
+        if (reads.underWay > 0) {
+            recalled.add(publisher);
+        }
+        change(() -> forget(publisher));
+        return begun.values().stream()
+                .filter(event -> isOf(publisher, event))
+                .collect(Collectors.toMap(MessageContent::keyOf, StoredMessage::id, (one, copy) -> one));
+    }
+
+    private void forget(String publisher) {
+        ready.remove(event -> isOf(publisher, event)).forEach(this::readAgain);
+    }
+
+    private static boolean isOf(String publisher, StoredMessage event) {
+        return publisher.equals(MessageContent.origin(event, MessageContent.PUBLISHER));
+    }
+
+    /** Returns when no method runs, because only then may another node take the listener. Passes an interruption on to them. */
+    void stop(boolean atOnce) {
+        List<StoredMessage> last = awaitMethods(atOnce);
+        try {
+            if (!last.isEmpty() && parts.host().outage() == null) {
+                rows.delete(last);
+            }
+        } catch (RuntimeException e) {
+            warn(e);
+        }
+    }
+
+    private synchronized List<StoredMessage> awaitMethods(boolean atOnce) {
+        if (stage == Stage.OPEN && move != null) {
+            move.run(); // it learns that another stop has come first
+        }
+        change(() -> stage = Stage.FINISHING);
+        methods.close();
+        boolean interrupts = atOnce;
+        while (runs.underWay > 0) {
+            if (interrupts) {
+                interrupt();
+            }
+            try {
+                wait(TimeUnit.NANOSECONDS.toMillis(AFTER_FAILURE));
+            } catch (InterruptedException e) {
+                interrupts = true;
+            }
+        }
+        stage = Stage.OVER;
+        return List.copyOf(finished);
+    }
+}

@@ -1,0 +1,66 @@
+package io.github.distributedsupervisor.internal.delivery;
+
+import io.github.distributedsupervisor.Child;
+import io.github.distributedsupervisor.ChildContext;
+import io.github.distributedsupervisor.StopReason;
+import io.github.distributedsupervisor.internal.turn.ProcessOwner;
+import io.github.distributedsupervisor.internal.turn.ProcessServices;
+import io.github.distributedsupervisor.internal.turn.QueueOwner;
+import io.github.distributedsupervisor.internal.turn.transactions.MessageTable;
+import io.github.distributedsupervisor.internal.turn.transactions.Transactions;
+import java.util.Objects;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Owns a listener. The cluster runs one instance at a time, so no event needs a claim, and the limits hold for all nodes. */
+final class ListenerChild implements Child, QueueOwner {
+
+    private final ListenerType type;
+    private @Nullable Function<ChildContext, EventQueue> assembly;
+    private volatile @Nullable EventQueue queue;
+
+    ListenerChild(ListenerType type) {
+        this.type = type;
+    }
+
+    @Override
+    public void attach(ProcessServices services, ProcessOwner host, Executor threads) {
+        assembly = context -> {
+            Transactions transactions = host.transactions();
+            MessageTable table = Objects.requireNonNull(transactions.messages());
+            return new EventQueue(new ListenerParts(
+                    context.name(),
+                    context.incarnation(),
+                    type,
+                    services,
+                    host,
+                    transactions,
+                    table,
+                    services.timer().on(threads)));
+        };
+    }
+
+    @Override
+    public void onStart(ChildContext context) {
+        queue = Objects.requireNonNull(assembly).apply(context);
+        hinted();
+    }
+
+    @Override
+    public void hinted() {
+        Objects.requireNonNull(queue).hinted();
+    }
+
+    @Override
+    public @Nullable Attempts attempts() {
+        return queue;
+    }
+
+    @Override
+    public void onStop(StopReason reason) {
+        if (queue != null) {
+            queue.stop(reason == StopReason.FENCED || reason == StopReason.SUPERSEDED);
+        }
+    }
+}

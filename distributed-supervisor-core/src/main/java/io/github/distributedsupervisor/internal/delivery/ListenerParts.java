@@ -1,0 +1,52 @@
+package io.github.distributedsupervisor.internal.delivery;
+
+import io.github.distributedsupervisor.internal.support.CurrentChild;
+import io.github.distributedsupervisor.internal.support.Time;
+import io.github.distributedsupervisor.internal.support.Timer;
+import io.github.distributedsupervisor.internal.turn.ProcessOwner;
+import io.github.distributedsupervisor.internal.turn.ProcessServices;
+import io.github.distributedsupervisor.internal.turn.transactions.DurableListener;
+import io.github.distributedsupervisor.internal.turn.transactions.MessageTable;
+import io.github.distributedsupervisor.internal.turn.transactions.Shares.Group;
+import io.github.distributedsupervisor.internal.turn.transactions.Transactions;
+import java.util.Collections;
+import java.util.List;
+
+/**
+ * What one instance of a listener's child works with.
+ *
+ * @param threads runs its methods and statements
+ */
+record ListenerParts(
+        String name,
+        long incarnation,
+        ListenerType type,
+        ProcessServices services,
+        ProcessOwner host,
+        Transactions transactions,
+        MessageTable table,
+        Timer threads) {
+
+    DurableListener listener() {
+        return type.listener();
+    }
+
+    Group group() {
+        return Group.ofListener(MessageTable.typeOf(name));
+    }
+
+    /** The reads of events know only the pause of the current name. Asks the database only for a renamed listener. */
+    boolean isPausedUnderFormerName() {
+        List<String> names = listener().names();
+        return names.size() > 1 && !Collections.disjoint(names.subList(1, names.size()), table.pausedTypes());
+    }
+
+    /** Names the listener in a message. */
+    String subject() {
+        return CurrentChild.describeListener(name);
+    }
+
+    Time time() {
+        return services.time();
+    }
+}

@@ -1,0 +1,368 @@
+package io.github.distributedsupervisor.internal.delivery;
+
+import io.github.distributedsupervisor.DurableMessages;
+import io.github.distributedsupervisor.EntityName;
+import io.github.distributedsupervisor.Stateful;
+import io.github.distributedsupervisor.exception.InvalidMessageException;
+import io.github.distributedsupervisor.exception.MessageTooLargeException;
+import io.github.distributedsupervisor.exception.UnknownChildTypeException;
+import io.github.distributedsupervisor.internal.calls.Messenger;
+import io.github.distributedsupervisor.internal.calls.content.CallerContexts;
+import io.github.distributedsupervisor.internal.calls.content.ChildMethods;
+import io.github.distributedsupervisor.internal.calls.content.Envelope;
+import io.github.distributedsupervisor.internal.calls.content.MessageContent;
+import io.github.distributedsupervisor.internal.calls.content.Payload;
+import io.github.distributedsupervisor.internal.cluster.NodeContext;
+import io.github.distributedsupervisor.internal.host.ChildHost;
+import io.github.distributedsupervisor.internal.host.ChildTypes;
+import io.github.distributedsupervisor.internal.host.HostedChild;
+import io.github.distributedsupervisor.internal.support.CurrentChild;
+import io.github.distributedsupervisor.internal.support.CurrentChild.InTransaction;
+import io.github.distributedsupervisor.internal.support.DurableCodec;
+import io.github.distributedsupervisor.internal.support.Settings;
+import io.github.distributedsupervisor.internal.support.Time;
+import io.github.distributedsupervisor.internal.turn.Observing;
+import io.github.distributedsupervisor.internal.turn.classes.ChildClass;
+import io.github.distributedsupervisor.internal.turn.transactions.DurableListener;
+import io.github.distributedsupervisor.internal.turn.transactions.MessageTable;
+import io.github.distributedsupervisor.spi.MessageObserver;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** Checks and encodes durable messages, and inserts them in the transaction of their sender. Any thread. */
+public record MessageSender(SendingNode parts, Duration delay) implements DurableMessages, DurableListener.Publisher {
+
+    private static final Duration LONGEST_DELAY = Duration.ofDays(36_500);
+
+    /** Refuses null, which stands for a set-up without durable messages. */
+    public static MessageSender of(@Nullable SendingNode node) {
+        if (node == null) {
+            throw new IllegalStateException(
+                    "durable messages need the database set-up: give the application a DataSource");
+        }
+        return new MessageSender(node, Duration.ZERO);
+    }
+
+    /** What all senders of a node share. {@code observing} is null without an observer. */
+    public record Parts(
+            NodeContext context,
+            ChildTypes types,
+            ChildHost host,
+            CallerContexts contexts,
+            @Nullable Observing observing,
+            MessageTable table,
+            PostOffice office)
+            implements SendingNode {
+
+        @Override
+        public Settings settings() {
+            return context.settings();
+        }
+
+        @Override
+        public Time time() {
+            return context.time();
+        }
+
+        @Override
+        public @Nullable HostedChild find(String child) {
+            return host.find(child);
+        }
+
+        @Override
+        public boolean isKnownElsewhere(String type) {
+            return !context.directory().view().nodesFor(type).isEmpty();
+        }
+
+        @Override
+        public Runnable sending(MessageTable.NewMessage message, boolean creates) {
+            office.sweep.sent();
+            String receiver = message.receiver(); // the hint must not keep the content in memory
+            return message.delayed() ? () -> {} : () -> office.committed(receiver, creates);
+        }
+    }
+
+    @Override
+    public <T> T to(Class<T> api, String id) {
+        return to(parts.typeWith(api, "to"), id, api);
+    }
+
+    @Override
+    public <T> T toExisting(Class<T> api, String id) {
+        return toExisting(parts.typeWith(api, "toExisting"), id, api);
+    }
+
+    @Override
+    public DurableMessages after(Duration newDelay) {
+        if (newDelay.isNegative() || newDelay.compareTo(LONGEST_DELAY) > 0) {
+            throw new IllegalArgumentException(
+                    "the delay of a message must be from zero to 100 years, but is " + newDelay);
+        }
+        return new MessageSender(parts, newDelay);
+    }
+
+    @Override
+    public <T> T to(String type, String id, Class<T> api) {
+        return proxy(type, id, api, true);
+    }
+
+    @Override
+    public <T> T toExisting(String type, String id, Class<T> api) {
+        return proxy(type, id, api, false);
+    }
+
+    @Override
+    public void publish(String listener, Method method, Object event) {
+        send(
+                listener + ":" + DurableListener.ID,
+                method,
+                new Object[] {event},
+                null,
+                Map.of(MessageContent.PUBLISHER, owner()));
+    }
+
+    @Override
+    public void allow(String packageName) {
+        if (parts.types().codec() instanceof DurableCodec codec) {
+            codec.allow(packageName);
+        }
+    }
+
+    @Override
+    public void checkEvents(String listener, Method method) {
+        if (parts.types().codec() instanceof DurableCodec codec) {
+            codec.checkEvent(method.getGenericParameterTypes()[0]);
+        }
+    }
+
+    private static String describeListener(String name) {
+        return "the durable listener '" + name + "'";
+    }
+
+    private <T> T proxy(String type, String id, Class<T> api, boolean creates) {
+        String receiver = EntityName.of(type, id);
+        requireReceiver(type, api);
+        return api.cast(Proxy.newProxyInstance(
+                api.getClassLoader(), new Class<?>[] {api}, (proxy, method, arguments) -> {
+                    if (method.getDeclaringClass() != Object.class) {
+                        String owner = owner();
+                        send(
+                                receiver,
+                                method,
+                                arguments == null ? new Object[0] : arguments,
+                                onlyFor(receiver, creates),
+                                owner.isEmpty() ? Map.of() : Map.of(MessageContent.SENDER, owner));
+                        return null;
+                    }
+                    return switch (method.getName()) {
+                        case "equals" -> isSame(proxy, arguments[0]);
+                        case "hashCode" -> System.identityHashCode(proxy);
+                        default -> "messages to " + receiver;
+                    };
+                }));
+    }
+
+    @SuppressWarnings("ReferenceEquality") // a proxy equals only itself
+    private static boolean isSame(Object proxy, @Nullable Object other) {
+        return proxy == other;
+    }
+
+    /** A node that lacks the class can only tell whether another node has the type. */
+    private void requireReceiver(String type, Class<?> api) {
+        if (!api.isInterface()) {
+            throw new IllegalArgumentException(
+                    api.getName() + " is no interface; send a message through an interface of the child");
+        }
+        if (!parts.types().knows(type) && !parts.isKnownElsewhere(type)) {
+            throw new UnknownChildTypeException(
+                    type,
+                    "nothing was sent, because no node knows the child type '" + type + "'; this one knows "
+                            + parts.types().known());
+        }
+        if (parts.types().listenerOf(type) != null) {
+            throw new IllegalArgumentException(
+                    "'" + type + "' is a durable listener, which gets no messages. Publish an event instead");
+        }
+        parts.types().classOf(type).ifPresent(receiver -> {
+            if (!ChildClass.of(receiver).transactional()) {
+                throw new IllegalArgumentException(
+                        "children of the type '" + type
+                                + "' cannot receive durable messages, because " + receiver.getName()
+                                + " is not transactional. Annotate it with @SupervisedEntity or @Durable(transactional = true)");
+            }
+            if (!api.isAssignableFrom(receiver)) {
+                throw new IllegalArgumentException(
+                        "children of the type '" + type + "' cannot receive these messages, because "
+                                + receiver.getName() + " does not implement " + api.getName());
+            }
+        });
+    }
+
+    /** See {@link MessageContent#onlyFor()}. */
+    private @Nullable UUID onlyFor(String receiver, boolean creates) {
+        HostedChild self = receiver.equals(CurrentChild.name()) ? parts.find(receiver) : null;
+        if (self != null) {
+            return self.record().startId();
+        }
+        return creates ? null : MessageContent.ANY_LIFE;
+    }
+
+    /** The entity or worker that this thread runs, whose purge must find what it sends. Empty for any other code. */
+    private String owner() {
+        String child = CurrentChild.name();
+        HostedChild hosted = child.isEmpty() ? null : parts.find(child);
+        return hosted != null
+                        && parts.types().kindOf(hosted.record().spec().type()).canHaveState()
+                ? child
+                : "";
+    }
+
+    private void send(
+            String receiver,
+            Method method,
+            @Nullable Object[] arguments,
+            @Nullable UUID onlyFor,
+            Map<String, String> origin) {
+        String signature = ChildMethods.signatureOf(method);
+        if (method.getReturnType() != void.class) {
+            throw new IllegalArgumentException(
+                    signature + " cannot be sent to child '" + receiver + "' as a durable message, because"
+                            + " it has a result, which nobody would get. Only void methods can");
+        }
+        requireSender(receiver);
+        byte[] encoded = encode(receiver, method, arguments, origin.containsKey(MessageContent.PUBLISHER));
+        Map<String, String> context = parts.contexts().capture(receiver);
+        MessageObserver.Sending sending = observe(receiver, signature);
+        try {
+            Map<String, String> headers =
+                    new HashMap<>(Messenger.merged(sending == null ? Map.of() : sending.headers(), context));
+            headers.putAll(origin);
+            insert(
+                    new MessageTable.NewMessage(
+                            receiver,
+                            parts.time().epochMillis() + delay.toMillis(),
+                            !delay.isZero(),
+                            new MessageContent(UUID.randomUUID(), signature, headers, encoded, onlyFor).toBytes()),
+                    onlyFor == null);
+        } catch (RuntimeException e) {
+            ended(sending, e);
+            throw e;
+        }
+        ended(sending, null);
+    }
+
+    /** Refuses a child whose state could be lost after the message is committed. */
+    private void requireSender(String receiver) {
+        List<String> running = CurrentChild.waiting();
+        HostedChild sender = running.isEmpty() || CurrentChild.outgoing() != null
+                ? null
+                : parts.find(running.get(running.size() - 1));
+        if (sender == null || maySendAlone(sender.record().spec().type(), receiver)) {
+            return;
+        }
+        String type = MessageTable.typeOf(receiver);
+        boolean isEvent = parts.types().listenerOf(type) != null;
+        throw new IllegalStateException("child '" + sender.name + "' cannot "
+                + (isEvent
+                        ? "publish an event for " + describeListener(type)
+                        : "send a durable message to child '" + receiver + "'")
+                + ", because that would not commit with its state. Annotate its class with @Durable(transactional = true),"
+                + " and send from a method or a run, not from onStart or onStop"
+                + (isEvent ? ". Another worker can publish in a @Transactional method, together with its SQL" : ""));
+    }
+
+    /** An event in a worker's ordinary transaction belongs to the SQL, which also commits without the worker's state. */
+    private boolean maySendAlone(String senderType, String receiver) {
+        if (!parts.types().kindOf(senderType).canHaveState()) {
+            return true;
+        }
+        Class<?> sender = parts.types().classOf(senderType).orElse(null);
+        if (sender == null
+                || ChildClass.of(sender).entity()
+                || ChildClass.of(sender).transactional()) {
+            return false;
+        }
+        return !Stateful.class.isAssignableFrom(sender)
+                || (parts.types().listenerOf(MessageTable.typeOf(receiver)) != null
+                        && parts.table().hasTransaction(receiver));
+    }
+
+    private byte[] encode(String receiver, Method method, @Nullable Object[] arguments, boolean isEvent) {
+        String type = MessageTable.typeOf(receiver);
+        List<Class<?>> ownClasses = new ArrayList<>(List.of(method.getDeclaringClass()));
+        if (isEvent) {
+            Optional.ofNullable(parts.types().listenerOf(type)).ifPresent(here -> ownClasses.add(here.beanClass()));
+            ownClasses.add(Objects.requireNonNull(arguments[0]).getClass());
+        } else {
+            parts.types().classOf(type).ifPresent(ownClasses::add);
+        }
+        byte[] encoded;
+        try {
+            encoded = parts.types().codec() instanceof DurableCodec codec
+                    ? codec.encodeDurable(arguments, ownClasses)
+                    : parts.types().codec().encode(arguments);
+            parts.settings().sizeLimits().checkMessage(isEvent ? "an event" : "the arguments", receiver, encoded);
+            if (arguments.length > 0) {
+                parts.types().codec().decode(encoded); // it is kept, so it must be readable
+            }
+        } catch (MessageTooLargeException e) {
+            throw e;
+        } catch (InvalidMessageException e) {
+            String what = isEvent ? "the event" : "an argument of " + ChildMethods.signatureOf(method);
+            String target = isEvent ? describeListener(type) : "child '" + receiver + "'";
+            throw new InvalidMessageException(what + " cannot be sent to " + target + ": " + e.getMessage(), e);
+        }
+        return encoded;
+    }
+
+    private void insert(MessageTable.NewMessage message, boolean creates) {
+        Runnable committed = parts.sending(message, creates);
+        List<Runnable> ofTurn = CurrentChild.outgoing();
+        if (ofTurn != null && CurrentChild.transaction() == InTransaction.NO) {
+            insertWithTurn(message, committed, ofTurn);
+        } else if (!parts.table().insertInTransaction(message, committed)) {
+            parts.table().insert(message);
+            committed.run();
+        }
+    }
+
+    private void insertWithTurn(MessageTable.NewMessage message, Runnable committed, List<Runnable> ofTurn) {
+        if (parts.table().hasTransaction(message.receiver())) {
+            throw new IllegalStateException(
+                    "nothing was sent to child '" + message.receiver()
+                            + "', because the transaction of the sender is not that of"
+                            + " its child's turn, so a repeated turn would send again. Put @Transactional on the method of the child");
+        }
+        ofTurn.add(() -> {
+            if (!parts.table().insertInTransaction(message, committed)) {
+                throw new IllegalStateException(
+                        "the turn has no transaction for its message to '" + message.receiver() + "'");
+            }
+        });
+    }
+
+    private MessageObserver.@Nullable Sending observe(String receiver, String signature) {
+        Observing observing = parts.observing();
+        return observing == null
+                ? null
+                : observing.sending(
+                        receiver,
+                        Envelope.Kind.INVOKE_CAST,
+                        Payload.ofCall(new Object[] {signature}, parts.types().codec()));
+    }
+
+    private static void ended(MessageObserver.@Nullable Sending sending, @Nullable Throwable failure) {
+        if (sending != null) {
+            sending.ended(failure);
+        }
+    }
+}

@@ -1,0 +1,89 @@
+/**
+ * Delivers durable messages and events.
+ *
+ * <h2>Listeners</h2>
+ *
+ * <p>One child owns each durable listener, and takes its events from the table of durable messages.
+ *
+ * <p>An event is a message to the one child that owns its listener, so it needs no claim. That child has no state, and
+ * its events are no turns.
+ *
+ * <ul>
+ *   <li><b>The deletion is the fence.</b> A transactional method commits only if its statement deletes the event. So an
+ *       instance that was replaced cannot add a second effect.
+ *   <li><b>Other methods share their deletions</b>, every 50 ms and before the child stops. {@code EventQueue} leaves
+ *       an event out of its reads until the change of its row has committed.
+ *   <li><b>A failed event waits like a delayed message</b>, so no read has to skip it.
+ *   <li><b>A move waits for a moment without attempts.</b> A stop cannot be undone, and a hanging method would keep the
+ *       listener stopped on both nodes.
+ *   <li><b>An interrupted method is not finished.</b> It may have caught the interruption and skipped work, so
+ *       {@code RunningMethods} remembers each one.
+ *   <li><b>The bound for all listeners follows the pool.</b> The library cannot see which methods use the database, and
+ *       {@code PoolGate} must not let a slow provider stop the others.
+ *   <li><b>After a failover, the events of the first batch are suspects</b>, and their attempts are noted in advance.
+ *       The listener begins 3 s late, so that an event which kills the node at once does not put the whole child into
+ *       quarantine.
+ * </ul>
+ *
+ * <p>{@code messages.pml} checks the first two rules with {@code LISTENER}.
+ *
+ * <h2>Outbox</h2>
+ *
+ * <p>The outbox of durable messages and events: inserts them, notifies their receivers, and polls for those that are due.
+ * A receiver reads its messages in {@code turn}, or in {@code EventQueue} if it is a listener. The interface of the table
+ * is in {@code turn.transactions}, because the starter implements it.
+ *
+ * <p>A message is a row of its own. Its sender never touches the receiver's row, not even by a foreign key, or two
+ * accounts that pay each other would deadlock. The receiver deletes it just before it writes its own row, and rolls
+ * back unless exactly one row goes. So it needs no receipts or numbers that could expire. A method without a
+ * transaction is followed by a short one on the store's data source.
+ *
+ * <ul>
+ *   <li><b>A send is one {@code INSERT} at its place</b>, with Spring's translation of exceptions. A buffer would run
+ *       its statements between those of the application, and so change what {@code last_insert_id()}, {@code lastval()}
+ *       and {@code ROW_COUNT()} return.
+ *   <li><b>No cursor.</b> Ids commit out of order, so {@code MessageInbox} always reads the lowest ones that remain.
+ *       The order needs a sequence without a cache. Only a listener, whose events have no order, begins its reads near
+ *       the last one, and relies on the sweep for what comes late.
+ *   <li><b>Notifications have no content.</b> After the commit, {@code MessageDispatcher} tells the receiver only that
+ *       it should read. A notification with the message could overtake one that was lost. {@code LISTEN} would fail
+ *       behind PgBouncer. The receiver answers a notification after one batch, or after one second.
+ *   <li><b>One rule admits all work.</b> A {@code Gate} lets groups take turns within their {@code Shares}, and keeps
+ *       places for groups that have none. The rule is used in three places. On the sender, it limits the
+ *       notifications, and so the number of children that wake. On the host, it limits the receivers, because
+ *       notifications from several nodes meet there. In the pool, it shares the connections among message types, listeners, calls,
+ *       and turns that only have to commit. A notification without an answer loses its place after 2 s, unless its node
+ *       is busy with that type.
+ *   <li><b>Memory sets the pace too.</b> A receiver that has just woken delays its first reply, until the node has had
+ *       time to passivate states of the same size.
+ *   <li><b>A notification creates its receiver only for messages that were just committed or read.</b> Two nodes can
+ *       still do that for the same message. A child that finds nothing after such a notification, and has done nothing
+ *       else since it was created, terminates itself.
+ *   <li><b>Each sweep polls</b> for lost notifications, delays and retries. It sets {@code due_at} to 0 for the
+ *       messages whose delay has ended, and then finds the receivers that have work. The starter's package
+ *       {@code jdbc} describes its queries under "Backlogs".
+ *   <li><b>An attempt is noted in advance only after a failover.</b> So the usual message costs no write but its
+ *       deletion, and the first loss of a node is only assumed.
+ *   <li><b>A pause is a row</b> whose {@code supervisor_name} begins with {@code ~paused}. Each read of a batch looks
+ *       for it, so no node can have missed it.
+ *   <li><b>A message to its own sender names that child's start.</b> A later child with the same name deletes it
+ *       without running it. So no way to end a child has to be atomic with that deletion.
+ *   <li><b>A row names the child that has sent it</b> in its first header, so that {@code SentRows} finds it for a purge.
+ *       No index serves that search, which reads the beginning of each message.
+ *   <li><b>A failure is written after the rollback</b>, and only while the receiver's row has the incarnation that has
+ *       failed. A dead letter holds back the later messages, because skipping it would break the order silently.
+ *   <li><b>A failure is saved whatever its text.</b> If the server refuses a character, {@code StorableText} writes the
+ *       text again with escapes such as {@code <U+1F642>}.
+ * </ul>
+ *
+ * <p>{@code tests/models/messages.pml} checks the order, and shows why there is no cursor, no content in a
+ * notification, and no deletion after the commit.
+ *
+ * <p>The content has format 10 ({@code MessageContent}): a UUID, the signature of the method, the headers with the
+ * trace and the context, and the arguments in the format of all values. A message that must not create its receiver has
+ * format 11, with a second UUID: the start of its receiver, or zeros for any.
+ */
+@NullMarked
+package io.github.distributedsupervisor.internal.delivery;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,113 @@
+package io.github.distributedsupervisor.internal.node;
+
+import io.github.distributedsupervisor.ChildFailure;
+import io.github.distributedsupervisor.exception.CallCycleException;
+import io.github.distributedsupervisor.exception.ChildStartException;
+import io.github.distributedsupervisor.exception.UnknownChildTypeException;
+import io.github.distributedsupervisor.internal.placement.DeclarationPolls;
+import io.github.distributedsupervisor.internal.placement.DeclarationWatch;
+import io.github.distributedsupervisor.internal.placement.decisions.DeclarationRules;
+import io.github.distributedsupervisor.internal.placement.decisions.SpecChanges;
+import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.records.Phase;
+import io.github.distributedsupervisor.internal.records.StoredSpec;
+import io.github.distributedsupervisor.internal.support.CurrentChild;
+import io.github.distributedsupervisor.internal.support.Settings;
+import io.github.distributedsupervisor.internal.support.Time;
+import io.github.distributedsupervisor.internal.transport.NodeReply;
+import io.github.distributedsupervisor.internal.transport.NodeRequest.ChildRequest;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** Gives existing children another spec. Runs on the thread of the caller. */
+record ChildUpdater(
+        DefaultSupervisor.Parts parts,
+        DefaultOperations operations,
+        CoordinatorClient coordinators,
+        Settings settings) {
+
+    private static final long LOOK_MILLIS = 20;
+
+    /** Returns false when there is no such child. */
+    boolean update(StoredSpec spec) {
+        long deadline = Time.SYSTEM.millis() + settings.startTimeout().toMillis();
+        DeclarationRules rules = askNodes();
+        while (true) {
+            ChildRecord seen =
+                    operations.record(spec.name(), left(spec, deadline)).orElse(null);
+            if (seen == null) {
+                return false;
+            }
+            parts.ownership().requireAccess(spec.name(), () -> Optional.of(seen));
+            StoredSpec wanted = rules.likened(spec, seen.spec());
+            boolean restarts = SpecChanges.needsStop(seen.spec(), wanted);
+            refuseIfPointless(wanted, rules, restarts);
+            NodeReply reply = DefaultSupervisor.join(
+                    coordinators.ask(ChildRequest.Update.of(seen, wanted), left(spec, deadline)));
+            if (reply.status() == NodeReply.Status.DECLINED) {
+                throw new UnknownChildTypeException(
+                        spec.type(), "child '" + spec.name() + "' stays as it is: " + reply.text());
+            }
+            if (reply.status() != NodeReply.Status.TAKEN) { // otherwise its spec has changed since it was read
+                boolean done = DefaultSupervisor.isDone(spec.name(), reply);
+                if (done && (restarts || seen.spec().notes().suspended())) {
+                    awaitStart(spec, reply.number(), deadline);
+                }
+                return done;
+            }
+        }
+    }
+
+    private DeclarationRules askNodes() {
+        DeclarationWatch watch = parts.declarations();
+        DeclarationPolls.Result poll = DefaultSupervisor.join(coordinators.untilClosed(watch.polls.poll()));
+        return watch.rules(poll);
+    }
+
+    private static void refuseIfPointless(StoredSpec wanted, DeclarationRules rules, boolean restarts) {
+        if (restarts && CurrentChild.waiting().contains(wanted.name())) {
+            throw new CallCycleException(
+                    "child '" + wanted.name()
+                            + "' cannot restart before this call returns, which waits for its restart. Update it from another thread");
+        }
+        StoredSpec truth = rules.about(wanted).change();
+        if (truth != null && !SpecChanges.differences(wanted, truth).isEmpty()) {
+            throw new IllegalArgumentException("child '" + wanted.name()
+                    + "' follows its declaration, which would undo this update. Change the declaration instead");
+        }
+    }
+
+    /** Waits for the instance after the given one, unless the child sleeps, is quarantined or has no node. */
+    private void awaitStart(StoredSpec spec, long stopped, long deadline) {
+        while (true) {
+            ChildRecord record =
+                    operations.record(spec.name(), left(spec, deadline)).orElse(null);
+            if (record == null || record.phase() == Phase.RUNNING) {
+                return;
+            }
+            ChildFailure failure = record.history().lastFailure();
+            if (failure != null && failure.incarnation() > stopped) {
+                throw new ChildStartException(
+                        "child '" + spec.name() + "' has the new spec, but did not start with it: " + failure.summary()
+                                + ". Its state is kept, and it is restarted as after a crash. Update it again to correct the spec",
+                        failure);
+            }
+            if (record.phase() == Phase.PASSIVE
+                    || record.phase() == Phase.QUARANTINED
+                    || parts.directory().view().placementOf(record.spec()) == null) {
+                return;
+            }
+            DefaultSupervisor.join(
+                    coordinators.untilClosed(parts.threads().timer().within(LOOK_MILLIS, new CompletableFuture<>())));
+        }
+    }
+
+    private Duration left(StoredSpec spec, long deadline) {
+        long millis = deadline - Time.SYSTEM.millis();
+        if (millis <= 0) {
+            throw coordinators.tooLate("the update of child '" + spec.name() + "'", "it is changing");
+        }
+        return Duration.ofMillis(millis);
+    }
+}

@@ -1,0 +1,541 @@
+package io.github.distributedsupervisor.internal.node;
+
+import io.github.distributedsupervisor.ChildSpec;
+import io.github.distributedsupervisor.EntityName;
+import io.github.distributedsupervisor.RestartIntensity;
+import io.github.distributedsupervisor.SupervisorNode;
+import io.github.distributedsupervisor.exception.ChildUnavailableException;
+import io.github.distributedsupervisor.exception.NodeUnavailableException;
+import io.github.distributedsupervisor.exception.SupervisorException;
+import io.github.distributedsupervisor.internal.cluster.NodeCondition;
+import io.github.distributedsupervisor.internal.cluster.NodeNames;
+import io.github.distributedsupervisor.internal.delivery.DefaultMessages;
+import io.github.distributedsupervisor.internal.delivery.MessageSender;
+import io.github.distributedsupervisor.internal.host.ChildDescriptions;
+import io.github.distributedsupervisor.internal.placement.ChildQueries;
+import io.github.distributedsupervisor.internal.placement.DeclarationReplies;
+import io.github.distributedsupervisor.internal.placement.DeclarationWatch;
+import io.github.distributedsupervisor.internal.placement.ProcessLoad;
+import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.records.StoredSpec;
+import io.github.distributedsupervisor.internal.support.LogText;
+import io.github.distributedsupervisor.internal.support.Settings;
+import io.github.distributedsupervisor.internal.support.Time;
+import io.github.distributedsupervisor.internal.transport.NodeReply;
+import io.github.distributedsupervisor.internal.transport.NodeRequest;
+import io.github.distributedsupervisor.internal.transport.NodeRequest.ChildRequest;
+import io.github.distributedsupervisor.internal.transport.NodeRequest.Query;
+import io.github.distributedsupervisor.internal.transport.PartitionInternals;
+import io.github.distributedsupervisor.internal.turn.transactions.FailingRuns;
+import io.github.distributedsupervisor.internal.turn.transactions.NoMessages;
+import io.github.distributedsupervisor.operations.ChildCounts;
+import io.github.distributedsupervisor.operations.ChildPage;
+import io.github.distributedsupervisor.operations.ChildQuery;
+import io.github.distributedsupervisor.operations.ChildReport;
+import io.github.distributedsupervisor.operations.ChildReport.MailboxReport;
+import io.github.distributedsupervisor.operations.HistoryEvent;
+import io.github.distributedsupervisor.operations.LossForecast;
+import io.github.distributedsupervisor.operations.MessageOperations;
+import io.github.distributedsupervisor.operations.NodeReport;
+import io.github.distributedsupervisor.operations.NodeRole;
+import io.github.distributedsupervisor.operations.OpenStreams;
+import io.github.distributedsupervisor.operations.PlacementExplanation;
+import io.github.distributedsupervisor.operations.SavedState;
+import io.github.distributedsupervisor.operations.SpecDifference;
+import io.github.distributedsupervisor.operations.StuckChild;
+import io.github.distributedsupervisor.operations.SupervisorOperations;
+import io.github.distributedsupervisor.operations.SupervisorOverview;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+
+/** Answers operators: sends requests to the nodes and combines their replies. Runs on the thread of the caller. */
+final class DefaultOperations implements SupervisorOperations, NodeCondition.Source, FailingRuns {
+
+    private static final Logger LOG = LogText.logger(DefaultOperations.class);
+
+    static final long ANSWER_MILLIS = 2_000;
+    static final long LATE_MILLIS = 500;
+    private static final long DECLARED_MILLIS = 10_000;
+    private static final long STEP_MILLIS = 50;
+
+    private final DefaultSupervisor.Parts parts;
+    private final ChildDescriptions descriptions;
+    private final Forecasts forecasts;
+    private final CoordinatorClient coordinators;
+    private final Settings settings;
+    private final Predicate<String> terminate;
+    final ChildUpdater updater;
+
+    /** @param terminate ends the child with this name, and tells whether there was one */
+    DefaultOperations(DefaultSupervisor.Parts parts, ChildDescriptions descriptions, Predicate<String> terminate) {
+        this.terminate = terminate;
+        this.parts = parts;
+        this.descriptions = descriptions;
+        this.forecasts = new Forecasts(
+                parts.directory(), new PartitionInternals(parts.context().hazelcast()));
+        this.coordinators = parts.coordinators();
+        this.settings = parts.context().settings();
+        this.updater = new ChildUpdater(parts, this, coordinators, settings);
+    }
+
+    @Override
+    public NodeReport local() {
+        return parts.queries()
+                .report(parts.node().isDrained(), parts.context().upkeep().storeReport());
+    }
+
+    @Override
+    public NodeCondition condition() {
+        return NodeConditions.of(parts);
+    }
+
+    @Override
+    public MessageOperations messages() {
+        MessageSender.Parts messages = parts.messages();
+        return messages == null ? NoMessages.INSTANCE : new DefaultMessages(messages);
+    }
+
+    // ---- questions
+
+    @Override
+    public SupervisorOverview overview() {
+        parts.directory().requireAccess();
+        Map<SupervisorNode, Long> hosted = new LinkedHashMap<>();
+        Map<SupervisorNode, Double> load = new HashMap<>();
+        ChildCounts sum = new ChildCounts(Map.of());
+        List<String> unreachable = new ArrayList<>();
+        List<SupervisorNode> nodes = parts.directory().nodes();
+        Map<SupervisorNode, NodeReply> replies = gather(new Query.Count(), nodes, unreachable);
+        for (SupervisorNode node : nodes) {
+            NodeReply reply = replies.get(node);
+            ChildCounts counts = reply == null ? null : ChildQueries.counts(reply);
+            hosted.put(node, counts == null ? -1 : counts.hosted());
+            sum = counts == null ? sum : sum.plus(counts);
+            if (reply != null && ProcessLoad.isIn(reply)) {
+                load.put(node, ProcessLoad.in(reply));
+            }
+        }
+        return new SupervisorOverview(hosted, load, sum, unreachable);
+    }
+
+    @Override
+    public ChildPage children(ChildQuery query) {
+        return new ChildPages(parts, this, descriptions, query).read();
+    }
+
+    @Override
+    public Map<String, Duration> agesOfFailingRuns() {
+        return parts.host().failingRuns();
+    }
+
+    @Override
+    public Optional<ChildReport> child(String name) {
+        return record(resolve(name)).map(this::report);
+    }
+
+    private ChildReport report(ChildRecord record) {
+        RestartIntensity intensity = record.spec().intensity();
+        long begin = parts.directory().epochMillis() - intensity.within().toMillis();
+        long counted =
+                record.history().recent().stream().filter(time -> time > begin).count();
+        return new ChildReport(
+                WrittenNames.in(descriptions.describe(record)),
+                (int) counted,
+                intensity,
+                mailbox(record),
+                ChildDescriptions.schedulesOf(record.spec()),
+                record.spec().paused());
+    }
+
+    private @Nullable MailboxReport mailbox(ChildRecord record) {
+        SupervisorNode host = forecasts.nodeOf(record.host());
+        NodeReply reply = host == null ? null : ask(host, new Query.Inspect(record.name()));
+        return reply == null ? null : ChildQueries.mailbox(reply);
+    }
+
+    @Override
+    public Optional<PlacementExplanation> explain(String name) {
+        return record(resolve(name)).map(forecasts::explain);
+    }
+
+    @Override
+    public LossForecast ifLost(SupervisorNode node) {
+        coordinators.requireOpen();
+        SupervisorNode there = NodeNames.present(parts.directory().nodes(), node);
+        NodeReply reply = ask(there, new Query.IfLost());
+        if (reply == null || !reply.isOk()) {
+            throw new NodeUnavailableException("node '" + there.name() + "' does not answer; try again");
+        }
+        return forecasts.ifLost(there, reply);
+    }
+
+    @Override
+    public List<HistoryEvent> history(String name) {
+        String child = resolve(name);
+        return history(recorder -> recorder.of(child));
+    }
+
+    @Override
+    public List<HistoryEvent> history() {
+        return history(FlightRecorder::latest);
+    }
+
+    @Override
+    public void onHistoryEvent(Consumer<HistoryEvent> listener) {
+        coordinators.requireOpen();
+        FlightRecorder recorder = parts.recorder();
+        if (recorder == null) {
+            throw new IllegalStateException(
+                    "the cluster keeps no history, so nobody can be told of events of other nodes;"
+                            + " set historySize (distributed-supervisor.history-size) to more than 0");
+        }
+        Objects.requireNonNull(listener);
+        recorder.tell(event -> listener.accept(WrittenNames.in(event)));
+    }
+
+    private List<HistoryEvent> history(Function<FlightRecorder, CompletableFuture<List<HistoryEvent>>> question) {
+        coordinators.requireOpen();
+        FlightRecorder recorder = parts.recorder();
+        if (recorder == null) {
+            return List.of();
+        }
+        List<HistoryEvent> events = await(question.apply(recorder), Time.SYSTEM.millis() + ANSWER_MILLIS);
+        if (events == null) {
+            throw new SupervisorException("the node that keeps this part of the history does not answer; try again");
+        }
+        return events.stream().map(WrittenNames::in).toList();
+    }
+
+    @Override
+    public List<SpecDifference> differences() {
+        Map<String, SpecDifference> byName = new TreeMap<>();
+        for (NodeReply reply : gather(new Query.Differences(), parts.directory().nodes(), new ArrayList<>())
+                .values()) {
+            DeclarationReplies.differences(reply).forEach(each -> byName.put(each.name(), each));
+        }
+        return byName.values().stream()
+                .limit(DeclarationWatch.MOST_LISTED)
+                .map(each -> new SpecDifference(EntityName.readable(each.name()), each.difference(), each.advice()))
+                .toList();
+    }
+
+    @Override
+    public List<StuckChild> stuckChildren() {
+        return gather(new Query.Count(), parts.directory().nodes(), new ArrayList<>()).entrySet().stream()
+                .flatMap(reply -> ChildQueries.stuck(reply.getValue(), reply.getKey()).stream())
+                .sorted(Comparator.comparing(StuckChild::busyFor).reversed().thenComparing(StuckChild::name))
+                .toList();
+    }
+
+    // ---- actions
+
+    @Override
+    public void declare(Collection<ChildSpec> specs) {
+        requireNode("declare children");
+        if (parts.node().hasJoined()) {
+            throw new IllegalStateException(
+                    "declare children before the node joins: build it with joinLater(), and then call join()");
+        }
+        parts.types().declare(specs);
+    }
+
+    @Override
+    public boolean applyDeclaration(String written) {
+        String name = resolve(written);
+        requireNode("apply the declaration of child '" + name + "'");
+        StoredSpec spec = parts.types().declarations().of(name);
+        if (spec == null && record(name).isPresent()) {
+            throw new NodeUnavailableException("child '" + name + "' stays as it is: node '"
+                    + parts.directory().localNode().name() + "' has no declaration or template for it");
+        }
+        return spec != null && updater.update(spec);
+    }
+
+    @Override
+    public boolean restart(String written) {
+        String name = resolve(written);
+        return record(name)
+                .map(record -> done(new ChildRequest.Restart(name, record.incarnation())))
+                .orElse(false);
+    }
+
+    @Override
+    public boolean move(String name, SupervisorNode node) {
+        coordinators.requireOpen(); // a closed supervisor knows no nodes
+        SupervisorNode there = NodeNames.taking(parts.directory().nodes(), node);
+        return done(new ChildRequest.Move(resolve(name), there.id()));
+    }
+
+    @Override
+    public boolean unpin(String name) {
+        return done(new ChildRequest.Unpin(resolve(name)));
+    }
+
+    @Override
+    public boolean runNow(String written, String schedule) {
+        String name = resolve(written);
+        boolean done =
+                done(new ChildRequest.RunNow(name, schedule, parts.directory().epochMillis()));
+        if (done) { // without this, a sleeping child would wait for the next sweep
+            coordinators.ask(new ChildRequest.Wake(name, null), settings.startTimeout());
+        }
+        return done;
+    }
+
+    @Override
+    public boolean pauseSchedules(String written) {
+        String name = resolve(written);
+        ChildRequest.Pause pause = new ChildRequest.Pause(name);
+        long deadline = parts.context().time().millis() + DECLARED_MILLIS;
+        while (true) {
+            boolean mayCome = mayGetSchedules(name);
+            boolean done = done(pause);
+            if (done || !mayCome) {
+                return done;
+            }
+            if (parts.context().time().millis() > deadline || !sleep(STEP_MILLIS)) {
+                throw new ChildUnavailableException("child '" + name + "' is not paused, because it has not started"
+                        + " yet or has ended. Repeat the call when it runs. To keep a job off from the start, use"
+                        + " @Scheduled(cron = \"-\")");
+            }
+        }
+    }
+
+    /** Declared children start in the background, and a node of 0.6.0 pauses only a job that has planned its runs. */
+    private boolean mayGetSchedules(String name) {
+        return parts.types().declares(name)
+                && record(name)
+                        .map(record -> parts.types().plansRuns(record.spec().type()))
+                        .orElse(true);
+    }
+
+    private static boolean sleep(long millis) {
+        try {
+            Thread.sleep(millis);
+            return true;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+
+    @Override
+    public boolean resumeSchedules(String name) {
+        return done(new ChildRequest.Resume(resolve(name)));
+    }
+
+    private boolean done(ChildRequest.Forwarded request) {
+        NodeReply reply = DefaultSupervisor.join(coordinators.ask(request, settings.startTimeout()));
+        if (reply.status() == NodeReply.Status.DECLINED) {
+            throw new NodeUnavailableException("child '" + request.name() + "' stays as it is: " + reply.text());
+        }
+        return DefaultSupervisor.isDone(request.name(), reply);
+    }
+
+    @Override
+    public void drain(SupervisorNode node) {
+        tell(node, new ChildRequest.Drain(), "drained");
+    }
+
+    @Override
+    public void undrain(SupervisorNode node) {
+        tell(node, new ChildRequest.Undrain(), "undrained");
+    }
+
+    private void tell(SupervisorNode node, ChildRequest change, String done) {
+        coordinators.requireOpen();
+        SupervisorNode there = NodeNames.present(parts.directory().nodes(), node);
+        NodeReply reply = ask(there, change);
+        if (reply == null || !reply.isOk()) {
+            String why = reply == null ? "it did not answer; look whether it happens all the same" : reply.text();
+            throw new NodeUnavailableException("node '" + there.name() + "' is not " + done + ": " + why);
+        }
+    }
+
+    // ---- states
+
+    @Override
+    public Optional<SavedState> state(String name) {
+        return new SavedStates(parts, descriptions).read(accessible(name));
+    }
+
+    @Override
+    public void replaceState(String name, String version, Object state) {
+        requireNode("replace the state of child '" + name + "'");
+        new SavedStates(parts, descriptions)
+                .replace(
+                        accessible(name),
+                        Objects.requireNonNull(version, "version"),
+                        Objects.requireNonNull(state, "state"));
+    }
+
+    @Override
+    public boolean purge(String name) {
+        requireNode("purge child '" + name + "'");
+        return new Purge(parts, this, terminate, accessible(name)).run();
+    }
+
+    // ---- helpers
+
+    /** Returns the stored name for what the application has written. An ended child counts until it is purged. */
+    String resolve(String name) {
+        return WrittenNames.resolve(
+                name,
+                other -> anyRecord(read(other), settings.callTimeout())
+                        .filter(record -> !record.isPurged())
+                        .isPresent());
+    }
+
+    /** Like {@link #resolve}, but throws an exception if the current thread works for another tenant than the child. */
+    private String accessible(String name) {
+        String child = resolve(name);
+        parts.ownership().requireAccess(child, () -> record(child));
+        return child;
+    }
+
+    private void requireNode(String action) {
+        if (parts.directory().isClient()) {
+            throw new IllegalStateException(
+                    "a process with distributed-supervisor.role=client cannot " + action + ". Do that on a node");
+        }
+    }
+
+    /** Asks one node. Returns null when it does not answer in time. */
+    private @Nullable NodeReply ask(SupervisorNode node, NodeRequest request) {
+        return gather(request, List.of(node), new ArrayList<>()).get(node);
+    }
+
+    /** Returns the replies that arrive in time. Adds the names of the other nodes to {@code unreachable}. */
+    Map<SupervisorNode, NodeReply> gather(NodeRequest request, List<SupervisorNode> nodes, List<String> unreachable) {
+        coordinators.requireOpen();
+        Map<SupervisorNode, CompletableFuture<NodeReply>> asked = new LinkedHashMap<>();
+        nodes.forEach(node -> asked.put(node, coordinators.send(node.id(), request)));
+        long deadline = Time.SYSTEM.millis() + ANSWER_MILLIS;
+        Map<SupervisorNode, NodeReply> replies = new LinkedHashMap<>();
+        asked.forEach((node, answer) -> {
+            NodeReply reply = await(answer, deadline);
+            boolean answered = reply != null
+                    && reply.status() != NodeReply.Status.RETRY
+                    && reply.status() != NodeReply.Status.NONE;
+            if (answered) {
+                replies.put(node, reply);
+            } else {
+                unreachable.add(node.name());
+            }
+        });
+        return replies;
+    }
+
+    /** Waits for a result. Null when it fails or does not arrive in time. */
+    static <T> @Nullable T await(CompletableFuture<T> future, long deadlineMillis) {
+        try {
+            return future.get(Math.max(0, deadlineMillis - Time.SYSTEM.millis()), TimeUnit.MILLISECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new SupervisorException("interrupted while waiting for other nodes", e);
+        } catch (ExecutionException | TimeoutException e) {
+            return null;
+        }
+    }
+
+    @Override
+    public OpenStreams localStreams() {
+        return parts.messenger().streams.count();
+    }
+
+    @Override
+    public Map<String, OpenStreams> streams() {
+        Map<String, CompletableFuture<@Nullable OpenStreams>> asked = new HashMap<>();
+        parts.directory()
+                .nodes()
+                .forEach(node -> asked.put(node.id(), parts.messenger().streams.countOn(node.id())));
+        long deadline = Time.SYSTEM.millis() + LATE_MILLIS;
+        Map<String, OpenStreams> counts = new HashMap<>();
+        asked.forEach((node, answer) -> counts.compute(node, (key, none) -> await(answer, deadline)));
+        return counts;
+    }
+
+    @Override
+    public int unconvertedRecords() {
+        return parts.unconvertedRecords().getAsInt();
+    }
+
+    @Override
+    public Optional<NodeRole> role() {
+        return parts.context().status().role();
+    }
+
+    @Override
+    public int acceptLostNodes() {
+        requireNode("accept lost nodes");
+        coordinators.requireOpen();
+        int lost = parts.context().status().acceptLosses();
+        LOG.warn("an operator has declared that the missing nodes will not come back; {} of them are known", lost);
+        parts.directory().exchange();
+        return lost;
+    }
+
+    /** Whether the map knows the child, if that is cheaper to find out than its {@link #record}. */
+    boolean isAwake(String name) {
+        return Boolean.TRUE.equals(await(parts.records().isKnownAwake(name), Time.SYSTEM.millis() + LATE_MILLIS));
+    }
+
+    /** Reads the current record of a child. Empty when there is no such child or it has ended. */
+    Optional<ChildRecord> record(String name) {
+        return record(name, settings.callTimeout());
+    }
+
+    Optional<ChildRecord> record(String name, Duration patience) {
+        return result(read(name), patience);
+    }
+
+    /**
+     * Like {@link #record}, but the record is not outdated. On a node that is cut off without knowing
+     * it, this fails, because no quorum confirms the lease of that node.
+     */
+    Optional<ChildRecord> confirmedRecord(String name, Duration patience) {
+        if (parts.node().onlySends()) {
+            return record(name, patience); // it has no lease; the coordinator checks what it has read
+        }
+        CompletableFuture<@Nullable ChildRecord> confirmed = parts.keeper().confirmedRead(() -> read(name));
+        try {
+            return result(confirmed, patience);
+        } catch (SupervisorException e) {
+            throw coordinators.tooLate("the termination of child '" + name + "'", e.toString());
+        }
+    }
+
+    /** If the node with the record has just died, the read is repeated until a backup answers. */
+    private CompletableFuture<@Nullable ChildRecord> read(String name) {
+        parts.directory().requireAccess();
+        return parts.records().readUntilAnswered(ChildSpec.checkName(name));
+    }
+
+    private Optional<ChildRecord> result(CompletableFuture<@Nullable ChildRecord> read, Duration patience) {
+        return anyRecord(read, patience).filter(ChildRecord::live);
+    }
+
+    /** Also returns a tombstone. */
+    private Optional<ChildRecord> anyRecord(CompletableFuture<@Nullable ChildRecord> read, Duration patience) {
+        return Optional.ofNullable(DefaultSupervisor.join(
+                parts.threads().timer().limit(coordinators.untilClosed(read), patience.toMillis())));
+    }
+}

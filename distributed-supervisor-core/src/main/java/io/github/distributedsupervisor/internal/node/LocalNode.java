@@ -1,0 +1,25 @@
+package io.github.distributedsupervisor.internal.node;
+
+import java.time.Duration;
+import java.util.function.BooleanSupplier;
+
+/** Lets the node behind the public API join and leave the cluster. */
+public interface LocalNode {
+
+    void join();
+
+    boolean hasJoined();
+
+    void beginShutdown();
+
+    boolean drain(Duration timeout);
+
+    boolean isDrained();
+
+    /** Whether this is a client, or a node that has handed off its children for good. Neither has a lease. */
+    boolean onlySends();
+
+    boolean close(BooleanSupplier castsAreUnsent);
+
+    boolean hasNothingToHandOff();
+}

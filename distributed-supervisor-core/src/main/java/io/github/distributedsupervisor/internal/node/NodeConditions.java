@@ -1,0 +1,38 @@
+package io.github.distributedsupervisor.internal.node;
+
+import com.hazelcast.cluster.Member;
+import com.hazelcast.core.HazelcastInstance;
+import com.hazelcast.core.HazelcastInstanceNotActiveException;
+import io.github.distributedsupervisor.internal.cluster.AuthorityStatus;
+import io.github.distributedsupervisor.internal.cluster.ClientMember;
+import io.github.distributedsupervisor.internal.cluster.NodeCondition;
+import io.github.distributedsupervisor.internal.transport.MemberEnd;
+import io.github.distributedsupervisor.internal.turn.transactions.TypeKind;
+import java.util.Set;
+
+/** Collects what a probe must know about this node. Any thread. */
+final class NodeConditions {
+
+    private NodeConditions() {}
+
+    static NodeCondition of(DefaultSupervisor.Parts node) {
+        HazelcastInstance member = node.context().hazelcast();
+        AuthorityStatus status = node.context().status();
+        return new NodeCondition(
+                MemberEnd.hasCome(member),
+                node.types().known().stream().anyMatch(type -> node.types().kindOf(type) == TypeKind.ORDINARY),
+                status.lacksMajority() && !node.node().isDrained(),
+                status.missesActiveNodes(),
+                (int) membersOf(member).stream()
+                        .filter(each -> !each.localMember() && !ClientMember.is(each))
+                        .count());
+    }
+
+    private static Set<Member> membersOf(HazelcastInstance member) {
+        try {
+            return member.getCluster().getMembers();
+        } catch (HazelcastInstanceNotActiveException e) {
+            return Set.of();
+        }
+    }
+}

@@ -1,0 +1,133 @@
+package io.github.distributedsupervisor.internal.placement.decisions;
+
+import io.github.distributedsupervisor.Restart;
+import io.github.distributedsupervisor.Shutdown;
+import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.records.StoredSpec;
+import io.github.distributedsupervisor.spi.PlacementStrategy;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A snapshot of the cluster, as one node sees it.
+ *
+ * @param self this node
+ * @param members all living members, including those without a supervisor
+ * @param states the states that the nodes of this supervisor have announced
+ * @param ownerOf returns the member that owns the partition of a name
+ * @param stableMillis how long members and partitions have been unchanged
+ * @param facts more data about the nodes
+ * @param strategy chooses the node for each child
+ */
+public record ClusterView(
+        String self,
+        Set<String> members,
+        Map<String, NodeState> states,
+        Function<String, @Nullable String> ownerOf,
+        long stableMillis,
+        Map<String, NodeFacts> facts,
+        PlacementStrategy strategy) {
+
+    /** Also for a node that is leaving. */
+    public boolean hasType(String node, String type) {
+        return factsOf(node).types() != null && factsOf(node).runs(type);
+    }
+
+    NodeFacts factsOf(String node) {
+        return facts.getOrDefault(node, NodeFacts.NONE);
+    }
+
+    public NodeState stateOf(String node) {
+        return members.contains(node) ? states.getOrDefault(node, NodeState.ABSENT) : NodeState.ABSENT;
+    }
+
+    public boolean ready(@Nullable String node) {
+        return node != null && stateOf(node) == NodeState.READY;
+    }
+
+    public boolean alive(@Nullable String node) {
+        return node != null && members.contains(node);
+    }
+
+    /** Whether the child should run, but its node is gone and no other one is about to claim it. */
+    public boolean needsClaim(ChildRecord record) {
+        return switch (record.phase()) {
+            case STARTING, RUNNING, RESTARTING -> !alive(record.host());
+            case RELEASED -> !ready(record.target());
+            case STOPPING, REMOVED, QUARANTINED, PASSIVE, UNREADABLE -> false;
+        };
+    }
+
+    /** The nodes that accept children, in a fixed order. */
+    public Set<String> readyNodes() {
+        Set<String> ready = new TreeSet<>(states.keySet());
+        ready.removeIf(node -> !ready(node));
+        return ready;
+    }
+
+    /** Whether any node is shutting down. */
+    public boolean anyLeaves() {
+        return states.keySet().stream()
+                .map(this::stateOf)
+                .anyMatch(state -> state == NodeState.DRAINING || state == NodeState.EVICTING);
+    }
+
+    /** The nodes that accept children and can run a type, in a fixed order. */
+    public Set<String> nodesFor(String type) {
+        Set<String> able = readyNodes();
+        able.removeIf(node -> !factsOf(node).runs(type));
+        return able;
+    }
+
+    /**
+     * The cluster right after the loss of a node: the first backup owns the partitions of the lost node.
+     *
+     * @param replicas for a name, the members that have a replica of its partition, in the order in which they would
+     *     become its owner
+     */
+    ClusterView without(String lost, Function<String, List<String>> replicas) {
+        Set<String> others = new TreeSet<>(members);
+        others.remove(lost);
+        Function<String, @Nullable String> newOwnerOf = name -> {
+            String owner = ownerOf.apply(name);
+            return lost.equals(owner)
+                    ? replicas.apply(name).stream()
+                            .filter(others::contains)
+                            .findFirst()
+                            .orElse(null)
+                    : owner;
+        };
+        return new ClusterView(self, others, states, newOwnerOf, stableMillis, facts, strategy);
+    }
+
+    /** The node for a new child; null when no node can run it. */
+    public @Nullable String placementOf(StoredSpec spec) {
+        return new Placer(this).choose(spec, null);
+    }
+
+    /** The node for a child with this name, regardless of its type. */
+    public @Nullable String placementOfName(String name) {
+        return placementOf(new StoredSpec("", name, new byte[0], Restart.PERMANENT, Shutdown.infinity()));
+    }
+
+    /**
+     * The node that coordinates the children in a partition: the owner of the partition if it is ready, otherwise
+     * another ready node. When no node is ready, a node that is shutting down coordinates, so that the last node can
+     * still stop its children.
+     */
+    public @Nullable String coordinatorOf(String partition, @Nullable String owner) {
+        if (ready(owner)) {
+            return owner;
+        }
+        Set<String> candidates = readyNodes();
+        if (candidates.isEmpty()) {
+            candidates = new TreeSet<>(states.keySet());
+            candidates.removeIf(node -> stateOf(node) == NodeState.ABSENT);
+        }
+        return Placement.choose(partition, owner, candidates);
+    }
+}

@@ -1,0 +1,27 @@
+package io.github.distributedsupervisor.internal.placement.decisions;
+
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The data about a node that placement needs, in addition to its state.
+ *
+ * @param name its readable name
+ * @param address host and port
+ * @param children the approximate number of its children
+ * @param types the types of children that it can run; null for all types
+ */
+public record NodeFacts(
+        String name, String address, int children, @Nullable Set<String> types) {
+
+    static final NodeFacts NONE = new NodeFacts("", "", 0, null);
+
+    /** Whether the node can run children of a type. An empty type stands for any type. */
+    boolean runs(String type) {
+        return types == null || type.isEmpty() || types.contains(type);
+    }
+
+    boolean isCalled(String nameOrAddress) {
+        return name.equals(nameOrAddress) || address.equals(nameOrAddress);
+    }
+}

@@ -1,0 +1,56 @@
+package io.github.distributedsupervisor.internal.transport;
+
+import io.github.distributedsupervisor.internal.placement.decisions.NodeState;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The state of a node, as it is sent to the other nodes.
+ *
+ * @param node the member's id
+ * @param name the readable name of the node
+ * @param state whether it accepts children
+ * @param children the number of its children
+ * @param settings the settings that must be the same on all nodes, as text
+ * @param version increases with each change, so that a delayed announcement does not replace a newer one
+ * @param electorate the nodes that a majority is calculated from, as this node knows them
+ * @param types the types of children that it can run; null for all types
+ * @param time the cluster time in epoch millis; 0 when the node has no cluster time yet
+ * @param format the newest format that it reads
+ * @param standing null unless a database decides which nodes run children
+ * @param bottleneck what its children may be waiting for, such as a connection; empty for nothing
+ */
+public record Announcement(
+        String node,
+        String name,
+        NodeState state,
+        int children,
+        String settings,
+        long version,
+        Electorate electorate,
+        @Nullable Set<String> types,
+        long time,
+        int format,
+        @Nullable Standing standing,
+        String bottleneck) {
+
+    /** What this node announces: the newest format of durable messages. Nodes of 0.6.0 need this number. */
+    public static final int FORMAT = 11;
+
+    /** A shorter copy for a receiver that knows the electorate already. It changes nothing in that of the receiver. */
+    public Announcement withoutElectorate() {
+        return new Announcement(
+                node,
+                name,
+                state,
+                children,
+                settings,
+                version,
+                Electorate.NONE,
+                types,
+                time,
+                format,
+                standing,
+                bottleneck);
+    }
+}

@@ -1,0 +1,94 @@
+package io.github.distributedsupervisor.internal.turn;
+
+import io.github.distributedsupervisor.internal.calls.content.CallerContexts;
+import io.github.distributedsupervisor.internal.calls.content.MessageContent;
+import io.github.distributedsupervisor.internal.calls.content.Tenants;
+import io.github.distributedsupervisor.internal.support.LogText;
+import io.github.distributedsupervisor.internal.turn.classes.ChildClass;
+import io.github.distributedsupervisor.internal.turn.transactions.MessageTable;
+import io.github.distributedsupervisor.internal.turn.transactions.NotCommittedException;
+import io.github.distributedsupervisor.internal.turn.transactions.StoredMessage;
+import io.github.distributedsupervisor.spi.ChildFactory;
+import java.io.IOException;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The tenant that an entity belongs to, as one instance sees it. All code of the entity runs for that tenant, and no
+ * other tenant reaches it. An entity without an owner goes to the first tenant that does. Used on the child's thread only.
+ */
+final class EntityOwner {
+
+    private final InstanceParts parts;
+    private final Tenants tenants;
+
+    /** Null unless the entity has an owner. */
+    private @Nullable String owner;
+
+    EntityOwner(InstanceParts parts) {
+        this.parts = parts;
+        this.tenants = parts.services().calls().contexts().tenants();
+    }
+
+    /** The contexts with which the instance starts. A tenant that is derived from the id replaces the owner. */
+    CallerContexts contextsOfStart() {
+        ChildObject child = parts.child();
+        CallerContexts contexts = parts.services().calls().contexts().forChild(child.maker.type(), child.name);
+        if (!contexts.takesTenantOfCaller()) {
+            return contexts;
+        }
+        Optional<Class<?>> type = Optional.ofNullable(child.maker.factory()).flatMap(ChildFactory::childClass);
+        if (type.isPresent() && !Tenants.own(type.get())) {
+            return contexts;
+        }
+        owner = parts.owner().owner().tenantOf(child.name);
+        if (owner == null && type.isPresent() && ChildClass.of(type.get()).transactional()) {
+            Optional.ofNullable(senderOfCreatingMessage()).ifPresent(this::adopt);
+        }
+        return owner == null ? contexts : contexts.ownedBy(owner);
+    }
+
+    /** The hint that creates the receiver of a durable message says nothing about that message. */
+    private @Nullable String senderOfCreatingMessage() {
+        ProcessOwner host = parts.owner().owner();
+        MessageTable table = host.isFirst(parts.name(), parts.owner().incarnation())
+                ? host.transactions().messages()
+                : null;
+        if (table == null) {
+            return null;
+        }
+        try {
+            for (StoredMessage message : table.next(parts.name()).messages()) {
+                if (MessageContent.onlyFor(message) == null) {
+                    return tenants.in(MessageContent.of(message.content()).headers());
+                }
+            }
+            return null;
+        } catch (IOException e) {
+            return null; // its delivery reports that
+        } catch (RuntimeException e) {
+            throw new NotCommittedException("it cannot read its durable messages: " + LogText.explain(e), e);
+        }
+    }
+
+    /** Whether a message may be handled. Called when the thread has the context of its sender. Runs user code. */
+    boolean admits(Map<String, String> headers) {
+        String caller = tenants.in(headers);
+        ChildObject child = parts.child();
+        if (owner == null
+                && caller != null
+                && child.contexts().takesTenantOfCaller()
+                && Tenants.own(child.classOf(child.get()))) {
+            child.continueWith(child.contexts().ownedBy(caller));
+            adopt(caller);
+        }
+        return tenants.admits(owner, caller);
+    }
+
+    /** Nothing waits for this write, because each later change of the entity is saved behind it. */
+    private void adopt(String tenant) {
+        owner = tenant;
+        var unused = parts.owner().save(ChildChange.ofOwner(tenant), Confirmation.NONE);
+    }
+}

@@ -1,0 +1,180 @@
+package io.github.distributedsupervisor.internal.turn;
+
+import io.github.distributedsupervisor.exception.ChildReplyException;
+import io.github.distributedsupervisor.exception.RetryLaterException;
+import io.github.distributedsupervisor.exception.SupervisorException;
+import io.github.distributedsupervisor.internal.calls.content.CallRules;
+import io.github.distributedsupervisor.internal.calls.content.ClientErrors;
+import io.github.distributedsupervisor.internal.calls.content.UncallableException;
+import io.github.distributedsupervisor.internal.support.FailureText;
+import io.github.distributedsupervisor.internal.support.FatalError;
+import io.github.distributedsupervisor.internal.turn.TurnRules.End;
+import io.github.distributedsupervisor.internal.turn.TurnRules.WorkKind;
+import io.github.distributedsupervisor.internal.turn.classes.ChildClass;
+import io.github.distributedsupervisor.internal.turn.transactions.BrokenTransactionException;
+import io.github.distributedsupervisor.internal.turn.transactions.DatabaseExceptions;
+import io.github.distributedsupervisor.internal.turn.transactions.Job;
+import io.github.distributedsupervisor.internal.turn.transactions.SeparateSqlException;
+import io.github.distributedsupervisor.internal.turn.transactions.UnknownCommitException;
+import io.github.distributedsupervisor.internal.turn.transactions.WorkInterruptedException;
+import java.lang.reflect.Method;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Classifies the exceptions of turns and of durable listeners. Pure functions, which may call methods of an exception.
+ *
+ * @param ofSpec the names of the business exceptions that the spec lists
+ */
+public record ExceptionRules(Subject subject, ChildClass traits, Set<String> ofSpec, CallRules calls) {
+
+    /** What method security and validation throw. */
+    private static final Set<String> DENIALS = Set.of(
+            "org.springframework.security.access.AccessDeniedException",
+            "org.springframework.security.core.AuthenticationException",
+            "jakarta.validation.ConstraintViolationException");
+
+    /** Whose code has thrown the exception. */
+    public enum Subject {
+        CHILD,
+        JOB,
+        LISTENER
+    }
+
+    /**
+     * The work that has failed.
+     *
+     * @param begun false when its transaction could not begin
+     * @param accepted whether an interceptor or a commit has made the exception an answer, whatever its class is
+     * @param ofJob what a job has decided about the exception; null if none has
+     */
+    public record Attempt(
+            WorkKind work, @Nullable Method method, boolean begun, boolean accepted, Job.@Nullable Decision ofJob) {}
+
+    /** Recognizes conflicts, time limits and outages. */
+    public interface Database {
+
+        /** The cause of a {@code chosen} exception does not matter, because the application has made it the result. */
+        boolean isTransient(boolean expected, boolean chosen);
+    }
+
+    public static ExceptionRules ofListener(CallRules calls) {
+        return new ExceptionRules(Subject.LISTENER, ChildClass.PLAIN, DENIALS, calls);
+    }
+
+    public End classify(Throwable failure, Attempt attempt, Database database) {
+        boolean expected = isExpected(failure, attempt);
+        if (failure instanceof UnknownCommitException) {
+            return End.UNKNOWN_COMMIT;
+        }
+        if (failure instanceof SeparateSqlException) {
+            return End.SEPARATE_SQL;
+        }
+        if (FatalError.of(failure) != null && (!expected || subject == Subject.LISTENER)) {
+            return End.FATAL_ERROR;
+        }
+        if (!attempt.begun()) {
+            return End.NO_TRANSACTION;
+        }
+        if (failure instanceof BrokenTransactionException) {
+            return End.BROKEN_TRANSACTION;
+        }
+        if (database.isTransient(expected, expected && isChosen(failure, attempt))) {
+            return End.TRANSIENT_FAILURE;
+        }
+        if (!expected) {
+            return End.CRASH;
+        }
+        return asksForRetry(failure, attempt) ? End.RETRY_LATER : End.BUSINESS_EXCEPTION;
+    }
+
+    private boolean isExpected(Throwable failure, Attempt attempt) {
+        if (attempt.work() == WorkKind.TIMER) {
+            return false;
+        }
+        if (attempt.accepted() || failure instanceof RetryLaterException || failure instanceof UncallableException) {
+            return true;
+        }
+        if (subject == Subject.LISTENER) {
+            return false;
+        }
+        if (attempt.work() == WorkKind.RUN && containsFailures()) {
+            return endsRun(failure);
+        }
+        boolean ofAnotherSystem = attempt.work() == WorkKind.MESSAGE
+                && !calls.writer().classes().isOfApplication(failure.getClass().getName());
+        return (isChecked(failure) && !ofAnotherSystem) || isListed(failure) || isDeclared(attempt.method(), failure);
+    }
+
+    /** Whether an exception ends the reminder of an entity, instead of causing a retry. */
+    boolean endsRun(Throwable failure) {
+        return failure instanceof ChildReplyException || isInAnswers(failure);
+    }
+
+    /** Whether it is a checked exception after which the run of a worker is retried, as after a {@link RetryLaterException}. */
+    boolean postponesRun(Throwable failure) {
+        return subject == Subject.CHILD && isChecked(failure) && !isListed(failure);
+    }
+
+    private static boolean isChecked(Throwable failure) {
+        return !(failure instanceof Error || failure instanceof RuntimeException);
+    }
+
+    private boolean asksForRetry(Throwable failure, Attempt attempt) {
+        if (attempt.ofJob() != null) {
+            return attempt.ofJob().runsAgain();
+        }
+        if (attempt.work() == WorkKind.RUN && !attempt.accepted() && postponesRun(failure)) {
+            return true;
+        }
+        if (failure instanceof InterruptedException && subject != Subject.LISTENER) {
+            return failure instanceof WorkInterruptedException || attempt.work() == WorkKind.MESSAGE;
+        }
+        return failure instanceof RetryLaterException;
+    }
+
+    private boolean isChosen(Throwable failure, Attempt attempt) {
+        return isListed(failure)
+                || isDeclared(attempt.method(), failure)
+                || (attempt.work().hasCaller()
+                        && !(failure instanceof RuntimeException || DatabaseExceptions.isOne(failure)));
+    }
+
+    /** Whether the application has named this exception as a business exception. */
+    boolean isListed(Throwable failure) {
+        return failure instanceof ChildReplyException
+                || (traits.entity() && ClientErrors.isOne(failure))
+                || isInAnswers(failure);
+    }
+
+    private boolean isInAnswers(Throwable failure) {
+        return failure instanceof Exception && traits.isAnswer(failure, ofSpec, calls.answers());
+    }
+
+    /** {@code throws Exception} stands for the checked exceptions only, so that a crash stays recognizable. */
+    private boolean isDeclared(@Nullable Method method, Throwable failure) {
+        return traits.entity()
+                && method != null
+                && Stream.of(method.getExceptionTypes())
+                        .anyMatch(type -> RuntimeException.class.isAssignableFrom(type) && type.isInstance(failure));
+    }
+
+    /** Whether an unexpected exception ends only its turn, and is no crash. */
+    boolean containsFailures() {
+        return traits.entity();
+    }
+
+    /** Whether the caller gets an exception as itself, although its interface may not declare it. */
+    boolean keepsItsClass(Throwable failure) {
+        return traits.entity()
+                && failure instanceof Exception
+                && !(failure instanceof ChildReplyException)
+                && !isOfLibrary(FailureText.unwrapped(failure));
+    }
+
+    /** Recognizes the failure of a nested call. A caller would take it for that of its own call, which has run. */
+    private static boolean isOfLibrary(Throwable failure) {
+        return failure.getClass().getPackageName().equals(SupervisorException.class.getPackageName());
+    }
+}

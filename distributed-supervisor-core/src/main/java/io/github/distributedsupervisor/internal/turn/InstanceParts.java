@@ -1,0 +1,15 @@
+package io.github.distributedsupervisor.internal.turn;
+
+/** What most classes of one instance need. None of these parts knows those classes. */
+record InstanceParts(
+        ChildObject child,
+        Ending ending,
+        OwnerLink owner,
+        ChildThread thread,
+        Mailbox mailbox,
+        ProcessServices services) {
+
+    String name() {
+        return child.name;
+    }
+}

@@ -1,0 +1,225 @@
+package io.github.distributedsupervisor.internal.turn;
+
+import io.github.distributedsupervisor.internal.calls.content.MessageContent;
+import io.github.distributedsupervisor.internal.calls.content.Payload;
+import io.github.distributedsupervisor.internal.calls.content.Reply;
+import io.github.distributedsupervisor.internal.support.LogText;
+import io.github.distributedsupervisor.internal.turn.transactions.Gate.Ticket;
+import io.github.distributedsupervisor.internal.turn.transactions.MessageTable;
+import io.github.distributedsupervisor.internal.turn.transactions.RetryRules;
+import io.github.distributedsupervisor.internal.turn.transactions.StoredMessage;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The durable messages that one instance has read, and the hints that have made it read. A hint has no message, because it
+ * could overtake one that was lost. Used on the child's thread only, except where noted.
+ */
+final class MessageInbox {
+
+    /** The reply to a hint when nothing is left that could be delivered now. */
+    static final Reply DONE = Reply.Accepted.INSTANCE;
+
+    /** The reply that asks for another hint. */
+    static final Reply MORE = new Reply.Answer(Payload.NULL);
+
+    /** After this time a batch ends early, so that slow receivers take turns, and a pause takes effect. */
+    private static final long BATCH_MILLIS = 1_000;
+
+    final MessageTable table;
+    final Reception reception;
+
+    private final InstanceParts parts;
+    private final Queue<StoredMessage> batch = new ArrayDeque<>();
+
+    /** The hints that have come since the last read began, and those that wait for the end of the batch. */
+    private final List<Delivery> unread = new ArrayList<>(1);
+
+    private final List<Delivery> served = new ArrayList<>(1);
+    private boolean more;
+    private boolean mailboxIsNext;
+    private boolean createdForNothing;
+    private boolean mayBeCreated;
+    private boolean createdBeforeRead;
+    private boolean hasAnswered;
+    private long readAtMillis;
+    private volatile long hintExpiresAtNanos;
+
+    /** Asked for with a hint, and given back at the end of the batch. */
+    private volatile @Nullable Ticket place;
+
+    private volatile @Nullable Ticket lastChance;
+
+    MessageInbox(InstanceParts parts, MessageTable table) {
+        this.parts = parts;
+        this.table = table;
+        this.reception = parts.owner().owner().receptionOf(parts.name(), table.policies());
+    }
+
+    void hinted(Delivery hint) {
+        long now = parts.services().time().nanos();
+        unread.removeIf(each -> each.isExpired(now)); // during an outage
+        unread.add(hint);
+        hintExpiresAtNanos = now + TimeUnit.MILLISECONDS.toNanos(hint.envelope().remainingMillis());
+        askForPlace();
+    }
+
+    private void askForPlace() {
+        if (place == null && !unread.isEmpty()) {
+            Ticket asked = reception.place(parts.thread()::wake);
+            place = asked;
+            asked.acquire();
+        }
+    }
+
+    /** Whether there is a message to handle, or a reason to read. Can be called on any thread. */
+    boolean isActive() {
+        Ticket own = place;
+        Ticket last = lastChance;
+        return own != null && own.isGranted() && (last == null || last.isGranted());
+    }
+
+    /** A child that waits for a place may sleep when its hint has expired, because the dispatcher then wakes another. Any thread. */
+    boolean keepsAwake() {
+        return isActive()
+                || (place != null
+                        && (hintExpiresAtNanos - parts.services().time().nanos() > 0 || reception.failedOverAt() > 0));
+    }
+
+    /** The next message, which stays until it is {@link #handled}. Null when there is none, or the mailbox has its turn. */
+    @Nullable
+    StoredMessage next() {
+        if (!isActive() || (mailboxIsNext && parts.mailbox().hasNext())) {
+            mailboxIsNext = false;
+            return null;
+        }
+        if (batch.isEmpty()) {
+            read();
+        }
+        StoredMessage next = batch.peek();
+        if (next == null || next.holdsBack(parts.services().time().epochMillis())) {
+            endBatch(DONE);
+            return null;
+        }
+        if (lastChance == null && lossesOf(next) == RetryRules.MOST_LOSSES - 1) {
+            Ticket asked = reception.lastChance(parts.thread()::wake);
+            lastChance = asked;
+            return asked.acquire() ? next : null;
+        }
+        return next;
+    }
+
+    /** See {@link RetryRules#losses}. Only a message that was due before a failover can have caused it. */
+    int lossesOf(StoredMessage message) {
+        long failedOverAt = reception.failedOverAt();
+        boolean hostWasLost = message.dueSince() < failedOverAt && !message.holdsBack(failedOverAt);
+        return hostWasLost || message.failure() != null ? rulesFor(message).losses(hostWasLost) : 0;
+    }
+
+    RetryRules rulesFor(StoredMessage message) {
+        return RetryRules.of(message, table, parts.services().time());
+    }
+
+    /** Whether the last read has found nothing that may create this child, although a hint may have done that. */
+    boolean wasCreatedForNothing() {
+        return createdForNothing;
+    }
+
+    /** Whether the messages are handled for which a hint may have created this child. */
+    boolean hasServedItsCreator() {
+        return mayBeCreated && place == null;
+    }
+
+    /** The next read decides whether this child was created for nothing, even if its own hint could not create it. */
+    void decideAtNextRead() {
+        createdBeforeRead = mayBeCreated;
+        createdForNothing = false;
+    }
+
+    private void read() {
+        readAtMillis = parts.services().time().millis();
+        served.addAll(unread);
+        unread.clear();
+        try {
+            MessageTable.Batch read = table.next(parts.name());
+            batch.addAll(read.messages());
+            more = read.more();
+            mayBeCreated = createdBeforeRead
+                    || served.stream()
+                            .anyMatch(hint -> MessageContent.CREATES.equals(
+                                    hint.envelope().headers().get(MessageContent.HINT)));
+            createdBeforeRead = false;
+            createdForNothing = mayBeCreated && (batch.isEmpty() || MessageContent.onlyFor(batch.element()) != null);
+        } catch (RuntimeException e) {
+            parts.owner().setBack("cannot read its durable messages: " + LogText.explain(e)); // a sweep hints again
+        }
+    }
+
+    /** The next message waits for its transaction. A large one is read again then, because thousands of children may wait. */
+    void putBack() {
+        if (batch.element().content().length > MessageTable.BATCH_BYTES) {
+            batch.clear();
+        }
+    }
+
+    /** The next message has taken effect, or was set aside. */
+    void handled() {
+        mailboxIsNext = true;
+        batch.remove();
+        if (batch.isEmpty() || lastChance != null || parts.services().time().millis() - readAtMillis > BATCH_MILLIS) {
+            endBatch(more || !batch.isEmpty() ? MORE : DONE);
+        }
+    }
+
+    /** The next message has failed. A sweep hints again when it is due. */
+    void heldBack() {
+        endBatch(DONE);
+    }
+
+    /** The row of the next message has changed. */
+    void readAgain() {
+        batch.clear();
+    }
+
+    /** Can be called on any thread, for an instance whose method may never return. */
+    void freePlaces() {
+        Stream.of(place, lastChance).filter(Objects::nonNull).forEach(Ticket::release);
+    }
+
+    /** This instance takes no message for now, and asks for another hint. */
+    void stop() {
+        served.addAll(unread);
+        unread.clear();
+        endBatch(MORE);
+    }
+
+    private void endBatch(Reply reply) {
+        List<Delivery> answered = List.copyOf(served);
+        served.clear();
+        batch.clear();
+        freePlaces();
+        place = null;
+        lastChance = null;
+        askForPlace();
+        if (!answered.isEmpty()) {
+            answer(() -> answered.forEach(hint -> hint.reply(reply)));
+        }
+    }
+
+    /** The answer lets the dispatcher wake the next child, so the first one waits until there is memory for that. */
+    private void answer(Runnable replies) {
+        long delay = hasAnswered ? 0 : reception.millisAfterWake();
+        hasAnswered = true;
+        if (delay == 0) {
+            replies.run();
+        } else {
+            parts.services().timer().after(delay, replies);
+        }
+    }
+}

@@ -1,0 +1,273 @@
+package io.github.distributedsupervisor.internal.turn;
+
+import io.github.distributedsupervisor.ChildContext;
+import io.github.distributedsupervisor.ChildContext.Checkpoint;
+import io.github.distributedsupervisor.ChildContext.Timer;
+import io.github.distributedsupervisor.ChildRef;
+import io.github.distributedsupervisor.Consumption;
+import io.github.distributedsupervisor.DistributedSupervisor;
+import io.github.distributedsupervisor.Schedule;
+import io.github.distributedsupervisor.Stateful;
+import io.github.distributedsupervisor.SupervisorNode;
+import io.github.distributedsupervisor.exception.SupervisorException;
+import io.github.distributedsupervisor.exception.TooManyRemindersException;
+import io.github.distributedsupervisor.internal.support.Settings;
+import io.github.distributedsupervisor.internal.turn.transactions.JobContext;
+import io.github.distributedsupervisor.internal.turn.transactions.SupervisorOfChild;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Flow;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** The {@link ChildContext} of a child process. */
+final class ProcessContext implements ChildContext, JobContext {
+
+    /** Limits the size of a record, which contains all reminders of its child. */
+    private static final int MOST_REMINDERS = 10_000;
+
+    /** From this delay on, an entity must use a reminder instead of a timer. */
+    private static final Duration LONG_TIMER = Duration.ofSeconds(10);
+
+    private final InstanceParts parts;
+    private final ProcessServices services;
+    private final ChildTimers timers;
+    private final Reminders reminders;
+    private final Turns turns;
+    private final BackgroundWork background;
+    private final Waits waits;
+
+    /** Whether the instance has taken its last turn. On the child's thread. */
+    private boolean stopping;
+
+    private @Nullable MessageDelivery received;
+
+    /** The reminders that the constructor and {@code onStart} have set so far; null after them. On the child's thread. */
+    private @Nullable Set<String> setInStart = new HashSet<>();
+
+    ProcessContext(
+            InstanceParts parts,
+            ChildTimers timers,
+            Reminders reminders,
+            Turns turns,
+            BackgroundWork background,
+            Waits waits) {
+        this.parts = parts;
+        this.services = parts.services();
+        this.timers = timers;
+        this.reminders = reminders;
+        this.turns = turns;
+        this.background = background;
+        this.waits = waits;
+    }
+
+    /** Calls the child's {@code onStart} with this context. */
+    void callOnStart() throws Exception {
+        try {
+            parts.child().get().onStart(this);
+        } finally {
+            setInStart = null;
+        }
+    }
+
+    /** No commit follows, so what {@code onStop} does to the reminders is saved at once. */
+    void afterLastTurn() {
+        stopping = true;
+    }
+
+    void receives(@Nullable MessageDelivery delivery) {
+        received = delivery;
+    }
+
+    @Override
+    public String messageId() {
+        requireOwnThread("messageId");
+        if (received == null) {
+            throw new IllegalStateException("child '" + name() + "' is not handling a durable message");
+        }
+        return received.key();
+    }
+
+    @Override
+    public long failedOverAt() {
+        return parts.owner().owner().failedOverAt(name());
+    }
+
+    @Override
+    public String name() {
+        return parts.name();
+    }
+
+    @Override
+    public long incarnation() {
+        return parts.owner().incarnation();
+    }
+
+    @Override
+    public ChildRef self() {
+        return services.refs().apply(name()).existing();
+    }
+
+    @Override
+    public SupervisorNode node() {
+        return services.node().get();
+    }
+
+    @Override
+    public DistributedSupervisor supervisor() {
+        DistributedSupervisor ofNode = services.supervisor().get();
+        return parts.child().isDurable() ? SupervisorOfChild.of(ofNode, name()) : ofNode;
+    }
+
+    @Override
+    public Instant now() {
+        return Instant.ofEpochMilli(services.time().epochMillis());
+    }
+
+    @Override
+    public Timer schedule(Duration delay, Runnable action) {
+        requireShort(delay);
+        return timers.once(notNegative(delay), action);
+    }
+
+    @Override
+    public Timer scheduleAtFixedRate(Duration initialDelay, Duration period, Runnable action) {
+        if (!parts.thread().isCurrent() || setInStart == null) { // each instance sets the timers of onStart again
+            requireShort(initialDelay);
+            requireShort(period);
+        }
+        return timers.repeatedly(notNegative(initialDelay), Settings.positive("period", period), action);
+    }
+
+    private void requireShort(Duration time) {
+        if (time.compareTo(LONG_TIMER) >= 0 && parts.child().traits().entity()) {
+            throw new IllegalArgumentException("entity '" + name() + "' cannot set a timer of " + time
+                    + ", because a timer is not saved: a deployment, a move or a rollback ends it. For "
+                    + LONG_TIMER.toSeconds() + " seconds or more, call remind instead of schedule");
+        }
+    }
+
+    @Override
+    public void remind(String name, Duration delay) {
+        remind(name, now().plus(notNegative(delay)));
+    }
+
+    @Override
+    public void remind(String name, Instant due) {
+        Long pending = reminders.dueOf(Schedule.checkName(name));
+        if (pending == null && reminders.count() >= MOST_REMINDERS) {
+            throw new TooManyRemindersException(name(), reminders.count(), MOST_REMINDERS);
+        }
+        if (!keepsPending(name, pending)) {
+            plan(name, due.toEpochMilli());
+        }
+    }
+
+    /** Whether {@code onStart} leaves an earlier instance's reminder alone, which each start would otherwise move. */
+    private boolean keepsPending(String reminder, @Nullable Long pending) {
+        if (!parts.thread().isCurrent() || setInStart == null) {
+            return false;
+        }
+        if (pending == null || setInStart.contains(reminder)) {
+            setInStart.add(reminder);
+            return false;
+        }
+        return true;
+    }
+
+    @Override
+    public boolean cancelReminder(String name) {
+        boolean present = reminders.dueOf(name) != null;
+        if (present) {
+            plan(name, null);
+        }
+        return present;
+    }
+
+    @Override
+    public Map<String, Instant> reminders() {
+        Map<String, Instant> sorted = new TreeMap<>();
+        reminders.all().forEach((name, due) -> sorted.put(name, Instant.ofEpochMilli(due)));
+        return Collections.unmodifiableMap(sorted);
+    }
+
+    @Override
+    public <T> Consumption consume(
+            Flow.Publisher<T> source, Consumer<? super T> onNext, Consumer<Throwable> onError, Runnable onComplete) {
+        requireOwnThread("consume");
+        return Consuming.begin(background, source, new Consuming.Handlers<>(onNext, onError, onComplete));
+    }
+
+    @Override
+    public <T> Consumption consume(
+            CompletionStage<T> source, Consumer<? super T> onResult, Consumer<Throwable> onError) {
+        return consume(Consuming.publisherOf(source), onResult, onError, () -> {});
+    }
+
+    @Override
+    public Checkpoint checkpoint() {
+        requireOwnThread("checkpoint");
+        if (!(parts.child().get() instanceof Stateful)) {
+            throw new IllegalStateException("child '" + name() + "' has no state to save; implement Stateful");
+        }
+        return waits.confirmed("the checkpoint", turns.checkpoint());
+    }
+
+    /** Sets a reminder, or cancels it when {@code due} is null. */
+    private void plan(String reminder, @Nullable Long due) {
+        requireOwnThread(due == null ? "cancelReminder" : "remind");
+        boolean transactional = parts.child().isTransactional();
+        if (transactional && stopping && parts.ending().crashed()) {
+            throw new IllegalStateException(
+                    "child '" + name() + "' must not change a reminder after its turn was rolled back");
+        }
+        boolean withTurn = transactional || parts.child().isDurable();
+        ChildChange atOnce = reminders.plan(reminder, due, withTurn && !stopping);
+        if (!atOnce.isEmpty()) {
+            waits.confirmed("reminder '" + reminder + "'", turns.saveAhead(atOnce));
+        }
+    }
+
+    private void requireOwnThread(String method) {
+        if (!parts.thread().isCurrent()) {
+            throw new IllegalStateException(
+                    "call " + method + " only from the child's own methods and timers; child '" + name()
+                            + "' was called by thread " + Thread.currentThread().getName());
+        }
+    }
+
+    @Override
+    public void terminate() {
+        askToEnd("terminate", parts.ending()::terminate);
+    }
+
+    @Override
+    public void stop() {
+        askToEnd("stop", parts.ending()::stop);
+    }
+
+    @Override
+    public void stopAbnormally(String reason) {
+        Throwable failure = new SupervisorException("child '" + name() + "' stopped itself: " + reason);
+        askToEnd("stopAbnormally", () -> parts.ending().crash(failure));
+    }
+
+    private void askToEnd(String method, Runnable request) {
+        parts.ending().asked(method, parts.thread().isCurrent(), request);
+        parts.thread().order(() -> {}); // the request may come from another thread
+    }
+
+    private static Duration notNegative(Duration delay) {
+        if (delay.isNegative()) {
+            throw new IllegalArgumentException(
+                    "delay must not be negative, but is " + delay + ". For a time that has passed, use Duration.ZERO");
+        }
+        return delay;
+    }
+}

@@ -1,0 +1,171 @@
+package io.github.distributedsupervisor.internal.turn;
+
+import io.github.distributedsupervisor.internal.support.LogText;
+import io.github.distributedsupervisor.internal.turn.transactions.Gate;
+import io.github.distributedsupervisor.internal.turn.transactions.Gate.Ticket;
+import io.github.distributedsupervisor.internal.turn.transactions.Shares.Group;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+
+/**
+ * Lets a transactional child wait without a thread: for its earlier saves, and then for its share of the connections.
+ * Used on the child's thread only, except where noted.
+ */
+final class TransactionQueue {
+
+    private static final Logger LOG = LogText.logger(TransactionQueue.class);
+    private static final long PAUSE_MILLIS = 500;
+    private static final long FINISH_MILLIS = 2_000;
+
+    /** After so many calls, a message or run that is next in its queue stays there, so that calls cannot starve it. */
+    private static final int MAX_OVERTAKES = 100;
+
+    /** Then calls overtake it again, because the work that has the connections may hang. */
+    private static final long AHEAD_MILLIS = 1_000;
+
+    private final InstanceParts parts;
+    private volatile boolean waits;
+
+    /** Null when the child has none. */
+    private @Nullable Ticket held;
+
+    /** Null unless a message or run waits for a connection. */
+    private volatile @Nullable Request request;
+
+    /** The request of each group that a call has overtaken. Its work asks with that ticket again, and so keeps its place. */
+    private final List<Request> overtaken = new ArrayList<>();
+
+    private enum Place {
+        OVERTAKABLE,
+        /** No call may overtake it. */
+        AHEAD
+    }
+
+    private record Request(Ticket ticket, Place place, int overtakes) {}
+
+    TransactionQueue(InstanceParts parts) {
+        this.parts = parts;
+    }
+
+    /** Whether the child takes no turn until it is woken. Can be called on any thread. */
+    boolean waits() {
+        return waits;
+    }
+
+    /** @param needed null for a turn without a transaction */
+    boolean passes(@Nullable Gate needed, Group group) {
+        if (held != null && !held.serves(needed, group)) {
+            release();
+        }
+        if (needed == null) {
+            return true;
+        }
+        CompletableFuture<?> written = parts.owner().hold().thenAcceptAsync(HeldRecord::release, Runnable::run);
+        if (!written.isDone() || written.isCompletedExceptionally()) {
+            release();
+            waits = true; // for ever if the instance was replaced
+            var unused = written.thenRunAsync(() -> goOn(null), Runnable::run);
+        } else if (held == null) {
+            acquire(needed, group);
+        }
+        return !waits;
+    }
+
+    private void acquire(Gate needed, Group group) {
+        Request earlier = takeOvertaken(needed, group);
+        Ticket ticket = earlier != null ? earlier.ticket() : needed.ticket(group, this::goOn);
+        waits = !ticket.acquire();
+        held = waits ? null : ticket;
+        if (!waits || group.equals(Group.CALLS)) {
+            return;
+        }
+        int overtakes = earlier != null ? earlier.overtakes() : 0;
+        if (overtakes >= MAX_OVERTAKES && ticket.isNext()) {
+            Request ahead = new Request(ticket, Place.AHEAD, overtakes);
+            request = ahead;
+            parts.services().timer().after(AHEAD_MILLIS, () -> parts.thread().order(() -> endLead(ahead)));
+        } else {
+            request = new Request(ticket, Place.OVERTAKABLE, overtakes);
+        }
+    }
+
+    private void endLead(Request ahead) {
+        if (ahead.equals(request)) {
+            request = new Request(ahead.ticket(), Place.OVERTAKABLE, 0);
+        }
+    }
+
+    private @Nullable Request overtakable() {
+        Request current = request;
+        return current != null && current.place() == Place.OVERTAKABLE ? current : null;
+    }
+
+    private @Nullable Request takeOvertaken(Gate needed, Group group) {
+        for (int i = 0; i < overtaken.size(); i++) {
+            if (overtaken.get(i).ticket().isFor(needed, group)) {
+                return overtaken.remove(i);
+            }
+        }
+        return null;
+    }
+
+    /** Whether a message or run waits for a connection, and would let a call go first. Can be called on any thread. */
+    boolean canGiveWay() {
+        Request waiting = overtakable();
+        return waiting != null && !waiting.ticket().isGranted();
+    }
+
+    /** Ends such a wait. Returns false if there is none. */
+    boolean giveWay() {
+        Request waiting = overtakable();
+        if (waiting == null || !waiting.ticket().withdraw()) {
+            return false;
+        }
+        overtaken.add(new Request(waiting.ticket(), waiting.place(), waiting.overtakes() + 1));
+        request = null;
+        waits = false;
+        return true;
+    }
+
+    /**
+     * Waits on this thread, because the method has run. It goes on without a place after a while: those that have one may
+     * wait for this thread.
+     */
+    void awaitToFinish(Gate needed) {
+        held = needed.ticket(Group.FINISHING);
+        try {
+            if (!held.await(FINISH_MILLIS)) {
+                LOG.debug("child '{}' commits without a place", parts.name());
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Keeps a message that was put back from being tried again at once. */
+    void pause() {
+        waits = true;
+        parts.services().timer().after(PAUSE_MILLIS, () -> goOn(null));
+    }
+
+    /** Can be called on any thread. */
+    private void goOn(@Nullable Ticket granted) {
+        parts.thread().order(() -> {
+            held = granted;
+            request = null;
+            waits = false;
+        });
+    }
+
+    /** Called after each turn, and when the child gives its thread back without having used its place. */
+    void release() {
+        Ticket given = held;
+        held = null;
+        if (given != null) {
+            given.release();
+        }
+    }
+}

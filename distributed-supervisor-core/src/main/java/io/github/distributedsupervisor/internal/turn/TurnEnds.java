@@ -1,0 +1,264 @@
+package io.github.distributedsupervisor.internal.turn;
+
+import io.github.distributedsupervisor.exception.RetryLaterException;
+import io.github.distributedsupervisor.exception.SupervisorException;
+import io.github.distributedsupervisor.internal.support.FatalError;
+import io.github.distributedsupervisor.internal.turn.ExceptionRules.Subject;
+import io.github.distributedsupervisor.internal.turn.InstanceEnd.Warning;
+import io.github.distributedsupervisor.internal.turn.TransactionOfTurn.Result;
+import io.github.distributedsupervisor.internal.turn.TurnRules.ChildKind;
+import io.github.distributedsupervisor.internal.turn.TurnRules.End;
+import io.github.distributedsupervisor.internal.turn.TurnRules.Instance;
+import io.github.distributedsupervisor.internal.turn.TurnRules.WorkKind;
+import io.github.distributedsupervisor.internal.turn.transactions.Job;
+import io.github.distributedsupervisor.internal.turn.transactions.Obstacle;
+import io.github.distributedsupervisor.internal.turn.transactions.TypeKind;
+import io.github.distributedsupervisor.internal.turn.transactions.WorkInterruptedException;
+import io.github.distributedsupervisor.spi.ChildFactory;
+import java.lang.reflect.Method;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Finds out how a turn has ended. What follows from that is left to {@link TurnRules}. Used on the child's thread only, except where noted. */
+final class TurnEnds {
+
+    private final InstanceParts parts;
+    private final ChildObject child;
+    private final Ending ending;
+    private final FailedCommits commits;
+    private volatile Set<String> ofSpec;
+
+    TurnEnds(InstanceParts parts, FailedCommits commits) {
+        this.parts = parts;
+        this.child = parts.child();
+        this.ending = parts.ending();
+        this.ofSpec = child.maker.answers();
+        this.commits = commits;
+    }
+
+    /** Replaces the business exceptions that the spec lists. Can be called on any thread. */
+    void follow(Set<String> answers) {
+        ofSpec = answers;
+    }
+
+    /**
+     * @param thrown null when the code has returned
+     * @param transaction what has become of the turn's own transaction so far
+     * @param ranAlone false when other turns may have changed the instance while this one was open
+     */
+    EndOfTurn of(
+            Work work,
+            @Nullable Object result,
+            @Nullable Throwable thrown,
+            Result transaction,
+            TurnTransactions transactions,
+            boolean ranAlone) {
+        Throwable separateSql = transactions.refusedSql(); // the method may have caught it
+        Throwable failure = separateSql != null ? separateSql : thrown != null ? thrown : hiddenFailureOf(work);
+        WorkKind kind = work.kind();
+        boolean refused = failure != null
+                && kind != WorkKind.RUN
+                && kind != WorkKind.TIMER
+                && !child.isDisposed()
+                && child.isRefusal(child.get(), failure);
+        End end =
+                failure == null ? ofResult(transaction) : ofFailure(work, failure, refused, transaction, transactions);
+        String why = switch (end) {
+            case TRANSIENT_FAILURE, NO_TRANSACTION, UNKNOWN_COMMIT ->
+                transactions.explain(end, Objects.requireNonNull(failure));
+            case INTERRUPTION -> "was stopped during the call";
+            case ABNORMAL_STOP -> "has crashed";
+            default -> "";
+        };
+        // changes that may belong to other turns stay, like those of a plain child
+        ChildKind ofChild = end == End.RETRY_LATER && !ranAlone ? ChildKind.PLAIN : child.kind();
+        // a state that cannot be captured for the commit ends the instance too, but the child has not asked for that
+        boolean askedForCrash = ending.crashed() && transaction != Result.COMMIT_FAILED;
+        return new EndOfTurn(
+                end,
+                failure != null && !askedForCrash && rules().containsFailures()
+                        ? TurnRules.decideContained(ofChild, kind, end)
+                        : TurnRules.decide(ofChild, kind, end),
+                result,
+                end == End.ABNORMAL_STOP ? ending.failure() : failure,
+                refused,
+                why,
+                failure == null ? Obstacle.NONE : ownObstacleOf(failure, transactions));
+    }
+
+    /** A stop, an outage or a pause of this node can cause any failure. The application may also ask for a retry. */
+    private Obstacle ownObstacleOf(Throwable failure, TurnTransactions transactions) {
+        Obstacle obstacle = transactions.obstacleOf(failure);
+        boolean own = obstacle != Obstacle.NONE
+                && !(failure instanceof RetryLaterException)
+                && !ending.wasInterrupted()
+                && parts.owner().owner().outage() == null
+                && parts.services().permit().getAsBoolean();
+        return own ? obstacle : Obstacle.NONE;
+    }
+
+    /** Can be called on any thread. */
+    ExceptionRules rules() {
+        ChildFactory factory = child.maker.factory();
+        Subject subject = factory == null || TypeKind.of(factory) == TypeKind.ORDINARY ? Subject.CHILD : Subject.JOB;
+        return new ExceptionRules(
+                subject, child.traits(), ofSpec, parts.services().calls());
+    }
+
+    /** Finds the failure of a method that has returned; null when there is none. */
+    private @Nullable Throwable hiddenFailureOf(Work work) {
+        Throwable ofCommit = commits.swallowed();
+        return ofCommit == null && work.kind().isStored() && ending.wasInterrupted()
+                ? new WorkInterruptedException()
+                : ofCommit;
+    }
+
+    /** See {@code CurrentRun.Retry}. Can be called on any thread. */
+    boolean retriesRun(@Nullable Throwable failure) {
+        ExceptionRules rules = rules();
+        if (rules.subject() != Subject.JOB && child.isTransactional()) {
+            return false; // the turn's own transaction asks mayCommit
+        }
+        if (ending.wasInterrupted()) { // a plain child then saves its state, so its SQL must stay too
+            return rules.subject() == Subject.JOB || child.isDurable();
+        }
+        return failure != null && (rules.containsFailures() ? !rules.endsRun(failure) : rules.postponesRun(failure));
+    }
+
+    /** A state that cannot be captured ends the instance, whatever the application has listed. */
+    EndOfTurn ofFailedCapture(Work work, Throwable failure) {
+        TurnRules.Outcome outcome = rules().containsFailures() && FatalError.of(failure) == null
+                ? TurnRules.decideContained(child.kind(), work.kind(), End.FAILED_COMMIT)
+                : TurnRules.decide(child.kind(), work.kind(), End.CRASH);
+        return new EndOfTurn(End.CRASH, outcome, null, failure, false, "", Obstacle.NONE);
+    }
+
+    private End ofResult(Result transaction) {
+        return ending.crashed() && child.isDurable() ? End.ABNORMAL_STOP : orRollback(End.RESULT, transaction);
+    }
+
+    private static End orRollback(End end, Result transaction) {
+        return transaction == Result.ROLLED_BACK
+                ? End.ROLLBACK
+                : transaction == Result.COMMIT_FAILED ? End.REFUSED_COMMIT : end;
+    }
+
+    private End ofFailure(
+            Work work, Throwable failure, boolean refused, Result transaction, TurnTransactions transactions) {
+        WorkKind kind = work.kind();
+        ExceptionRules rules = rules();
+        boolean open = transaction == Result.OPEN;
+        boolean commitsAnyway = open || commits.hasCommitted();
+        // as in a bean, an exception in noRollbackFor commits
+        boolean springCommits = rules.containsFailures()
+                && (commits.hasCommitted() || (open && !kind.isStored() && transactions.commitsDespite(failure)));
+        boolean isJob = rules.subject() == Subject.JOB;
+        boolean obstructed = kind == WorkKind.RUN && transactions.obstacleOf(failure) != Obstacle.NONE;
+        // only a job follows Spring's rules for a commit then
+        boolean givesUp = obstructed && (isJob || !open) && work.endsAt(ownObstacleOf(failure, transactions));
+        Job.Decision ofJob = givesUp ? null : work.decisionOn(failure);
+        boolean accepted = refused
+                || givesUp
+                || ofJob != null
+                || (failure instanceof Exception && (springCommits || commits.cameAfterCommit(failure)));
+        End end = rules.classify(
+                failure,
+                new ExceptionRules.Attempt(kind, work.method(), transaction != Result.NOT_BEGUN, accepted, ofJob),
+                // inside the transaction, each conflict rolls back, even if a business exception wraps it
+                (isExpected, chosen) -> !givesUp
+                        && (transactions.isTransient(failure, isExpected, chosen && !open)
+                                || (obstructed && (isJob || !isExpected))));
+        boolean expected = end == End.BUSINESS_EXCEPTION || end == End.RETRY_LATER;
+        FailedCommits.Loss loss = commits.lossBy(failure);
+        if (!expected && end != End.CRASH) {
+            return end;
+        }
+        if (kind == WorkKind.ONCE_CALL && (ending.wasInterrupted() || (!expected && ending.isUnconfirmed(failure)))) {
+            return End.INTERRUPTION; // a stop can cause any exception
+        }
+        if (ending.crashed() || loss == FailedCommits.Loss.INSTANCE || failure instanceof Error) {
+            return expected ? End.ABNORMAL_STOP_WITH_ANSWER : End.CRASH;
+        }
+        if (transaction == Result.COMMIT_FAILED && end == End.RETRY_LATER) {
+            return end;
+        }
+        if (transaction == Result.COMMIT_FAILED || loss == FailedCommits.Loss.TURN) {
+            return expected ? End.REFUSED_COMMIT : End.FAILED_COMMIT;
+        }
+        if (kind == WorkKind.RUN && ending.wasInterrupted() && (expected || rules.containsFailures())) {
+            return End.INTERRUPTION;
+        }
+        if (end != End.BUSINESS_EXCEPTION) {
+            return end;
+        }
+        return failure instanceof InterruptedException && open
+                ? End.ROLLBACK
+                : orRollback(commitsAnyway ? End.COMMITTING_EXCEPTION : end, transaction);
+    }
+
+    /** Reports a failure that is no crash. A conflict is left to the caller that hears of it. */
+    void warnOf(Work work, EndOfTurn turn) {
+        if (turn.outcome().caller() == TurnRules.Caller.EXCEPTION) { // the caller's copy lacks the stack trace
+            String next = work.kind().isStored() ? ", and is going to retry it" : "";
+            parts.owner()
+                    .owner()
+                    .workFailed(
+                            child.name,
+                            "entity '" + child.name + "' has rolled back " + describe(work) + next,
+                            Objects.requireNonNull(turn.failure()));
+        }
+        if (turn.end() == End.NO_TRANSACTION
+                || turn.end() == End.UNKNOWN_COMMIT
+                || (turn.end() == End.TRANSIENT_FAILURE && !work.kind().hasCaller())) {
+            parts.owner().setBack(turn.why());
+        }
+    }
+
+    private static String describe(Work work) {
+        Method method = work.method();
+        return switch (work.kind()) {
+            case RUN -> "a reminder or schedule";
+            case MESSAGE -> "a durable message";
+            default -> method == null ? "a turn" : "its method " + method.getName();
+        };
+    }
+
+    /** For a start that has met a conflict or an outage. */
+    InstanceEnd ofTransientStart() {
+        return InstanceEnd.of(Instance.NEW_AFTER_PAUSE, Warning.NONE);
+    }
+
+    /** See {@link ExceptionRules#isListed}. */
+    boolean isListed(Throwable failure) {
+        return rules().isListed(failure);
+    }
+
+    /** See {@link ExceptionRules#keepsItsClass}. Can be called on any thread. */
+    boolean keepsItsClass(Throwable failure) {
+        return rules().keepsItsClass(failure);
+    }
+
+    /** Ends the instance as the rules say. */
+    void endInstance(Work work, EndOfTurn turn) {
+        Throwable failure = Objects.requireNonNullElseGet(
+                turn.failure(), () -> new SupervisorException("its transaction was rolled back"));
+        InstanceEnd end = InstanceEnd.of(turn.outcome().instance(), warningOn(turn, failure));
+        ending.end(failure, work.kind().hasCaller() && rules().containsFailures() ? end.ofCall() : end);
+    }
+
+    private Warning warningOn(EndOfTurn turn, Throwable failure) {
+        if (turn.outcome().caller() == TurnRules.Caller.EXCEPTION) {
+            return Warning.NONE; // see warnOf
+        }
+        if (turn.outcome().retry() == TurnRules.Retry.ATTEMPT) {
+            return Warning.MESSAGE;
+        }
+        if (turn.end() == End.FAILED_COMMIT || commits.isFailedCommit(failure)) {
+            return Warning.COMMIT;
+        }
+        return turn.outcome().instance() == Instance.CRASH || turn.end() == End.SEPARATE_SQL
+                ? Warning.CRASH
+                : Warning.NONE;
+    }
+}

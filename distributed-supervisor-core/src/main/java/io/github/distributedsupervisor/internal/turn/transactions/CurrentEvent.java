@@ -1,0 +1,43 @@
+package io.github.distributedsupervisor.internal.turn.transactions;
+
+import io.github.distributedsupervisor.internal.support.CurrentChild;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** The durable event that a thread is handling. */
+public final class CurrentEvent {
+
+    private static final ThreadLocal<@Nullable String> ID = new ThreadLocal<>();
+    private static final ThreadLocal<@Nullable ServiceTransactions> SERVICES = new ThreadLocal<>();
+
+    private CurrentEvent() {}
+
+    public static @Nullable String id() {
+        return ID.get();
+    }
+
+    /** Names the listener whose transaction this thread runs; empty for any other code. */
+    public static Optional<String> listener() {
+        return CurrentChild.isListener()
+                ? Optional.of(CurrentChild.describeListener(CurrentChild.name()))
+                : Optional.empty();
+    }
+
+    /** Empty unless the transactions that this thread begins are bounded. */
+    public static Optional<ServiceTransactions> services() {
+        return Optional.ofNullable(SERVICES.get());
+    }
+
+    public static @Nullable Object during(String id, @Nullable ServiceTransactions services, Transactions.Code code)
+            throws Throwable {
+        ID.set(id);
+        SERVICES.set(services);
+        try {
+            return code.run();
+        } finally {
+            services().ifPresent(ServiceTransactions::release); // Spring does not report each end
+            SERVICES.remove();
+            ID.remove();
+        }
+    }
+}

@@ -1,0 +1,53 @@
+package io.github.distributedsupervisor.internal.turn.transactions;
+
+import io.github.distributedsupervisor.Child;
+import io.github.distributedsupervisor.spi.ChildFactory;
+import java.lang.reflect.Method;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** A method of a bean that gets events through the table of durable messages. Any thread. */
+public interface DurableListener {
+
+    /** Follows the name of a listener in the name of its child. */
+    String ID = "events";
+
+    /** The current one first, and then those under which events may still wait. */
+    List<String> names();
+
+    /** The class of the bean, without its proxy. */
+    Class<?> beanClass();
+
+    /** Has the event as its one parameter. */
+    Method method();
+
+    Object bean();
+
+    /** Calls the method with its advice. */
+    @Nullable
+    Object invoke(Object bean, Object event) throws Throwable;
+
+    /** The factory of the child that owns a listener. */
+    interface Factory extends ChildFactory {
+        DurableListener listener();
+    }
+
+    /** Saves an event for a listener, by the rules for sending a message. */
+    interface Publisher {
+        void publish(String listener, Method method, Object event);
+
+        /** Allows the package of a listener's events, although only other nodes have that listener. */
+        void allow(String packageName);
+
+        /** Checks the declared types in a listener's events. Warns, or throws an {@code InvalidMessageException}. */
+        void checkEvents(String listener, Method method);
+    }
+
+    /**
+     * Takes the place of a child where {@link Transactions} asks for one.
+     *
+     * @param idleLimit for how long a transaction without a timeout may be idle
+     */
+    record Target(Object bean, Duration idleLimit) implements Child {}
+}

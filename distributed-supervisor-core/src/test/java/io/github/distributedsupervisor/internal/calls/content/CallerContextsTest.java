@@ -1,0 +1,121 @@
+package io.github.distributedsupervisor.internal.calls.content;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.distributedsupervisor.internal.codec.DefaultCodec;
+import io.github.distributedsupervisor.internal.support.SizeLimits;
+import io.github.distributedsupervisor.internal.turn.transactions.CarriedContext;
+import io.github.distributedsupervisor.internal.turn.transactions.CarriedContext.Role;
+import io.github.distributedsupervisor.internal.turn.transactions.CarriedContext.Travel;
+import io.github.distributedsupervisor.spi.ContextPropagator;
+import io.github.distributedsupervisor.spi.MessageCodec;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+/** Retries and messages between nodes that propagate different contexts, as during an update. */
+class CallerContextsTest {
+
+    private static final OnceMethod METHOD = new OnceMethod(0, 0, true);
+
+    private final MessageCodec codec = new DefaultCodec(getClass().getClassLoader(), Set.of());
+
+    private record Fixed(String name, @Nullable Object capture, List<@Nullable Object> restored)
+            implements ContextPropagator {
+
+        @Override
+        public Runnable restore(@Nullable Object value) {
+            restored.add(value);
+            return () -> {};
+        }
+    }
+
+    private final List<@Nullable Object> restored = new ArrayList<>();
+
+    private CallerContexts nodeOf(@Nullable String user, @Nullable String request) {
+        return new CallerContexts(
+                List.of(
+                        new CarriedContext(new Fixed("security", user, restored), Travel.ALWAYS, Role.CALLER),
+                        new CarriedContext(new Fixed("request", request, restored), Travel.IF_POSSIBLE, Role.NONE)),
+                codec,
+                SizeLimits.NONE);
+    }
+
+    private KeyedRequest request(Map<String, @Nullable Object> caller) {
+        return new KeyedRequest(METHOD, new Object[] {"pay()"}, caller, codec);
+    }
+
+    private KeyedRequest sentWith(Map<String, String> headers) {
+        return request(nodeOf(null, null).identitiesIn(headers));
+    }
+
+    private KeyedRequest sentBy(@Nullable String user, @Nullable String request) {
+        return sentWith(nodeOf(user, request).capture("account:1"));
+    }
+
+    private static boolean repeats(KeyedRequest retry, KeyedRequest first) {
+        return retry.differenceFrom(first.hash(), first.details(true)) == null;
+    }
+
+    @Test
+    void onlyTheSameUserRepeatsARequest() {
+        assertThat(repeats(sentBy("ann", "2"), sentBy("ann", "1"))).isTrue();
+        assertThat(repeats(sentBy(null, "2"), sentBy(null, "1"))).isTrue();
+        assertThat(repeats(sentBy("bob", "1"), sentBy("ann", "1"))).isFalse();
+        assertThat(repeats(sentBy(null, "1"), sentBy("ann", "1"))).isFalse();
+        assertThat(repeats(sentBy("ann", "1"), sentBy(null, "1"))).isFalse();
+    }
+
+    @Test
+    void theFirstAttemptOrTheRetryMayComeFromANodeThatSendsNoUser() {
+        assertThat(repeats(sentBy("ann", "1"), sentWith(Map.of()))).isTrue();
+        assertThat(repeats(sentWith(Map.of()), sentBy("ann", "1"))).isTrue();
+    }
+
+    @Test
+    void aReceiptThatHasAllPropagatedValuesIsComparedByItsUserAlone() {
+        Map<String, @Nullable Object> all = new HashMap<>(Map.of("security", "ann", "request", "1"));
+        all.put("mdc", null);
+
+        assertThat(repeats(sentBy("ann", "2"), request(all))).isTrue();
+        assertThat(repeats(sentBy("bob", "1"), request(all))).isFalse();
+        assertThat(repeats(request(all), sentBy("ann", "2")))
+                .as("after a rollback")
+                .isTrue();
+    }
+
+    @Test
+    void aReceiptWithoutAUserAnswersItsRetry() {
+        assertThat(repeats(sentBy("ann", "1"), request(Map.of()))).isTrue();
+    }
+
+    private CallerContexts ofTenant(Object tenant) {
+        return new CallerContexts(List.of(new Fixed("tenant", tenant, restored)), codec, SizeLimits.NONE);
+    }
+
+    @Test
+    void equalTenantsAreOneOwnerWhateverTheirBytes() {
+        String owner = ofTenant(List.of("acme", "east")).currentTenant("account:1");
+        String same = ofTenant(new ArrayList<>(List.of("acme", "east"))).currentTenant("account:1");
+        String other = ofTenant(List.of("acme", "west")).currentTenant("account:1");
+
+        assertThat(same).isNotEqualTo(owner);
+        assertThat(ofTenant("").tenants().admits(owner, same)).isTrue();
+        assertThat(ofTenant("").tenants().admits(owner, other)).isFalse();
+    }
+
+    @Test
+    void aMessageRunsWithoutAnOptionalValueThatThisNodeCannotRead() {
+        Map<String, String> headers = new HashMap<>(nodeOf("ann", "1").capture("account:1"));
+        headers.put("context:request", "/////w==");
+        headers.put("context:unknown", "/////w==");
+
+        nodeOf(null, null).restore(headers).run();
+
+        assertThat(restored).containsExactly("ann");
+    }
+}

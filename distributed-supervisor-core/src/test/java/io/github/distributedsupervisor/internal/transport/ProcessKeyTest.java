@@ -1,0 +1,44 @@
+package io.github.distributedsupervisor.internal.transport;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.security.GeneralSecurityException;
+import java.security.KeyPair;
+import java.security.KeyPairGenerator;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import org.junit.jupiter.api.Test;
+
+class ProcessKeyTest {
+
+    @Test
+    void handshakeSucceedsOnlyIfTheHashOfTheKeyIsTrusted() {
+        ProcessKey key = ProcessKey.generate();
+        String other = ProcessKey.generate().id();
+
+        assertThat(key.id()).matches("\\p{XDigit}{32}").isNotEqualTo(other);
+        assertThatCode(() -> TlsChecks.checkContext(key.context(key.id()::equals)))
+                .doesNotThrowAnyException();
+        assertThatThrownBy(() -> TlsChecks.checkContext(key.context(other::equals)))
+                .hasMessageContaining("no node of this database has the key " + key.id());
+    }
+
+    /** The length of a signature varies, and with it the form of the lengths around it. */
+    @Test
+    void certificateIsValidForAnyKeyAndAnyClock() throws GeneralSecurityException {
+        KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
+        for (int i = 0; i < 20; i++) {
+            generator.initialize(i % 2 == 0 ? 256 : 384);
+            KeyPair pair = generator.generateKeyPair();
+
+            X509Certificate certificate = (X509Certificate) SelfSigned.certificate(pair);
+
+            certificate.verify(pair.getPublic());
+            assertThat(certificate.getPublicKey()).isEqualTo(pair.getPublic());
+            assertThat(certificate.getNotBefore().toInstant()).isEqualTo(Instant.EPOCH);
+            assertThat(certificate.getNotAfter().toInstant()).isEqualTo("9999-12-31T23:59:59Z");
+        }
+    }
+}

@@ -1,5 +1,0 @@
-/** Explains why an application has not started. */
-@NullMarked
-package io.github.distributedsupervisor.boot.internal.diagnostics;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,169 @@
+package io.github.distributedsupervisor.boot.internal.jdbc;
+
+import io.github.distributedsupervisor.internal.support.LogText;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.springframework.core.NestedExceptionUtils;
+
+/** Opens connections like the application's data source does, or borrows them from it where that is not possible. */
+final class Connector {
+
+    private static final Logger LOGGER = LogText.logger(Connector.class);
+
+    private static final long COMPARE_USER_MILLIS = 1_000;
+
+    private final DataSource given;
+    private final DataSource withoutContext;
+    private final boolean onlyForStore;
+    private final Dialect dialect;
+    private @Nullable Login login;
+    private @Nullable Link first;
+
+    /** Tries a login, and warns if the connections of the application must be used. */
+    Connector(DataSource given, boolean onlyForStore, Dialect dialect) {
+        this.given = given;
+        this.withoutContext = Borrower.of(given);
+        this.onlyForStore = onlyForStore;
+        this.dialect = dialect;
+        String why = tryLogin();
+        if (why == null) {
+            return;
+        }
+        login = null;
+        takeFirst().ifPresent(Link::close);
+        if (!onlyForStore) {
+            LOGGER.warn(
+                    "The store of the supervisor shares the connections of the application, because {}. While"
+                            + " transactions hold all of them, no child can start and nothing is saved. The cluster keeps one connection  for its heartbeats. Give the store"
+                            + " a pool of its own: a DataSource with @Bean(name = \"{}\", defaultCandidate = false).",
+                    why,
+                    StoreDatabase.DATA_SOURCE_BEAN);
+        }
+    }
+
+    /** Returns why direct logins cannot be used, or null. */
+    private @Nullable String tryLogin() {
+        try {
+            login = Login.like(given);
+            if (login == null) {
+                return "its DataSource is not a single HikariCP pool";
+            }
+            DataSource inner = login.source();
+            List<@Nullable String> usual;
+            try (Connection connection = given.getConnection()) {
+                usual = placeOf(connection);
+            }
+            boolean same =
+                    FirstConnection.to(inner).equals(FirstConnection.to(given)) && usual.equals(placeOfLogin(inner));
+            return same
+                    ? null
+                    : "its DataSource changes the database, user, role or schema of the connections of its pool";
+        } catch (SQLException | RuntimeException e) {
+            return "a direct connection has failed: " + NestedExceptionUtils.getMostSpecificCause(e);
+        }
+    }
+
+    private List<@Nullable String> placeOfLogin(DataSource inner) throws SQLException {
+        try {
+            first = open();
+            return placeOf(first.connection);
+        } catch (SQLException e) {
+            if (SqlFailure.of(e) != SqlFailure.SERVER_FULL) {
+                throw e;
+            }
+            LOGGER.warn(
+                    "The database accepts no further connection, so the supervisor uses those of the application until it does: {}. {}",
+                    e.getMessage(),
+                    FirstConnection.WHEN_FULL);
+            try (Connection pooled = inner.getConnection()) {
+                return placeOf(pooled);
+            }
+        }
+    }
+
+    /** What decides which table a name means. A provider of credentials may issue another user for each login. */
+    private List<@Nullable String> placeOf(Connection connection) throws SQLException {
+        boolean anyUser = login != null && login.hasProvider();
+        String user = connection.getMetaData().getUserName();
+        String role = roleOf(connection);
+        return Arrays.asList(
+                anyUser ? null : user,
+                Objects.equals(role, user) ? null : role,
+                connection.getCatalog(),
+                dialect == Dialect.POSTGRESQL ? ask(connection, "current_schemas(false)") : connection.getSchema());
+    }
+
+    /** A driver reports the user of the login, also after {@code SET ROLE}. */
+    private @Nullable String roleOf(Connection connection) throws SQLException {
+        if (dialect == Dialect.POSTGRESQL) {
+            return ask(connection, "current_user");
+        }
+        try {
+            return dialect == Dialect.MYSQL ? ask(connection, "CURRENT_ROLE()") : null;
+        } catch (SQLException e) {
+            LOGGER.debug("The database has no roles", e);
+            return null;
+        }
+    }
+
+    static @Nullable String ask(Connection connection, String expression) throws SQLException {
+        try (Statement statement = connection.createStatement();
+                ResultSet answer = statement.executeQuery("SELECT " + expression)) {
+            return answer.next() ? answer.getString(1) : null;
+        }
+    }
+
+    /** The connection of the first login, so that the start needs no second one. */
+    Optional<Link> takeFirst() {
+        Optional<Link> taken = Optional.ofNullable(first);
+        first = null;
+        return taken;
+    }
+
+    boolean logsIn() {
+        return login != null;
+    }
+
+    /** Whether each statement about children borrows its connection. */
+    boolean lendsForChildren() {
+        return login == null || onlyForStore;
+    }
+
+    /** False when a connection is to be replaced, because credentials expire and addresses change. */
+    boolean isCurrent(Link link) {
+        if (login == null || link.borrowed) {
+            return true;
+        }
+        if (StoreConnections.millisSince(link.openedNanos) >= login.lifetimeMillis()) {
+            return false;
+        }
+        if (StoreConnections.millisSince(link.comparedNanos) < COMPARE_USER_MILLIS) {
+            return true;
+        }
+        link.comparedNanos = System.nanoTime();
+        return Objects.equals(link.userOfPool, login.user());
+    }
+
+    Link open() throws SQLException {
+        if (login == null) {
+            return borrow();
+        }
+        String user = login.user();
+        Link link = new Link(login.connect(), false, dialect);
+        link.userOfPool = user;
+        return link;
+    }
+
+    Link borrow() throws SQLException {
+        return new Link(withoutContext.getConnection(), true, dialect);
+    }
+}

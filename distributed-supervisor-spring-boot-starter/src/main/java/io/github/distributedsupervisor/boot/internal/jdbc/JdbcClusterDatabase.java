@@ -1,0 +1,90 @@
+package io.github.distributedsupervisor.boot.internal.jdbc;
+
+import io.github.distributedsupervisor.internal.records.GroupStore;
+import io.github.distributedsupervisor.internal.records.rows.ClusterDatabase;
+import io.github.distributedsupervisor.internal.records.rows.RowTable;
+import io.github.distributedsupervisor.internal.turn.transactions.MessageTable;
+import io.github.distributedsupervisor.internal.turn.transactions.RequestThreads;
+import io.github.distributedsupervisor.internal.turn.transactions.Transactions;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The database of one supervisor.
+ *
+ * @param statements runs the statements about the list
+ * @param tables the names of the tables
+ * @param place where they are
+ * @param owner the key of the rows
+ * @param lease a statement about the list may take a third of it, but 1 to 10 seconds
+ * @param toleranceMillis the outage tolerance
+ * @param lockDirectory the folder for lock files
+ * @param transactions gives the transactions of the application
+ * @param messages the table of durable messages
+ * @param requestThreads those of the application's web server
+ * @param stillMembers registers the listener of {@link #watchStillMembers}
+ */
+public record JdbcClusterDatabase(
+        Statements statements,
+        Tables tables,
+        TablePlace place,
+        Owner owner,
+        Duration lease,
+        long toleranceMillis,
+        @Nullable Path lockDirectory,
+
+        Function<RowInTransaction, Transactions> transactions,
+        MessageTable messages,
+        RequestThreads requestThreads,
+        Consumer<Consumer<Set<String>>> stillMembers)
+        implements ClusterDatabase {
+
+    private static final int MOST_SECONDS = 10;
+
+    @Override
+    public GroupStore openGroup() {
+        int seconds = (int) Math.max(1, Math.min(MOST_SECONDS, lease.toSeconds() / 3));
+        return new JdbcGroupStore(statements, seconds, tables, owner);
+    }
+
+    @Override
+    public void watchStillMembers(Consumer<Set<String>> listener) {
+        stillMembers.accept(listener);
+    }
+
+    /** Asks the database for the key of the table. */
+    @Override
+    public RowTable rowsFor(String node) {
+        boolean batches = OwnedRowWrites.takesBatches(statements, tables.child());
+        OwnedRowWrites writes = new OwnedRowWrites(statements, tables, owner, node, batches);
+        return new JdbcRowTable(writes, transactions.apply(new RowInTransaction(writes, place, lease, true)));
+    }
+
+    @Override
+    public Optional<String> refusal() {
+        return statements.refusals.latest();
+    }
+
+    @Override
+    public Optional<Instant> readClock() {
+        return Optional.of(DatabaseClock.read(statements));
+    }
+
+    @Override
+    public Set<String> names() {
+        String sql = "SELECT child_name FROM " + tables.child() + Owner.WHERE;
+        return Set.copyOf(statements.of(Purpose.READ).query(sql, (row, number) -> row.getString(1), owner.key()));
+    }
+
+    /** Whether the child has a row, which may be a tombstone. Blocks. */
+    public boolean hasRow(String child) {
+        String sql = "SELECT 1 FROM " + tables.child() + Owner.WHERE + " AND child_name = ?";
+        return statements.of(Purpose.READ).exists(sql, owner.key(), child);
+    }
+}

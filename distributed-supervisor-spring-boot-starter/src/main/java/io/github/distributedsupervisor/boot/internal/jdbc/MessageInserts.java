@@ -1,0 +1,158 @@
+package io.github.distributedsupervisor.boot.internal.jdbc;
+
+import io.github.distributedsupervisor.exception.SupervisorException;
+import io.github.distributedsupervisor.internal.records.rows.StoreBusyException;
+import io.github.distributedsupervisor.internal.turn.transactions.MessageTable.NewMessage;
+import java.sql.SQLException;
+import java.util.List;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.core.ConnectionCallback;
+import org.springframework.jdbc.core.JdbcTemplate;
+
+/** Inserts the durable messages of one supervisor, and explains why that fails. */
+public final class MessageInserts {
+
+    static final String INSERTED = " (cluster_name, supervisor_name, receiver, due_at, due_since, content)";
+
+    private final Statements statements;
+    private final TablePlace place;
+    private final Tables tables;
+    private final String table;
+    private final Owner owner;
+    private final Dialect dialect;
+
+    /** Inserts nothing in another database. */
+    private final String inTransaction;
+
+    /** A node that only sends is not checked at its start. Until a send has succeeded, the table may still be created. */
+    private volatile boolean hasSent;
+
+    MessageInserts(Statements statements, Tables tables, TablePlace place, Owner owner) {
+        this.statements = statements;
+        this.place = place;
+        this.tables = tables;
+        this.table = tables.message();
+        this.owner = owner;
+        this.dialect = statements.dialect();
+        this.inTransaction = "INSERT INTO " + place.message + INSERTED + " SELECT ?, ?, ?, ?, ?, ?"
+                + place.dialect.sendingIf(place.condition());
+    }
+
+    /** Inserts a message in this thread's transaction, within the timeout of that transaction. */
+    public void inTransactionOf(DataSource dataSource, NewMessage message) {
+        JdbcTemplate sql = new Sending(message.receiver());
+        sql.setDataSource(dataSource);
+        if (!hasSent) { // on this connection, because the senders may hold all others
+            requireSafeServer(message, sql::query);
+        }
+        try {
+            if (!insert(sql, message) && !(reachesTable(sql) && insert(sql, message))) {
+                throw TablePlace.otherDatabase(nothingSent(message), null);
+            }
+            hasSent = true;
+        } catch (DataAccessException e) {
+            if (e.getCause() instanceof SQLException cause && place.hasFailedElsewhere(cause, place.message)) {
+                throw TablePlace.otherDatabase(nothingSent(message), cause);
+            }
+            throw notSent(message, e.getCause(), e);
+        }
+    }
+
+    /** Names the receiver in Spring's exceptions. */
+    private static final class Sending extends JdbcTemplate {
+
+        private final String receiver;
+
+        Sending(String receiver) {
+            this.receiver = receiver;
+        }
+
+        @Override
+        protected DataAccessException translateException(String task, @Nullable String sql, SQLException failure) {
+            return translate(failure);
+        }
+
+        DataAccessException translate(SQLException failure) {
+            return super.translateException("send a message to child '" + receiver + "'", null, failure);
+        }
+    }
+
+    /** Whether the transaction of a failed send could commit, although it may have lost its earlier SQL too. */
+    public boolean mustRollBackAfter(RuntimeException failure) {
+        return failure.getCause() instanceof SQLException && place.dialect.restartsUnnoticed();
+    }
+
+    private void requireSafeServer(NewMessage message, TransactionDialect.Lookup server) {
+        place.dialect.requireSafeServer(
+                "A durable message is to be sent to child '" + message.receiver() + "'", server, tables);
+    }
+
+    private boolean insert(JdbcTemplate sql, NewMessage message) {
+        List<?> values = List.of(valuesOf(message), place.database());
+        return sql.update(inTransaction, statement -> statements.bind(statement, 1, values)) != 0;
+    }
+
+    private boolean reachesTable(JdbcTemplate sql) {
+        return Boolean.TRUE.equals(sql.execute((ConnectionCallback<Boolean>) place::isReachedBy));
+    }
+
+    void alone(NewMessage message) {
+        if (!hasSent) {
+            requireSafeServer(message, statements.of(Purpose.READ)::query);
+        }
+        try {
+            statements
+                    .once(Purpose.WRITE)
+                    .writeOrFail("INSERT INTO " + table + INSERTED + " VALUES (?, ?, ?, ?, ?, ?)", valuesOf(message));
+            hasSent = true;
+        } catch (DataAccessException | StoreBusyException e) {
+            if (e.getCause() instanceof SQLException cause
+                    && SqlFailure.of(cause).isOfStatement()
+                    && SqlFailure.of(cause) != SqlFailure.DUPLICATE_KEY) {
+                throw new Sending(message.receiver()).translate(cause);
+            }
+            throw notSent(message, e.getCause(), e);
+        }
+    }
+
+    private static String nothingSent(NewMessage message) {
+        return "nothing was sent to child '" + message.receiver() + "'";
+    }
+
+    private List<?> valuesOf(NewMessage message) {
+        return List.of(
+                owner.key(),
+                message.receiver(),
+                message.delayed() ? message.dueSince() : 0L,
+                message.dueSince(),
+                message.content());
+    }
+
+    private RuntimeException notSent(NewMessage message, @Nullable Throwable cause, RuntimeException otherwise) {
+        if (SqlFailure.of(cause) == SqlFailure.DUPLICATE_KEY) {
+            return new SupervisorException(
+                    nothingSent(message) + ", because the sequence of the table '" + table
+                            + "' is behind its rows, as after logical replication. Run ALTER TABLE " + table
+                            + " ALTER COLUMN id RESTART WITH n, where n is above the highest id",
+                    cause);
+        }
+        if (SqlFailure.of(cause) == SqlFailure.NO_RIGHT) {
+            return new SupervisorException(
+                    nothingSent(message) + ", because the table '" + table + "' may not be written. Grant INSERT"
+                            + " on it to the user, and to each role that a transaction sets",
+                    cause);
+        }
+        return isDenied(cause)
+                ? new SupervisorException(
+                        nothingSent(message) + ", because the table '" + table + "' is missing, or may not be written. "
+                                + SchemaScript.of(dialect).howToRun(),
+                        cause)
+                : otherwise;
+    }
+
+    static boolean isDenied(@Nullable Throwable cause) {
+        return SqlFailure.of(cause).isDenied();
+    }
+}

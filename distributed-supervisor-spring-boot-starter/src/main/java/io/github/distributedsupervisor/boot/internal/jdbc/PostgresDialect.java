@@ -1,0 +1,172 @@
+package io.github.distributedsupervisor.boot.internal.jdbc;
+
+import io.github.distributedsupervisor.internal.turn.transactions.BrokenTransactionException;
+import io.github.distributedsupervisor.internal.turn.transactions.MessageTable;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Turns and messages on PostgreSQL. All settings end with the transaction, so a pooler may give the session to somebody else next. */
+final class PostgresDialect extends TransactionDialect {
+
+    /** A setting that ends with the transaction, so that a later one lacks it. */
+    private static final String MARK = "distributed_supervisor.turn";
+
+    /**
+     * Also tells whether the transaction is still that of the turn, and in the right database. Returns only booleans, so that the
+     * driver sends it together with the next statement.
+     */
+    private static final String LIMITS = "SELECT concat("
+            + "set_config('idle_in_transaction_session_timeout', '#', true), set_config('lock_timeout', '#', true), "
+            + PostgresSettings.DURABILITY + ") IS NULL, current_setting('" + MARK + "', true) = 'on', ";
+
+    private static final Map<Integer, String> ISOLATIONS = Map.of(
+            Connection.TRANSACTION_READ_UNCOMMITTED, "SET TRANSACTION ISOLATION LEVEL READ UNCOMMITTED",
+            Connection.TRANSACTION_READ_COMMITTED, "SET TRANSACTION ISOLATION LEVEL READ COMMITTED",
+            Connection.TRANSACTION_REPEATABLE_READ, "SET TRANSACTION ISOLATION LEVEL REPEATABLE READ",
+            Connection.TRANSACTION_SERIALIZABLE, "SET TRANSACTION ISOLATION LEVEL SERIALIZABLE");
+
+    @Override
+    String identity() {
+        return "concat(current_database(), ' ', CAST(extract(epoch FROM pg_postmaster_start_time()) * 1000000 AS bigint))";
+    }
+
+    @Override
+    Sql schemaOf(String table) {
+        return Sql.of(
+                "SELECT nspname FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace WHERE c.oid = to_regclass(?)",
+                table);
+    }
+
+    @Override
+    Sql existenceOf(String table) {
+        return Sql.of("SELECT 1 WHERE to_regclass(?) IS NOT NULL", table);
+    }
+
+    /** Unlike a query, {@code SHOW} takes no snapshot. Its setting exists since version 14. */
+    @Override
+    boolean isReplica(Connection connection) throws SQLException {
+        boolean hasSetting = connection.getMetaData().getDatabaseMajorVersion() >= 14;
+        try (Statement statement = connection.createStatement();
+                ResultSet answer =
+                        statement.executeQuery(hasSetting ? "SHOW in_hot_standby" : "SELECT pg_is_in_recovery()")) {
+            return answer.next() && answer.getBoolean(1);
+        }
+    }
+
+    /** The driver would change the session. */
+    @Override
+    @Nullable
+    String isolating(int level) {
+        return ISOLATIONS.get(level);
+    }
+
+    /** A host that stops reading a large result is not idle, and needs the limit of TCP. Unlike a query, {@code SET} takes no snapshot. */
+    @Override
+    void begin(Connection connection, RowInTransaction turn, int idleSeconds) throws SQLException {
+        if (turn.hasMethod()) {
+            boolean limitsTcp = connection.getMetaData().getDatabaseMajorVersion() >= 12;
+            Beginning beginning = new Beginning(Math.min(Integer.MAX_VALUE, idleSeconds * 1_000L), limitsTcp);
+            try (PreparedStatement statement = connection.prepareStatement(turn.text(beginning, beginning::sql))) {
+                statement.execute();
+            }
+        }
+    }
+
+    private record Beginning(long millis, boolean limitsTcp) {
+
+        String sql() {
+            return "SET LOCAL " + MARK + " = 'on'; SET LOCAL idle_in_transaction_session_timeout = " + millis
+                    + (limitsTcp ? "; SET LOCAL tcp_user_timeout = " + millis : "");
+        }
+    }
+
+    /** Sends the limits and all changes in one round trip. */
+    @Override
+    List<Integer> write(Connection connection, RowInTransaction turn, List<Sql> changes, String child)
+            throws SQLException {
+        List<String> texts = new ArrayList<>(changes.size());
+        List<Object> values = new ArrayList<>(changes.size() + 1);
+        values.add(turn.place().database());
+        for (Sql change : changes) {
+            texts.add(change.text());
+            values.add(change.values());
+        }
+        String sql = turn.text(
+                texts,
+                () -> LIMITS.replace("#", Long.toString(turn.lease().toMillis()))
+                        + turn.place().condition() + "; " + String.join("; ", texts));
+        try (PreparedStatement statement = connection.prepareStatement(sql)) {
+            turn.writes().statements().bind(statement, 1, values);
+            statement.execute();
+            ResultSet checks = statement.getResultSet();
+            if (!checks.next() || (turn.hasMethod() && !checks.getBoolean(2))) {
+                throw new BrokenTransactionException(child);
+            }
+            if (!checks.getBoolean(3)) {
+                turn.requireDatabase(connection, child);
+            }
+            List<Integer> counts = new ArrayList<>();
+            while (counts.size() < changes.size()) {
+                statement.getMoreResults();
+                counts.add(statement.getUpdateCount());
+            }
+            return counts;
+        }
+    }
+
+    @Override
+    void confirm(Connection connection) throws SQLException {
+        Statements.requireReplicated(connection.getWarnings());
+    }
+
+    @Override
+    boolean hasWritten(Connection connection, @Nullable Long writesBefore) throws SQLException {
+        return Connector.ask(connection, "txid_current_if_assigned()") != null;
+    }
+
+    /** The commit must be durable, because the receiver may act on another system. */
+    @Override
+    String sendingIf(String condition) {
+        return " WHERE " + condition + " AND concat(" + PostgresSettings.SYNCHRONOUS + ") IS NOT NULL";
+    }
+
+    @Override
+    int changeSelected(Statements statements, Sql change, Sql ids) {
+        return statements
+                .of(Purpose.BACKGROUND_WRITE)
+                .change(change.and(Sql.of("id = ANY (ARRAY(" + ids.text() + "))", ids.values())));
+    }
+
+    @Override
+    String unlessLocked() {
+        return " FOR UPDATE SKIP LOCKED";
+    }
+
+    @Override
+    List<MessageTable.Head> heads(DueMessages due, String after, int limit) {
+        return readyHeads(due, Long.MAX_VALUE, after, limit);
+    }
+
+    /** Skips through the index from one receiver to the next, so a long backlog of one costs nothing. */
+    @Override
+    List<MessageTable.Head> readyHeads(DueMessages due, long now, String after, int limit) {
+        int maxSkipped = 50_000; // then waiting receivers fill the page, which bounds the time of the statement
+        String first = "SELECT receiver, retry_at" + due.behind("#") + " LIMIT 1";
+        return due.heads(
+                "WITH RECURSIVE h AS ((" + first.replace("#", "?") + ") UNION ALL SELECT n.* FROM h, LATERAL ("
+                        + first.replace("#", "h.receiver")
+                        + ") n) SELECT * FROM (SELECT *, row_number() OVER () AS step FROM h) s"
+                        + " WHERE retry_at <= ? OR receiver" + ReadyHeads.OF_LISTENER + " OR step > " + maxSkipped,
+                limit,
+                after,
+                due.owner().key(),
+                now);
+    }
+}

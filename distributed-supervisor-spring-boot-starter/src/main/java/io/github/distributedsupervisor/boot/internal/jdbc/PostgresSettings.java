@@ -1,0 +1,68 @@
+package io.github.distributedsupervisor.boot.internal.jdbc;
+
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import org.springframework.beans.PropertyAccessorFactory;
+
+/** The isolation level, the time limits and the durability of a statement on PostgreSQL. */
+final class PostgresSettings {
+
+    /** A wrapper may replace the session behind its connection, for example after a failover. */
+    private static final String OF_DRIVER = "org.postgresql.jdbc.PgConnection";
+
+    /** Lets a commit wait for the disk and the replica. */
+    static final String SYNCHRONOUS = "CASE WHEN current_setting('synchronous_commit') IN ('off', 'local')"
+            + " THEN set_config('synchronous_commit', 'on', true) END";
+
+    /** Also lets the commit tell when that wait was cancelled. */
+    static final String DURABILITY = "set_config('client_min_messages', 'warning', true), " + SYNCHRONOUS;
+
+    /**
+     * With a higher isolation level, the heartbeats of two nodes would fail each other. This and all writes return only
+     * booleans, because the driver waits for the server before it sends a statement that returns text.
+     */
+    private static final String BEGIN =
+            "BEGIN ISOLATION LEVEL READ COMMITTED; SELECT concat(" + limits("#", true) + DURABILITY + ") IS NULL; ";
+
+    /** The other values of {@code synchronous_commit} are an administrator's choice, which each statement follows. */
+    private static final String FOR_SESSION = "SELECT concat("
+            + limits(Integer.toString(Purpose.WRITE.seconds), false)
+            + " set_config('default_transaction_isolation', 'read committed', false),"
+            + " set_config('client_min_messages', 'warning', false),"
+            + " set_config('synchronous_commit', 'on', false)) IS NULL"
+            + " WHERE current_setting('synchronous_commit') IN ('off', 'local', 'on') AND pg_backend_pid() = ";
+
+    private PostgresSettings() {}
+
+    private static String limits(String seconds, boolean local) {
+        String end = "', " + local + "),";
+        return "set_config('lock_timeout', '" + (Statements.LOCK_SECONDS * 1_000 - 100) + end
+                + " set_config('statement_timeout', '" + seconds + "s" + end
+                + " set_config('idle_in_transaction_session_timeout', '10s" + end;
+    }
+
+    /** Begins a transaction whose settings end with it. These two statements have a result each. */
+    static String begin(int seconds) {
+        return BEGIN.replace("#", Integer.toString(seconds));
+    }
+
+    /**
+     * Gives a session the settings of {@link Purpose#WRITE}, unless others may use it too. A pooler gives itself away at the
+     * login, where it invents the process id for cancellations.
+     *
+     * @return whether the session has the settings now
+     */
+    static boolean setForSession(Connection connection) throws SQLException {
+        if (!connection.getClass().getName().equals(OF_DRIVER)) {
+            return false;
+        }
+        Object atLogin =
+                PropertyAccessorFactory.forBeanPropertyAccess(connection).getPropertyValue("backendPID");
+        try (Statement statement = connection.createStatement();
+                ResultSet set = statement.executeQuery(FOR_SESSION + atLogin)) {
+            return set.next();
+        }
+    }
+}

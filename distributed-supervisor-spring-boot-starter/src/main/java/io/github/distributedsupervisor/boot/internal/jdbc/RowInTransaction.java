@@ -1,0 +1,139 @@
+package io.github.distributedsupervisor.boot.internal.jdbc;
+
+import io.github.distributedsupervisor.internal.records.rows.RowTable.Row;
+import io.github.distributedsupervisor.internal.records.rows.StoreBusyException;
+import io.github.distributedsupervisor.internal.turn.transactions.NotCommittedException;
+import io.github.distributedsupervisor.internal.turn.transactions.StoredChild;
+import io.github.distributedsupervisor.internal.turn.transactions.StoredMessage;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.springframework.dao.DataAccessException;
+
+/**
+ * The statements that the library adds to a transaction of the application.
+ *
+ * @param hasMethod whether code of the application runs in that transaction
+ * @param texts the statements that were built so far
+ */
+public record RowInTransaction(
+        OwnedRowWrites writes, TablePlace place, Duration lease, boolean hasMethod, Map<Object, String> texts)
+        implements TurnStatements {
+
+    private static final String AS_CONFIRMED = " AND incarnation = ? AND revision = ?";
+
+    RowInTransaction(OwnedRowWrites writes, TablePlace place, Duration lease, boolean hasMethod) {
+        this(writes, place, lease, hasMethod, new ConcurrentHashMap<>());
+    }
+
+    /**
+     * Builds a statement once. The driver then finds it in its cache without hashing and comparing the text.
+     *
+     * @param variant what tells it from the other statements; must have only a few values
+     */
+    String text(Object variant, Supplier<String> build) {
+        return texts.computeIfAbsent(variant, missing -> build.get());
+    }
+
+    @Override
+    public TurnStatements withoutMethod() {
+        return new RowInTransaction(writes, place, lease, false, texts);
+    }
+
+    @Override
+    public @Nullable String isolating(int level) {
+        return place.dialect.isolating(level);
+    }
+
+    @Override
+    public void begin(Connection connection, int idleSeconds) throws SQLException {
+        place.dialect.begin(connection, this, idleSeconds);
+    }
+
+    @Override
+    public boolean write(
+            Connection connection, String child, @Nullable StoredChild row, @Nullable StoredMessage handled)
+            throws SQLException {
+        List<Sql> all = new ArrayList<>(2);
+        if (handled != null) {
+            all.add(JdbcMessageTable.deletion(place, handled));
+        }
+        if (row != null) {
+            all.add(new Sql(
+                    text(AS_CONFIRMED, () -> OwnedRowWrites.updateIn(place.child) + AS_CONFIRMED),
+                    writes.valuesOfUpdate(new Row(row, 0), row.incarnation(), row.revision() - 1)));
+        }
+        connection.clearWarnings();
+        try {
+            List<Integer> counts = place.dialect.write(connection, this, all, child);
+            if (handled != null && counts.get(0) != 1) {
+                throw new NotCommittedException("its durable message was delivered or discarded meanwhile");
+            }
+            return counts.get(counts.size() - 1) == 1;
+        } catch (SQLException e) {
+            if (place.hasFailedElsewhere(e, handled == null ? place.child : place.message)) {
+                throw otherDatabase(child, e);
+            }
+            if (SqlFailure.of(e).refusesRow()) {
+                throw new NotCommittedException(
+                        "the database has refused to change its row: " + e.getMessage()
+                                + (SqlFailure.of(e) == SqlFailure.NO_RIGHT
+                                        ? ". The user, and each role that a transaction sets, needs SELECT and UPDATE on "
+                                                + place.child + ", and SELECT, INSERT and DELETE on " + place.message
+                                        : ""),
+                        e);
+            }
+            throw e;
+        }
+    }
+
+    void requireDatabase(Connection connection, String child) throws SQLException {
+        try {
+            if (!place.isReachedBy(connection)) {
+                throw otherDatabase(child, null);
+            }
+        } catch (DataAccessException | StoreBusyException e) {
+            throw new NotCommittedException(
+                    "the database has restarted, and does not answer yet: " + e.getMessage(), e);
+        }
+    }
+
+    private static RuntimeException otherDatabase(String child, @Nullable SQLException cause) {
+        return TablePlace.otherDatabase("child '" + child + "' has saved nothing", cause);
+    }
+
+    /** Stops at a change that finds no row, because that may have locked a gap in which others insert. */
+    List<Integer> runEach(Connection connection, List<Sql> changes, String child) throws SQLException {
+        List<Integer> counts = new ArrayList<>();
+        for (Sql change : changes) {
+            int count = change.and(Sql.of(place.condition(), place.database())).runOn(connection, writes.statements());
+            if (count == 0) {
+                requireDatabase(connection, child); // the server may be another one since a failover
+                count = change.runOn(connection, writes.statements());
+            }
+            counts.add(count);
+            if (count == 0) {
+                break;
+            }
+        }
+        return counts;
+    }
+
+    /** Called after the commit. Throws an exception if the commit may still be lost. */
+    @Override
+    public void confirm(Connection connection) throws SQLException {
+        place.dialect.confirm(connection);
+        writes.statements().forceToDisk(connection);
+    }
+
+    @Override
+    public void restore(Connection connection) throws SQLException {
+        place.dialect.restore(connection);
+    }
+}

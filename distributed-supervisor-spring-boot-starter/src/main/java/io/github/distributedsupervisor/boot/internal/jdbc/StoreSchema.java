@@ -1,0 +1,219 @@
+package io.github.distributedsupervisor.boot.internal.jdbc;
+
+import io.github.distributedsupervisor.boot.internal.setup.InvalidSupervisorSetupException;
+import io.github.distributedsupervisor.boot.internal.setup.SupervisorProperties.InitializeSchema;
+import io.github.distributedsupervisor.internal.support.LogText;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.boot.jdbc.EmbeddedDatabaseConnection;
+import org.springframework.core.NestedExceptionUtils;
+import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.util.function.SingletonSupplier;
+
+/**
+ * Checks the tables at the start, and creates what is missing, unless the application manages its tables itself. It
+ * sends no DDL about a table that is complete, because even {@code IF NOT EXISTS} takes a lock.
+ */
+public final class StoreSchema {
+
+    private static final Logger LOGGER = LogText.logger(StoreSchema.class);
+
+    private static final String PROPERTY = "distributed-supervisor.store.initialize-schema";
+
+    /** Even {@code CREATE TABLE IF NOT EXISTS} can fail while another node runs it. */
+    private static final int ATTEMPTS = 10;
+
+    private static final long PAUSE_MILLIS = 200;
+
+    private static final String OF_MEMBERS = "cluster_name, process_id, hazelcast_name, address, seen_at";
+
+    private static final Set<String> NO_TABLE = Set.of("42P01", "42S02", "42S03", "42S04");
+    private static final Set<String> NO_COLUMN = Set.of("42703", "42S22");
+
+    private final DataSource dataSource;
+    private final Tables tables;
+    private final Dialect dialect;
+    private final boolean always;
+
+    /** Why the node must not create anything. It is asked only when something is missing. */
+    private final SingletonSupplier<Optional<String>> prohibition;
+
+    /**
+     * Connects, and refuses a database that is not supported.
+     *
+     * @param mode null if the property is not set
+     * @param beans those of the application, whose migrations must have run
+     */
+    public StoreSchema(
+            DataSource dataSource, Tables tables, @Nullable InitializeSchema mode, ListableBeanFactory beans) {
+        this.dataSource = dataSource;
+        this.tables = tables;
+        this.always = mode == InitializeSchema.ALWAYS;
+        this.dialect = SupportedDatabases.requireForMode(dataSource);
+        this.prohibition = SingletonSupplier.of(() -> prohibition(dataSource, mode, beans));
+    }
+
+    private static Optional<String> prohibition(
+            DataSource dataSource, @Nullable InitializeSchema mode, ListableBeanFactory beans) {
+        if (mode == null) {
+            return MigrationTools.managing(dataSource, beans).map(tool -> tool + " manages this database");
+        }
+        return switch (mode) {
+            case ALWAYS -> Optional.empty();
+            case NEVER -> Optional.of(PROPERTY + " is 'never'");
+            case EMBEDDED ->
+                EmbeddedDatabaseConnection.isEmbedded(dataSource)
+                        ? Optional.empty()
+                        : Optional.of(PROPERTY + " is 'embedded'");
+        };
+    }
+
+    /**
+     * Fails the start if a table that each node needs is incomplete in the end. An application that sends no durable
+     * message runs without their table. Any number of nodes may call this at once, and each may call it again.
+     */
+    public void prepare() {
+        require(tables.child(), "child_name, content, due_at");
+        require(
+                tables.group(),
+                "cluster_name, supervisor_name, term, beat, nodes, wait_millis, lease_millis, tolerance_millis");
+        require(tables.member(), OF_MEMBERS);
+        checkCase();
+        Indexes indexes = new Indexes(dataSource, dialect, tables, this::mayCreate, always);
+        indexes.check();
+        if (complete(tables.message(), "id") == null) {
+            indexes.completeMessages();
+        }
+    }
+
+    /** A durable listener is known at the start, so a deployment without the table fails before it takes a request. */
+    public void requireMessages(String listener) {
+        SQLException why = complete(tables.message(), "id");
+        if (why != null) {
+            throw refusal("The durable listener " + listener + " needs the table '" + tables.message() + "'", why);
+        }
+    }
+
+    private void require(String table, String columns) {
+        SQLException why = complete(table, columns);
+        if (why != null) {
+            throw refusal("The supervisor needs the table '" + table + "' with all its columns", why);
+        }
+    }
+
+    private boolean mayCreate() {
+        return prohibition.obtain().isEmpty();
+    }
+
+    /** Returns what is wrong with the table in the end. */
+    private @Nullable SQLException complete(String table, String columns) {
+        SQLException gap = whyUnreadable(table, columns);
+        for (int attempt = 1; gap != null && isMissing(gap); attempt++) {
+            if (!mayCreate()) {
+                return whyUnreadable(table, columns); // a tool that Spring Boot does not order has run only now
+            }
+            SQLException failure = create(table, isColumn(gap));
+            gap = whyUnreadable(table, columns);
+            if (gap == null) {
+                LOGGER.info("The table '{}' was missing or incomplete, and is ready now", table);
+            } else if (attempt == ATTEMPTS) {
+                return failure == null ? gap : failure;
+            } else {
+                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(PAUSE_MILLIS));
+            }
+        }
+        return gap;
+    }
+
+    /** On PostgreSQL, a second {@code CREATE TABLE} could hide a table that lies later in the search path. */
+    private @Nullable SQLException create(String table, boolean exists) {
+        if (dialect == Dialect.H2 && !exists && H2Upgrade.isUnderWay(dataSource, table)) {
+            return null;
+        }
+        List<String> statements = SchemaScript.of(dialect, exists).statementsAbout(table, tables).stream()
+                .filter(statement -> statement.startsWith(exists ? "ALTER TABLE" : "CREATE"))
+                .toList();
+        try {
+            for (String statement : statements) {
+                if (dialect == Dialect.H2 && exists) {
+                    require(tables.member(), OF_MEMBERS);
+                    H2Upgrade.runAlone(dataSource, tables, statement);
+                } else {
+                    Ddl.run(dataSource, dialect, statement);
+                }
+            }
+            return null;
+        } catch (SQLException e) {
+            return e;
+        }
+    }
+
+    private InvalidSupervisorSetupException refusal(String need, SQLException why) {
+        SQLException ofChildren = whyUnreadable(tables.child(), "due_at");
+        String run = SchemaScript.of(dialect, ofChildren != null && isColumn(ofChildren))
+                .howToRun(tables);
+        String reason = NestedExceptionUtils.getMostSpecificCause(why).getMessage();
+        if (isMissing(why) && !mayCreate()) {
+            return new InvalidSupervisorSetupException(
+                    need + ", and this node creates nothing, because "
+                            + prohibition.obtain().orElseThrow() + ": " + reason,
+                    run + ". Or set " + PROPERTY + "=always.",
+                    why);
+        }
+        return new InvalidSupervisorSetupException(
+                need + ", and this node can neither read nor create it: " + reason,
+                run + ", as a user who may create tables. Let the user of the application select, insert, update and"
+                        + " delete their rows.",
+                why);
+    }
+
+    private static boolean isMissing(SQLException failure) {
+        return NO_TABLE.contains(String.valueOf(failure.getSQLState())) || isColumn(failure);
+    }
+
+    private static boolean isColumn(SQLException failure) {
+        return NO_COLUMN.contains(String.valueOf(failure.getSQLState()));
+    }
+
+    private @Nullable SQLException whyUnreadable(String table, String columns) {
+        try {
+            new JdbcTemplate(dataSource).execute("SELECT " + columns + " FROM " + table + " WHERE 1 = 0");
+            return null;
+        } catch (DataAccessException e) {
+            if (e.getCause() instanceof SQLException cause) {
+                return cause;
+            }
+            throw e;
+        }
+    }
+
+    private void checkCase() {
+        if (ignoresCase()) {
+            throw new InvalidSupervisorSetupException(
+                    "The column child_name of the table '" + tables.child()
+                            + "' ignores case, so the children 'cart:a' and 'cart:A' would share one row.",
+                    "Give the column a case-sensitive type or collation, such as utf8mb4_bin.");
+        }
+    }
+
+    /** Compares two letters by the rules of the column, without reading or writing a row. */
+    private boolean ignoresCase() {
+        String sql = "SELECT CASE WHEN COALESCE(MAX(child_name), 'a') = 'A' THEN 1 ELSE 0 END FROM " + tables.child()
+                + " WHERE 1 = 0";
+        try {
+            return new JdbcTemplate(dataSource).queryForList(sql, Integer.class).contains(1);
+        } catch (DataAccessException e) {
+            LOGGER.debug("The database does not tell whether names are case-sensitive", e);
+            return false;
+        }
+    }
+}

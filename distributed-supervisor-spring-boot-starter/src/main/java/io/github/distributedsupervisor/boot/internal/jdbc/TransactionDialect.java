@@ -1,0 +1,202 @@
+package io.github.distributedsupervisor.boot.internal.jdbc;
+
+import io.github.distributedsupervisor.internal.turn.transactions.MessageTable;
+import io.github.distributedsupervisor.internal.turn.transactions.StoredMessage;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.RowMapper;
+
+/** What differs between the databases in transactional turns and durable messages. The defaults are what two of them share. */
+abstract sealed class TransactionDialect permits PostgresDialect, MysqlDialect, H2Dialect {
+
+    /** Asks the server, on a connection of the store or of the application. */
+    interface Lookup {
+        List<Map.Entry<String, String>> query(
+                String sql, RowMapper<Map.Entry<String, String>> mapper, Object... values);
+
+        /** Runs a query with two columns, and returns the second by the first. */
+        default Map<String, String> pairs(Sql sql) {
+            return query(
+                            sql.text(),
+                            (row, number) -> Map.entry(row.getString(1), String.valueOf(row.getString(2))),
+                            sql.values().toArray())
+                    .stream()
+                    .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, (first, second) -> first));
+        }
+    }
+
+    /** Returns the dialect with what only this server has. The identity, the limits and the locks need that. */
+    TransactionDialect fittedTo(Lookup server) {
+        return this;
+    }
+
+    /** Ends a query by primary key, so that it finds nothing while the row is locked. */
+    String lockOrSkip() {
+        return " FOR UPDATE SKIP LOCKED";
+    }
+
+    // ---- the place of the tables
+
+    /** An expression that is equal on all connections whose transactions can reach the same tables. */
+    abstract String identity();
+
+    /** Selects the schema of a table that is named without one. */
+    abstract Sql schemaOf(String table);
+
+    String quoted(String name) {
+        return '"' + name.replace("\"", "\"\"") + '"';
+    }
+
+    /** Selects a row if the table exists. Leaves no error in the server's log. */
+    abstract Sql existenceOf(String table);
+
+    /** Must take no snapshot. */
+    boolean isReplica(Connection connection) throws SQLException {
+        return false;
+    }
+
+    /**
+     * Refuses a server or tables with which turns and messages cannot be safe.
+     *
+     * @param need who needs them, as the beginning of a sentence
+     */
+    void requireSafeServer(String need, Lookup server, Tables tables) {}
+
+    /** Refuses a connection on which the server would not end the transaction of a paused host. */
+    void requireLimits(String need, Connection connection) throws SQLException {}
+
+    // ---- the transaction of a turn
+
+    /** See {@link TurnStatements#isolating}. */
+    @Nullable
+    String isolating(int level) {
+        return null;
+    }
+
+    /** Marks the transaction, and lets the server end that of a paused host. Must take no snapshot. */
+    void begin(Connection connection, RowInTransaction turn, int idleSeconds) throws SQLException {}
+
+    /**
+     * Runs the last statements, if the transaction is still the one that has begun. From here on, a paused host keeps its locks only
+     * for one lease. Returns how many rows each has changed, at least up to the first that has changed none.
+     */
+    List<Integer> write(Connection connection, RowInTransaction turn, List<Sql> changes, String child)
+            throws SQLException {
+        return turn.runEach(connection, changes, child);
+    }
+
+    /** Throws an exception if a commit that has succeeded may still be lost. */
+    void confirm(Connection connection) throws SQLException {}
+
+    /** See {@link TurnStatements#restore}. */
+    void restore(Connection connection) throws SQLException {}
+
+    /** What {@link #hasWritten} must know of the beginning of a transaction; null for nothing. */
+    @Nullable
+    Long writesSoFar(Connection connection) throws SQLException {
+        return null;
+    }
+
+    abstract boolean hasWritten(Connection connection, @Nullable Long writesBefore) throws SQLException;
+
+    // ---- durable messages
+
+    /** Ends the {@code INSERT ... SELECT} of a send, which must insert nothing unless the condition holds. */
+    String sendingIf(String condition) {
+        return " WHERE " + condition;
+    }
+
+    /** Whether a failed statement can end its transaction, so that the next one begins another. */
+    boolean restartsUnnoticed() {
+        return false;
+    }
+
+    /** Whether an update always counts a row that had its values already. */
+    boolean countsUnchangedRows() {
+        return true;
+    }
+
+    /** Begins a statement whose condition names the ids. */
+    String updateByIds(String table) {
+        return "UPDATE " + table;
+    }
+
+    String deleteByIds(String table) {
+        return "DELETE FROM " + table;
+    }
+
+    /** The condition that a column has one of these values. */
+    Sql anyOf(String column, Statements.ArrayOf values) {
+        return Sql.of(column + " = ANY (?)", values);
+    }
+
+    final Sql hasId(Collection<Long> ids) {
+        return anyOf("id", numbers(ids));
+    }
+
+    final Sql hasReceiver(Collection<String> names) {
+        return anyOf("receiver", new Statements.ArrayOf("varchar", names.toArray(String[]::new)));
+    }
+
+    /** The condition that a row has the id and the time of one of these messages. */
+    Sql isOneOf(List<StoredMessage> messages) {
+        return Sql.of(
+                "(id, due_since) IN (SELECT * FROM UNNEST(CAST(? AS BIGINT ARRAY), CAST(? AS BIGINT ARRAY)))",
+                numbers(messages.stream().map(StoredMessage::id).toList()),
+                numbers(messages.stream().map(StoredMessage::dueSince).toList()));
+    }
+
+    private static Statements.ArrayOf numbers(Collection<Long> all) {
+        return new Statements.ArrayOf("bigint", all.toArray(Long[]::new));
+    }
+
+    /**
+     * Changes the rows whose ids a query selects, and returns their number. As a subquery, H2 would run it again for each row, and
+     * MySQL would wait for open senders.
+     *
+     * @param change ends with a condition
+     */
+    int changeSelected(Statements statements, Sql change, Sql ids) {
+        List<Long> found =
+                statements.of(Purpose.BACKGROUND_READ).query(ids.text(), (row, number) -> row.getLong(1), ids.values());
+        return found.isEmpty() ? 0 : statements.of(Purpose.BACKGROUND_WRITE).change(change.and(hasId(found)));
+    }
+
+    /** Ends such a query, so that it leaves out what others are changing. */
+    String unlessLocked() {
+        return "";
+    }
+
+    /**
+     * See {@link MessageTable#heads}. Each page begins behind the last receiver, and so skips its backlog. The pages grow
+     * while they bring many receivers.
+     */
+    List<MessageTable.Head> heads(DueMessages due, String after, int limit) {
+        int rowsForEachHead = 8;
+        Map<String, MessageTable.Head> heads = new LinkedHashMap<>();
+        String last = after;
+        int rows = Math.min(limit, rowsForEachHead);
+        while (heads.size() < limit) {
+            int known = heads.size();
+            List<MessageTable.Head> page = due.rowsBehind(last, rows);
+            page.forEach(head -> heads.putIfAbsent(head.receiver(), head));
+            if (page.size() < rows) {
+                break;
+            }
+            last = page.get(rows - 1).receiver();
+            rows = Math.min(limit, rowsForEachHead * (heads.size() - known));
+        }
+        return heads.values().stream().limit(limit).toList();
+    }
+
+    /** See {@link MessageTable#readyHeads}. */
+    List<MessageTable.Head> readyHeads(DueMessages due, long now, String after, int limit) {
+        return heads(due, after, limit);
+    }
+}

@@ -1,0 +1,98 @@
+package io.github.distributedsupervisor.boot.internal.jdbc.transactions;
+
+import io.github.distributedsupervisor.boot.internal.jdbc.JdbcMessageTable;
+import io.github.distributedsupervisor.boot.internal.jdbc.MessageInserts;
+import io.github.distributedsupervisor.internal.turn.transactions.MessageTable;
+import java.sql.Connection;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.datasource.ConnectionHolder;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+/** Finds Spring's transaction on the thread that sends a durable message. */
+public record SendingTransaction(TransactionManagers managers) implements JdbcMessageTable.Sender {
+
+    /** Whether this thread has a transaction of this data source. */
+    static boolean isOpen(DataSource dataSource) {
+        return TransactionSynchronizationManager.getResource(dataSource) instanceof ConnectionHolder holder
+                && isInTransaction(dataSource, holder);
+    }
+
+    @Override
+    public @Nullable Connection connection(String receiver) {
+        DataSource source = dataSourceFor(receiver);
+        return source != null
+                        && TransactionSynchronizationManager.getResource(source) instanceof ConnectionHolder holder
+                ? holder.getConnection()
+                : null;
+    }
+
+    private @Nullable DataSource dataSourceFor(String receiver) {
+        if (!TransactionSynchronizationManager.isActualTransactionActive()
+                || !TransactionSynchronizationManager.isSynchronizationActive()
+                || Sends.current().hasEnded()) {
+            return null; // also in a listener that runs when the transaction has ended
+        }
+        String refusal = "nothing was sent to child '" + receiver + "', because the transaction '"
+                + TransactionSynchronizationManager.getCurrentTransactionName() + "' ";
+        if (TransactionSynchronizationManager.isCurrentTransactionReadOnly()) {
+            throw new IllegalStateException(
+                    refusal + "is read-only. A durable message is a row, so remove readOnly = true");
+        }
+        List<DataSource> open = new ArrayList<>();
+        Map.copyOf(TransactionSynchronizationManager.getResourceMap()).forEach((key, value) -> {
+            if (key instanceof DataSource dataSource
+                    && value instanceof ConnectionHolder holder
+                    && isInTransaction(dataSource, holder)
+                    && managers.mayHaveTables(dataSource)) {
+                open.add(dataSource);
+            }
+        });
+        // All databases of a MySQL server reach the tables. The message belongs to the innermost transaction.
+        DataSource innermost = open.size() > 1 ? Sends.current().dataSource() : null;
+        if (!open.isEmpty()) {
+            return open.contains(innermost) ? innermost : open.get(0);
+        }
+        throw new IllegalStateException(
+                refusal + "belongs to another DataSource than the tables of the supervisor, so the message"
+                        + " could not commit with it. Keep those tables in that database, or send outside the transaction");
+    }
+
+    /**
+     * Spring also keeps the connection of another data source that was only used during the transaction. It calls that one
+     * synchronized, like the connection of a JDBC transaction, and unlike that of JPA.
+     */
+    private static boolean isInTransaction(DataSource dataSource, ConnectionHolder holder) {
+        return holder.getConnectionHandle() != null
+                && (!holder.isSynchronizedWithTransaction() || new JdbcView(dataSource).hasTransaction());
+    }
+
+    /** Only a transaction manager may ask whether a connection has a transaction. */
+    private static final class JdbcView extends DataSourceTransactionManager {
+        JdbcView(DataSource dataSource) {
+            super(dataSource);
+        }
+
+        boolean hasTransaction() {
+            return isExistingTransaction(doGetTransaction());
+        }
+    }
+
+    @Override
+    public void afterCommit(Runnable action) {
+        Sends.current().whenCommitted(action);
+    }
+
+    @Override
+    public boolean insert(MessageInserts inserts, MessageTable.NewMessage message, Runnable committed) {
+        DataSource source = dataSourceFor(message.receiver());
+        if (source != null) {
+            Sends.current().insert(source, inserts, message, committed);
+        }
+        return source != null;
+    }
+}

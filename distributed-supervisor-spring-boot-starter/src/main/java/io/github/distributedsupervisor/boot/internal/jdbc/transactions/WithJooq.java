@@ -1,0 +1,27 @@
+package io.github.distributedsupervisor.boot.internal.jdbc.transactions;
+
+import java.sql.Connection;
+import java.util.function.BiConsumer;
+import org.jooq.DSLContext;
+import org.jooq.ExecuteListener;
+import org.springframework.beans.factory.BeanFactory;
+
+/** Loaded only with jOOQ. */
+final class WithJooq {
+
+    private WithJooq() {}
+
+    /** Shows each statement of the application's {@code DSLContext} beans before it runs. */
+    static void watch(BeanFactory beanFactory, BiConsumer<Connection, String> statements) {
+        ExecuteListener listener = ExecuteListener.onExecuteStart(execution -> {
+            for (String sql : execution.batchSQL()) {
+                if (sql != null) {
+                    statements.accept(execution.connection(), sql);
+                }
+            }
+        });
+        beanFactory
+                .getBeanProvider(DSLContext.class)
+                .forEach(jooq -> jooq.configuration().setAppending(listener));
+    }
+}

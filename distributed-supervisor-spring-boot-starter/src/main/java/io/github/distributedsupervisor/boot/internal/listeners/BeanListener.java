@@ -1,0 +1,203 @@
+package io.github.distributedsupervisor.boot.internal.listeners;
+
+import io.github.distributedsupervisor.EntityName;
+import io.github.distributedsupervisor.FormerName;
+import io.github.distributedsupervisor.boot.DurableEventListener;
+import io.github.distributedsupervisor.boot.internal.setup.InvalidSupervisorSetupException;
+import io.github.distributedsupervisor.boot.internal.setup.SupervisorProperties;
+import io.github.distributedsupervisor.internal.delivery.ListenerType;
+import io.github.distributedsupervisor.internal.turn.transactions.DurableListener;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.time.Duration;
+import java.util.EventObject;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.aop.support.AopUtils;
+import org.springframework.boot.convert.DurationStyle;
+import org.springframework.context.ApplicationEvent;
+import org.springframework.context.event.EventListener;
+import org.springframework.core.MethodIntrospector;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.core.annotation.MergedAnnotation;
+import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.scheduling.annotation.Async;
+import org.springframework.util.ReflectionUtils;
+
+/** A method with {@link DurableEventListener}. */
+public record BeanListener(
+        String beanName, Class<?> beanClass, Method method, DurableEventListener annotation, Supplier<Object> instance)
+        implements DurableListener {
+
+    private static final Pattern RATE = Pattern.compile("([1-9]\\d{0,8}) */ *([1-9]\\d{0,3})?(ms|s|m|h|d)");
+    private static final int MOST_AT_ONCE = 1_000;
+    private static final Duration MAX_TIMEOUT = Duration.ofDays(7);
+    private static final List<Class<?>> NO_VALUES = List.of(
+            AutoCloseable.class,
+            Thread.class,
+            Future.class,
+            Executor.class,
+            Runnable.class,
+            Function.class,
+            Supplier.class,
+            Consumer.class);
+
+    /** Returns none if the methods of the class name a missing class, because Spring then ignores them too. */
+    static List<BeanListener> allOf(String beanName, Class<?> type, Supplier<Object> instance) {
+        MethodIntrospector.MetadataLookup<DurableEventListener> lookup =
+                method -> AnnotatedElementUtils.findMergedAnnotation(method, DurableEventListener.class);
+        try {
+            return MethodIntrospector.selectMethods(type, lookup).entrySet().stream()
+                    .map(each -> new BeanListener(beanName, type, each.getKey(), each.getValue(), instance))
+                    .toList();
+        } catch (IllegalStateException | LinkageError e) {
+            return List.of();
+        }
+    }
+
+    @Override
+    public List<String> names() {
+        FormerName former = AnnotatedElementUtils.findMergedAnnotation(method, FormerName.class);
+        return Stream.concat(Stream.of(annotation.value()), former == null ? Stream.empty() : Stream.of(former.value()))
+                .toList();
+    }
+
+    /** The package that its parameter allows for messages. Empty for a class of the JDK. */
+    Optional<String> eventPackage() {
+        return Optional.of(method.getParameterTypes()[0].getPackageName()).filter(name -> !name.startsWith("java."));
+    }
+
+    @Override
+    public Object bean() {
+        return instance.get();
+    }
+
+    @Override
+    public @Nullable Object invoke(Object bean, Object event) throws Throwable {
+        return AopUtils.invokeJoinpointUsingReflection(
+                bean, AopUtils.selectInvocableMethod(method, bean.getClass()), new Object[] {event});
+    }
+
+    void check() {
+        if (method.getReturnType() != void.class
+                || method.getParameterCount() != 1
+                || method.getParameterTypes()[0].isPrimitive()) {
+            throw refusal(
+                    "must take one event and return void, because nobody would get a result",
+                    "Let it finish its work before it returns, and publish further events itself.");
+        }
+        if (MergedAnnotations.from(method).stream(EventListener.class).count() > 1) {
+            throw refusal("has another listener annotation too", "Keep only @DurableEventListener.");
+        }
+        if (AnnotatedElementUtils.hasAnnotation(method, Async.class)
+                || AnnotatedElementUtils.hasAnnotation(beanClass, Async.class)) {
+            throw refusal(
+                    "has @Async, so its event would be deleted before it is handled",
+                    "Remove @Async. The method runs on another thread anyway.");
+        }
+        for (String name : names()) {
+            try {
+                EntityName.of(name, ID);
+            } catch (IllegalArgumentException e) {
+                throw refusal("has the invalid name '" + name + "'", "Use only the characters A-Z a-z 0-9 . _ @ -.");
+            }
+        }
+        checkEvent(method.getParameterTypes()[0]);
+    }
+
+    /** What depends on the values is refused when an event is published. */
+    private void checkEvent(Class<?> event) {
+        String advice = "Publish a record with the ids and values that the listener needs.";
+        if (EventObject.class.isAssignableFrom(event) || event.isAssignableFrom(ApplicationEvent.class)) {
+            throw refusal("would get an ApplicationEvent, whose source cannot be saved", advice);
+        }
+        ReflectionUtils.doWithFields(event, field -> {
+            if (!Modifier.isStatic(field.getModifiers())
+                    && !Modifier.isTransient(field.getModifiers())
+                    && NO_VALUES.stream().anyMatch(each -> each.isAssignableFrom(field.getType()))) {
+                throw refusal(
+                        "takes a " + event.getName() + ", whose field '" + field.getName() + "' cannot be saved",
+                        advice);
+            }
+        });
+    }
+
+    ListenerType typeWith(SupervisorProperties.@Nullable MessageType properties) {
+        Optional<SupervisorProperties.MessageType> own = Optional.ofNullable(properties);
+        int concurrency = own.map(SupervisorProperties.MessageType::concurrency).orElse(annotation.concurrency());
+        if (concurrency < 1 || concurrency > MOST_AT_ONCE) {
+            throw refusal("has the concurrency " + concurrency, "Choose one from 1 to " + MOST_AT_ONCE + ".");
+        }
+        boolean isDefault =
+                own.map(SupervisorProperties.MessageType::concurrency).isEmpty()
+                        && MergedAnnotation.from(annotation).hasDefaultValue("concurrency");
+        return new ListenerType(
+                this,
+                concurrency,
+                isDefault,
+                intervalOf(own.map(SupervisorProperties.MessageType::rate)
+                        .orElse(annotation.rate())
+                        .strip()),
+                timeoutOf(own.map(SupervisorProperties.MessageType::timeout).orElse(annotation.timeout())));
+    }
+
+    private @Nullable Duration timeoutOf(String text) {
+        if (text.isBlank()) {
+            return null;
+        }
+        try {
+            Duration timeout = DurationStyle.detectAndParse(text.strip());
+            boolean hasUnit = !text.strip().matches(".*\\d");
+            if (hasUnit && !timeout.isNegative() && !timeout.isZero() && timeout.compareTo(MAX_TIMEOUT) <= 0) {
+                return timeout;
+            }
+        } catch (IllegalArgumentException e) {
+            // refused like a time that is out of range
+        }
+        throw refusal(
+                "has the invalid timeout '" + text + "'",
+                "Write a time from 1ms to 7d with its unit, such as 30s. Instead of a placeholder, use"
+                        + " distributed-supervisor.messages.types." + annotation.value() + ".timeout.");
+    }
+
+    private Duration intervalOf(String rate) {
+        if (rate.isEmpty()) {
+            return Duration.ZERO;
+        }
+        Matcher parts = RATE.matcher(rate);
+        if (!parts.matches()) {
+            throw refusal(
+                    "has the invalid rate '" + rate + "'",
+                    "Write it like 50/s, 100/m or 5/10s, in the annotation or in distributed-supervisor.messages.types."
+                            + annotation.value() + ".rate.");
+        }
+        Duration interval = DurationStyle.SIMPLE
+                .parse(Objects.requireNonNullElse(parts.group(2), "1") + parts.group(3))
+                .dividedBy(Long.parseLong(parts.group(1)));
+        if (interval.compareTo(Duration.ofHours(1)) > 0) {
+            throw refusal(
+                    "has the rate '" + rate + "', but each deployment begins its pause anew",
+                    "Allow at least 1/h, or use a scheduled job.");
+        }
+        return interval;
+    }
+
+    InvalidSupervisorSetupException refusal(String why, String action) {
+        return new InvalidSupervisorSetupException("The durable listener " + this + " " + why + ".", action);
+    }
+
+    @Override
+    public String toString() {
+        return beanClass.getName() + "." + method.getName();
+    }
+}

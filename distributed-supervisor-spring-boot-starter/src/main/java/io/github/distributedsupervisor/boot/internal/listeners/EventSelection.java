@@ -1,0 +1,70 @@
+package io.github.distributedsupervisor.boot.internal.listeners;
+
+import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.support.RootBeanDefinition;
+import org.springframework.context.ApplicationEvent;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.event.ApplicationListenerMethodAdapter;
+import org.springframework.context.event.EventListenerFactory;
+import org.springframework.context.event.EventListenerMethodProcessor;
+import org.springframework.context.support.GenericApplicationContext;
+
+/** Selects the events of a listener by its parameter and its condition, and passes them to an action instead of to the method. */
+final class EventSelection extends ApplicationListenerMethodAdapter {
+
+    private final Consumer<Object> action;
+
+    EventSelection(String beanName, Class<?> type, Method method, Consumer<Object> action) {
+        super(beanName, type, method);
+        this.action = action;
+    }
+
+    /**
+     * For a listener that Spring has not registered. Only Spring's processor can give it the evaluator of its condition, so
+     * one runs in a context of its own, which is never started and creates no bean.
+     */
+    static ApplicationListener<ApplicationEvent> unregistered(
+            BeanListener listener, BeanFactory beans, Consumer<Object> action) {
+        GenericApplicationContext context = new GenericApplicationContext() {
+            @Override
+            protected void assertBeanFactoryActive() {}
+        };
+        List<EventSelection> created = new ArrayList<>();
+        context.getBeanFactory().setParentBeanFactory(beans);
+        context.registerBeanDefinition(listener.beanClass().getName(), new RootBeanDefinition(listener.beanClass()));
+        context.getBeanFactory().registerSingleton(EventSelection.class.getName(), new EventListenerFactory() {
+            @Override
+            public boolean supportsMethod(Method method) {
+                return method.equals(listener.method());
+            }
+
+            @Override
+            public ApplicationListener<?> createApplicationListener(String beanName, Class<?> type, Method method) {
+                created.add(new EventSelection(beanName, type, method, action));
+                return created.get(0);
+            }
+        });
+        EventListenerMethodProcessor processor = new EventListenerMethodProcessor();
+        processor.setApplicationContext(context);
+        processor.postProcessBeanFactory(context.getBeanFactory());
+        processor.afterSingletonsInstantiated();
+        return created.get(0);
+    }
+
+    @Override
+    public boolean supportsAsyncExecution() {
+        return false; // only the thread of the publisher has its transaction
+    }
+
+    @Override
+    protected @Nullable Object doInvoke(@Nullable Object... arguments) {
+        action.accept(Objects.requireNonNull(arguments[0]));
+        return null;
+    }
+}

@@ -1,5 +1,0 @@
-/** The properties, and the error for settings that cannot work. Not API. */
-@NullMarked
-package io.github.distributedsupervisor.boot.internal.settings;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Runs the turns of transactional children in Spring's transactions. */
-@NullMarked
-package io.github.distributedsupervisor.boot.internal.transactions;
-
-import org.jspecify.annotations.NullMarked;
