@@ -6,7 +6,6 @@ import io.github.distributedsupervisor.internal.support.Portions;
 import io.github.distributedsupervisor.internal.support.Timer;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -23,25 +22,18 @@ final class GridCalls<V> {
     // when a member dies, its answer may never arrive, and Hazelcast itself would wait for a minute
     private static final long READ_MILLIS = 500;
     private static final long CHANGE_MILLIS = 1_500;
+
+    /** Each repetition would add a copy of a large value to the queues of a network that is slow already. */
+    private static final long MILLIS_WITH_LARGE_VALUES = 5_000;
+
     private static final long RETRY_MILLIS = 50;
     private static final long MEMBER_LEFT_MILLIS = 100;
-
-    /** After this time, an answer that is overdue counts as lost. */
-    private static final long OVERDUE_MILLIS = 5_000;
 
     private final IMap<String, V> map;
     private final MapAccess access;
     private final Executor executor;
     private final Timer timer;
     private final Set<CompletableFuture<?>> changes = ConcurrentHashMap.newKeySet();
-
-    /**
-     * The calls that have timed out and may still be answered, by name. The next call for that name waits for them. On a slow
-     * network, repetitions would otherwise fill the queues of both nodes with copies of a large value.
-     */
-    private final Map<String, CompletableFuture<?>> overdue = new ConcurrentHashMap<>();
-
-    /** Small values are asked for again at once. */
     private volatile boolean hasLargeValues;
 
     /**
@@ -57,7 +49,7 @@ final class GridCalls<V> {
 
     /** Reads a value. It may be of any type, because anyone who can reach the cluster can store any value. */
     void read(String name, BiConsumer<@Nullable Object, @Nullable Throwable> handler) {
-        attempt(name, READ_MILLIS, () -> access.read(map, name), handler);
+        attempt(READ_MILLIS, () -> access.read(map, name), handler);
     }
 
     /**
@@ -71,8 +63,7 @@ final class GridCalls<V> {
             int bytes,
             BiConsumer<@Nullable R, @Nullable Throwable> handler) {
         saw(bytes);
-        CompletableFuture<?> answer =
-                attempt(name, CHANGE_MILLIS, () -> access.change(map, name, change, bytes), handler);
+        CompletableFuture<?> answer = attempt(CHANGE_MILLIS, () -> access.change(map, name, change, bytes), handler);
         changes.add(answer);
         answer.whenCompleteAsync((value, failure) -> changes.remove(answer), Runnable::run);
     }
@@ -85,18 +76,12 @@ final class GridCalls<V> {
     }
 
     private <T> CompletableFuture<?> attempt(
-            String name,
             long timeoutMillis,
             Supplier<CompletionStage<MapAccess.Answer>> action,
             BiConsumer<@Nullable T, @Nullable Throwable> handler) {
-        CompletableFuture<MapAccess.Answer> answer = new CompletableFuture<>();
-        CompletableFuture<?> earlier = overdue.get(name);
-        if (earlier == null) {
-            start(name, action, answer);
-        } else {
-            earlier.whenCompleteAsync((value, failure) -> start(name, action, answer), executor);
-        }
-        Timer.Task timeout = afterMillis(timeoutMillis, () -> giveUp(answer));
+        CompletableFuture<MapAccess.Answer> answer = start(action);
+        long millis = hasLargeValues ? MILLIS_WITH_LARGE_VALUES : timeoutMillis;
+        Timer.Task timeout = afterMillis(millis, () -> giveUp(answer));
         answer.whenCompleteAsync(
                 (value, failure) -> {
                     timeout.cancel();
@@ -116,13 +101,13 @@ final class GridCalls<V> {
     }
 
     /** Starts a request and copies its answer to a plain future, which can time out without an effect on Hazelcast. */
-    private <T> void start(String name, Supplier<CompletionStage<T>> request, CompletableFuture<T> answer) {
-        if (answer.isDone()) {
-            return;
-        }
-        CompletionStage<T> stage = attempted(request);
-        if (hasLargeValues) {
-            answer.whenCompleteAsync((value, failure) -> noteIfOverdue(name, stage, failure), Runnable::run);
+    private static <T> CompletableFuture<T> start(Supplier<? extends CompletionStage<? extends T>> request) {
+        CompletableFuture<T> answer = new CompletableFuture<>();
+        CompletionStage<? extends T> stage;
+        try {
+            stage = request.get();
+        } catch (RuntimeException e) {
+            stage = CompletableFuture.failedStage(e);
         }
         stage.whenCompleteAsync(
                 (value, failure) -> {
@@ -133,22 +118,7 @@ final class GridCalls<V> {
                     }
                 },
                 Runnable::run);
-    }
-
-    private static <T> CompletionStage<T> attempted(Supplier<CompletionStage<T>> request) {
-        try {
-            return request.get();
-        } catch (RuntimeException e) {
-            return CompletableFuture.failedStage(e);
-        }
-    }
-
-    private void noteIfOverdue(String name, CompletionStage<?> call, @Nullable Throwable failure) {
-        if (failure instanceof TimeoutException) {
-            CompletableFuture<?> ended = timer.within(OVERDUE_MILLIS, call.toCompletableFuture());
-            overdue.put(name, ended);
-            ended.whenCompleteAsync((value, never) -> overdue.remove(name, ended), Runnable::run);
-        }
+        return answer;
     }
 
     /**
@@ -157,10 +127,7 @@ final class GridCalls<V> {
      */
     void memberLeft() {
         List<CompletableFuture<?>> waiting = List.copyOf(changes);
-        afterMillis(MEMBER_LEFT_MILLIS, () -> {
-            waiting.forEach(GridCalls::giveUp);
-            overdue.values().forEach(call -> call.cancel(false));
-        });
+        afterMillis(MEMBER_LEFT_MILLIS, () -> waiting.forEach(GridCalls::giveUp));
     }
 
     private static void giveUp(CompletableFuture<?> answer) {
