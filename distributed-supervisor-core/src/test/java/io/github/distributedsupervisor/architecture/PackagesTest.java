@@ -42,11 +42,62 @@ class PackagesTest {
         CLUSTER_MAJORITY(SUPPORT, TIME, PLACEMENT_DECISIONS, TRANSPORT, CLUSTER),
         RECORDS_ROWS(SUPPORT, TURN_TRANSACTIONS, RECORDS, PLACEMENT_DECISIONS, TRANSPORT, CLUSTER),
         RECORDS_MAP(SUPPORT, RECORDS),
-        HOST(SUPPORT, TURN_CLASSES, TURN_TRANSACTIONS, RECORDS, TIME, PLACEMENT_DECISIONS, CALLS_CONTENT, TURN, TRANSPORT, CLUSTER),
+        HOST(
+                SUPPORT,
+                TURN_CLASSES,
+                TURN_TRANSACTIONS,
+                RECORDS,
+                TIME,
+                PLACEMENT_DECISIONS,
+                CALLS_CONTENT,
+                TURN,
+                TRANSPORT,
+                CLUSTER),
         PLACEMENT(SUPPORT, RECORDS, TIME, CODEC, PLACEMENT_DECISIONS, CALLS_CONTENT, TURN, TRANSPORT, CLUSTER, HOST),
-        CALLS(SUPPORT, TURN_CLASSES, TURN_TRANSACTIONS, RECORDS, PLACEMENT_DECISIONS, CALLS_CONTENT, TURN, STREAMS, TRANSPORT, CLUSTER, HOST),
-        DELIVERY(SUPPORT, TURN_CLASSES, TURN_TRANSACTIONS, RECORDS, PLACEMENT_DECISIONS, CALLS_CONTENT, TURN, CLUSTER, HOST, CALLS),
-        NODE(SUPPORT, TURN_CLASSES, TURN_TRANSACTIONS, RECORDS, TIME, CODEC, PLACEMENT_DECISIONS, CALLS_CONTENT, TURN, STREAMS, TRANSPORT, CLUSTER, CLUSTER_DATABASE, CLUSTER_MAJORITY, RECORDS_ROWS, RECORDS_MAP, HOST, PLACEMENT, CALLS, DELIVERY);
+        CALLS(
+                SUPPORT,
+                TURN_CLASSES,
+                TURN_TRANSACTIONS,
+                RECORDS,
+                PLACEMENT_DECISIONS,
+                CALLS_CONTENT,
+                TURN,
+                STREAMS,
+                TRANSPORT,
+                CLUSTER,
+                HOST),
+        DELIVERY(
+                SUPPORT,
+                TURN_CLASSES,
+                TURN_TRANSACTIONS,
+                RECORDS,
+                PLACEMENT_DECISIONS,
+                CALLS_CONTENT,
+                TURN,
+                CLUSTER,
+                HOST,
+                CALLS),
+        NODE(
+                SUPPORT,
+                TURN_CLASSES,
+                TURN_TRANSACTIONS,
+                RECORDS,
+                TIME,
+                CODEC,
+                PLACEMENT_DECISIONS,
+                CALLS_CONTENT,
+                TURN,
+                STREAMS,
+                TRANSPORT,
+                CLUSTER,
+                CLUSTER_DATABASE,
+                CLUSTER_MAJORITY,
+                RECORDS_ROWS,
+                RECORDS_MAP,
+                HOST,
+                PLACEMENT,
+                CALLS,
+                DELIVERY);
 
         private final Set<String> mayUse;
 
@@ -113,7 +164,14 @@ class PackagesTest {
                         .filter(type -> type.getDirectDependenciesFromSelf().stream()
                                 .anyMatch(dependency -> keepsRecords(dependency.getTargetClass())))
                         .map(type -> type.getName().replaceAll(".*\\.|\\$.*", "")))
-                .containsOnly("BackLinks", "ClusterAssembly", "CoordinatorAssembly", "NodePlan", "Ownership", "SenderAssembly", "SupervisorAssembly");
+                .containsOnly(
+                        "BackLinks",
+                        "ClusterAssembly",
+                        "CoordinatorAssembly",
+                        "NodePlan",
+                        "Ownership",
+                        "SenderAssembly",
+                        "SupervisorAssembly");
     }
 
     private static boolean keepsRecords(JavaClass type) {

@@ -68,7 +68,21 @@ class ArchitectureTest {
             "SleepingChildren",
             "Phase");
 
-    private static final Set<String> MEMBERSHIP_TYPES = Set.of("ClientMember", "FailoverTime", "Greeting", "Group", "GroupRules", "GroupStore", "LockFiles", "NodeCondition", "OpenPort", "Peers", "ProcessKey", "StillRows", "Successors", "TlsNode");
+    private static final Set<String> MEMBERSHIP_TYPES = Set.of(
+            "ClientMember",
+            "FailoverTime",
+            "Greeting",
+            "Group",
+            "GroupRules",
+            "GroupStore",
+            "LockFiles",
+            "NodeCondition",
+            "OpenPort",
+            "Peers",
+            "ProcessKey",
+            "StillRows",
+            "Successors",
+            "TlsNode");
 
     /** The database mode has no public interface, because only the starter's own store may decide about nodes and their keys. */
     @Test
@@ -83,7 +97,9 @@ class ArchitectureTest {
                         .and(DescribedPredicate.not(JavaClass.Predicates.equivalentTo(LaterAnswer.class)))
                         .and(DescribedPredicate.describe(
                                 "are not about the stores or the membership",
-                                type -> Stream.of(STORE_TYPES, MEMBERSHIP_TYPES).noneMatch(names -> names.contains(outermost(type).getSimpleName())))))
+                                type -> Stream.of(STORE_TYPES, MEMBERSHIP_TYPES)
+                                        .noneMatch(names ->
+                                                names.contains(outermost(type).getSimpleName())))))
                 .check(STARTER);
     }
 
