@@ -12,6 +12,7 @@ import io.github.distributedsupervisor.test.SupervisorCluster;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -104,6 +105,7 @@ class ServerJobLimitsIT {
                 "distributed-supervisor.cluster.name=limits-" + UUID.randomUUID(),
                 "distributed-supervisor.store.initialize-schema=always",
                 "distributed-supervisor.lease=10s",
+                "distributed-supervisor.cluster.outage-tolerance=30s",
                 "distributed-supervisor.drain-timeout=3s",
                 "supervisor-test.database=application");
         cluster = Clusters.start(
@@ -306,7 +308,7 @@ class ServerJobLimitsIT {
             cluster.kill(0);
             Clusters.withoutWeb(() -> cluster.start(0));
 
-            await().until(() -> job.failures().size() >= 3);
+            await().atMost(Duration.ofMinutes(2)).until(() -> job.failures().size() >= 3);
             assertThat(job.attempts()).containsOnly(job.attempts().get(0));
             frozen.rollback();
 

@@ -16,16 +16,19 @@ final class Obstacles {
         if (causes.stream().anyMatch(Obstacles::liesOutsideTheWork)) {
             return Obstacle.NONE;
         }
+        // Spring also calls it a timeout when MariaDB has killed the connection
+        boolean isOfDatabase = causes.stream().anyMatch(SpringTransactions::isOfDatabase);
         if (causes.stream()
-                .anyMatch(each -> SpringTransactions.isTimeout(each) || SqlFailure.of(each) == SqlFailure.LOCKED)) {
+                        .map(SqlFailure::of)
+                        .anyMatch(kind -> kind == SqlFailure.TIMED_OUT || kind == SqlFailure.LOCKED)
+                || (!isOfDatabase && causes.stream().anyMatch(SpringTransactions::isTimeout))) {
             return Obstacle.TIMEOUT;
         }
         if (isOutOfTime(failure, times)
                 || causes.stream().anyMatch(each -> SqlFailure.of(each).isOwnLimit())) {
             return Obstacle.LIMIT;
         }
-        return causes.stream()
-                        .anyMatch(each -> SpringTransactions.isConflict(each) || SpringTransactions.isOfDatabase(each))
+        return isOfDatabase || causes.stream().anyMatch(SpringTransactions::isConflict)
                 ? Obstacle.SETBACK
                 : Obstacle.NONE;
     }

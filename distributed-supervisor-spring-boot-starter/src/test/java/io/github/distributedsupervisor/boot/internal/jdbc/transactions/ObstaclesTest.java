@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.distributedsupervisor.internal.turn.transactions.NotCommittedException;
 import io.github.distributedsupervisor.internal.turn.transactions.Obstacle;
 import java.sql.SQLException;
+import java.sql.SQLTimeoutException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.dao.QueryTimeoutException;
 
 class ObstaclesTest {
 
@@ -28,6 +30,14 @@ class ObstaclesTest {
     void findsTheObstacleAmongTheCauses(String state, int code, Obstacle expected) {
         assertThat(Obstacles.of(new IllegalStateException(new SQLException("failed", state, code)), times))
                 .isEqualTo(expected);
+    }
+
+    @Test
+    void aKilledConnectionIsASetbackWhateverSpringCallsIt() {
+        SQLException killed = new SQLTimeoutException("Connection was killed", "70100", 1927);
+
+        assertThat(Obstacles.of(new QueryTimeoutException("failed", killed), times))
+                .isEqualTo(Obstacle.SETBACK);
     }
 
     @Test
