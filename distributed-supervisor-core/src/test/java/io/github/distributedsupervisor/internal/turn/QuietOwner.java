@@ -60,12 +60,21 @@ public class QuietOwner implements ProcessOwner {
             ScheduledExecutorService scheduler,
             Consumer<VirtualMachineError> fatal,
             BooleanSupplier permit) {
+        return services(executor, scheduler, fatal, permit, Time.SYSTEM);
+    }
+
+    static ProcessServices services(
+            Executor executor,
+            ScheduledExecutorService scheduler,
+            Consumer<VirtualMachineError> fatal,
+            BooleanSupplier permit,
+            Time time) {
         return new ProcessServices(
                 executor,
                 new Timer(scheduler),
                 new PlainCodec(),
                 SizeLimits.NONE,
-                Time.SYSTEM,
+                time,
                 QuietOwner::none,
                 QuietOwner::none,
                 name -> none(),
