@@ -22,7 +22,6 @@ import io.github.distributedsupervisor.internal.transport.NodeRequest.ChildReque
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -92,7 +91,7 @@ public final class Coordinator {
         this.taken = taken;
         this.firstNodes = new FirstNodes();
         this.wakings =
-                new Wakings(context, this, records, host, types, claims, assignments, firstNodes, new HashSet<>());
+                new Wakings(context, this, records, host, types, claims, assignments, firstNodes, new HashMap<>());
         this.terminations = new Terminations(context, this, records, host, claims);
         this.time = context.time();
     }
