@@ -21,6 +21,10 @@ public interface Job {
         }
     }
 
-    /** @param isRetry whether an earlier attempt of this run has backed off */
+    /**
+     * Runs the job for a due time.
+     *
+     * @param isRetry whether an earlier attempt of this run has backed off
+     */
     Decision run(Due due, boolean isRetry);
 }
