@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.distributedsupervisor.boot.Clusters;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -19,9 +20,12 @@ class ServerJobLossIT extends RunningPlant {
 
     private static final List<String> JOBS = List.of("plain-job", "transactional-job");
 
+    /** A run that was cut off waits for the tolerance, and this is the shortest one for the lease of the plant. */
     @Override
     List<String> database() {
-        return Clusters.server();
+        List<String> properties = new ArrayList<>(Clusters.server());
+        properties.add("distributed-supervisor.cluster.outage-tolerance=30s");
+        return properties;
     }
 
     private List<Instant> dueTimes() {
