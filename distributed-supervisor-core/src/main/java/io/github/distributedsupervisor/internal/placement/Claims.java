@@ -179,9 +179,7 @@ public final class Claims {
     void claim(ChildRecord record, StartReason reason, Consumer<NodeReply> replyTo) {
         WakingRoom room = host.stops().room;
         String name = record.name();
-        // a child whose record names this node has had its room, and would not count as free after the wait
-        boolean isOwn = record.hostedBy(directory.self()) || open.contains(name) || host.find(name) != null;
-        if (isOwn || !room.limits(record)) {
+        if (!room.limits(record) || open.contains(name) || host.find(name) != null) {
             claimNow(record, reason, replyTo);
             return;
         }

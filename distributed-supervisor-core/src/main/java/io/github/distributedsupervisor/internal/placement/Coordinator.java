@@ -22,6 +22,7 @@ import io.github.distributedsupervisor.internal.transport.NodeRequest.ChildReque
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -91,7 +92,7 @@ public final class Coordinator {
         this.taken = taken;
         this.firstNodes = new FirstNodes();
         this.wakings =
-                new Wakings(context, this, records, host, types, claims, assignments, firstNodes, new HashMap<>());
+                new Wakings(context, this, records, host, types, claims, assignments, firstNodes, new HashSet<>());
         this.terminations = new Terminations(context, this, records, host, claims);
         this.time = context.time();
     }

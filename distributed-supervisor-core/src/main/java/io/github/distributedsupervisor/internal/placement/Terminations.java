@@ -65,8 +65,8 @@ record Terminations(
         long now = context.time().epochMillis();
         if (condition != null) {
             records.write(record, record.removed(null, now), condition, replyTo);
-        } else if (record.phase() == Phase.STOPPING) {
-            replyTo.accept(NodeReply.RETRY);
+        } else if (record.phase() == Phase.STOPPING || record.hasPromise()) {
+            replyTo.accept(NodeReply.RETRY); // without the promise, the removal would wait for the outage tolerance
         } else {
             records.write(
                     record,

@@ -12,8 +12,8 @@ import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.support.FatalError;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
-import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Starts children that sleep, are in quarantine, or start with their first message. Control thread only.
  *
- * @param claimed the children whose claims may be waiting for room, and until when that is assumed. Their callers keep
- *     asking, and must not have their rows read each time
+ * @param claimed the children whose claims may be waiting for room. Their callers keep asking, and must not have their
+ *     rows read each time
  */
 record Wakings(
         NodeContext context,
@@ -33,10 +33,7 @@ record Wakings(
         Claims claims,
         Assignments assignments,
         FirstNodes firstNodes,
-        Map<String, Long> claimed) {
-
-    /** A claim is sent again after this time, because it may be lost, or its node may have become silent. */
-    private static final long CLAIM_MILLIS = 5_000;
+        Set<String> claimed) {
 
     /**
      * Starts a child for which a message is waiting, if it is asleep or has an on-demand type, and has a child of a
@@ -46,7 +43,7 @@ record Wakings(
      * @param known the spec of the child, if the sender knows the on-demand type; used when this node does not know it. It names the tenant that creates an entity
      */
     void wake(String name, @Nullable StoredSpec known, Consumer<NodeReply> replyTo) {
-        if (isClaimed(name)) {
+        if (claimed.contains(name)) {
             assignments.await(name, replyTo);
             return;
         }
@@ -82,11 +79,6 @@ record Wakings(
         });
     }
 
-    private boolean isClaimed(String name) {
-        Long until = claimed.get(name);
-        return until != null && context.time().millis() < until;
-    }
-
     /** Gives a child whose first start has failed one more attempt, on another node. Passes any other reply on. */
     private void retryElsewhere(StoredSpec spec, NodeReply first, Consumer<NodeReply> replyTo) {
         ChildFailure failure = first.status() == NodeReply.Status.FAILED ? first.failure() : null;
@@ -114,7 +106,7 @@ record Wakings(
 
     /** Wakes a child because a schedule or reminder is due soon. Does nothing if the child is no longer asleep. */
     void wakeForRun(String name) {
-        if (isClaimed(name)) {
+        if (claimed.contains(name)) {
             return;
         }
         Consumer<NodeReply> nobody = reply -> {};
@@ -154,12 +146,11 @@ record Wakings(
         if (node != null && claims.wakesAtOnce(record)) {
             // one statement instead of two; if the claim fails, the child sleeps on
             String name = record.name(); // the claim must not keep the record in memory
-            long until = context.time().millis() + CLAIM_MILLIS;
             if (host.stops().room.limits(record)) {
-                claimed.put(name, until);
+                claimed.add(name);
             }
             Consumer<NodeReply> ended = reply -> {
-                claimed.remove(name, until);
+                claimed.remove(name);
                 assignments.tellOfOutage(name, reply);
             };
             CoordinatedRecords.goOn(() -> claims.claimAt(node, record, StartReason.WAKE, ended), ended);

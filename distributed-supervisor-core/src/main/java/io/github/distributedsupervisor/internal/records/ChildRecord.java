@@ -498,6 +498,11 @@ public record ChildRecord(
                 .with(incarnation + 1, established, ReceiptFrame.joined(receipts, newState), history);
     }
 
+    /** Whether its host has made a promise that lets other nodes take the child early. */
+    public boolean hasPromise() {
+        return host != null && target != null;
+    }
+
     /** The same change, with a promise of the host in the place of the target. */
     ChildRecord promising(String promise) {
         return change(phase, host, promise, changedAt).numbered(revision, changeId, incarnation);

@@ -70,7 +70,7 @@ final class CallHandling {
         boolean waited = delivery.canBeLate() && !Lateness.isPrompt(timeout, left);
         Message work = new Message(
                 delivery.hasCaller() && child.maker.losesAnswer() ? delivery.losingAnswer() : delivery, nowNanos);
-        if (waited && parts.mailbox().durations.isTooLate(work.subject(), timeout, left) && !work.isRepetition()) {
+        if (waited && parts.mailbox().durations.isTooLate(work.subject(), timeout, left)) {
             delivery.reply(Reply.Refused.LATE);
             return null;
         }
@@ -144,15 +144,6 @@ final class CallHandling {
                         : decoded().getClass();
             } catch (Throwable e) {
                 return Object.class; // admit refuses the message
-            }
-        }
-
-        /** Whether a receipt answers it, which takes no time however slow its method is. */
-        boolean isRepetition() {
-            try {
-                return once.isRepetition(envelope, decoded());
-            } catch (Throwable e) {
-                return false; // it has not run, so it may be refused
             }
         }
 

@@ -108,7 +108,9 @@ final class OnceCalls {
     /** @param declared the method as the class of the child declares it; null if only the sender knows its annotations */
     private @Nullable Verdict admit(Delivery delivery, @Nullable Object[] message, @Nullable OnceMethod declared) {
         CallNumber number = CallNumber.in(delivery.envelope().headers());
-        OnceMethod method = methodOf(declared, number);
+        OnceMethod method = declared != null && (number == null || declared.keyIndex() >= 0)
+                ? declared
+                : Objects.requireNonNull(number).method();
         Reply refusal = refusalOf(method, message);
         if (refusal != null) {
             return new Answered(refusal);
@@ -131,27 +133,6 @@ final class OnceCalls {
         }
         Reply reply = replyWithoutRunning(call, receipts);
         return reply != null ? new Answered(reply) : begin(call, method.keepMillis(), deadline);
-    }
-
-    private static OnceMethod methodOf(@Nullable OnceMethod declared, @Nullable CallNumber number) {
-        return declared != null && (number == null || declared.keyIndex() >= 0)
-                ? declared
-                : Objects.requireNonNull(number).method();
-    }
-
-    /** Whether an earlier call has left a receipt for this one. Runs user code. */
-    boolean isRepetition(Envelope envelope, Object message) {
-        if (!(message instanceof Object[] sent && sent.length > 0 && sent[0] instanceof String signature)) {
-            return false;
-        }
-        CallNumber number = CallNumber.in(envelope.headers());
-        OnceMethod declared = methods.get(signature);
-        if (number == null && declared == null) {
-            return false;
-        }
-        OnceCall call = OnceCall.of(
-                methodOf(declared, number), number, sent, envelope.headers(), services.calls(), services.codec());
-        return call != null && state.receipts().find(call.id()) != null;
     }
 
     /** Like {@link #admit}, for a durable message. It takes effect once anyway, so only a key needs a receipt. Runs user code. */

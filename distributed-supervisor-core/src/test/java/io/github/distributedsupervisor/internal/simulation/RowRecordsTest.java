@@ -10,7 +10,6 @@ import io.github.distributedsupervisor.NodePin;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Group;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
-import io.github.distributedsupervisor.internal.transport.NodeRequest;
 import io.github.distributedsupervisor.internal.turn.transactions.StoredChild;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -82,31 +81,6 @@ class RowRecordsTest {
         script.run(LEASE);
 
         assertThat(states).containsExactly(script.last().handled());
-    }
-
-    @Test
-    void largeChildWakesAlthoughItsFirstClaimIsLost() {
-        List<SimulatedNode> nodes = List.of(script.add(), script.add());
-        SimulatedNode coordinator = simulation.nodeOf(nodes.get(0).directory().coordinatorOf(NAME));
-        script.startAsleep(nodes.get(1 - nodes.indexOf(coordinator)));
-        StoredSpec large = script.row().spec();
-        for (int i = 0; i < 100; i++) {
-            large = large.withRun(StoredSpec.PlannedRun.reminder("reminder-" + i, Long.MAX_VALUE / 2 + i, null));
-        }
-        script.await(
-                coordinator.records().compareAndSet(script.row(), script.row().withSpec(large)));
-        script.begun.clear();
-
-        coordinator.transport().loseNext(NodeRequest.Kind.CLAIM);
-        script.wake(coordinator);
-        script.run(1_000);
-        script.wake(coordinator);
-        script.run(5_000);
-        assertThat(script.begun).isEmpty();
-
-        script.wake(coordinator);
-        script.run(500);
-        assertThat(script.begun).extracting(SimulatedProcess::name).containsExactly(NAME);
     }
 
     @Test

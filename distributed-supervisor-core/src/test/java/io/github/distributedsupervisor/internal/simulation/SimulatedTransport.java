@@ -22,7 +22,6 @@ final class SimulatedTransport implements Transport {
     private @Nullable Receiver receiver;
     private Consumer<NodeRequest> watcher = request -> {};
     private int requests;
-    private NodeRequest.@Nullable Kind lost;
 
     SimulatedTransport(SimulatedNode node, Simulation simulation) {
         this.node = node;
@@ -37,11 +36,6 @@ final class SimulatedTransport implements Transport {
     /** Shows the requests that this node sends from now on. */
     void watch(Consumer<NodeRequest> newWatcher) {
         watcher = newWatcher;
-    }
-
-    /** The next request of this kind gets neither an answer nor a failure, as when its connection breaks. */
-    void loseNext(NodeRequest.Kind kind) {
-        lost = kind;
     }
 
     /** Handles a request to this node. */
@@ -63,9 +57,7 @@ final class SimulatedTransport implements Transport {
             simulation.faults.asksForLease(node);
         }
         CompletableFuture<NodeReply> answer = new CompletableFuture<>();
-        if (request.kind() == lost) {
-            lost = null;
-        } else if (node.storeCalls().blocking() && request instanceof NodeRequest.AuditRequest.AskTakeover) {
+        if (node.storeCalls().blocking() && request instanceof NodeRequest.AuditRequest.AskTakeover) {
             SimulatedNode other = simulation.nodeOf(to);
             if (other != null && other.awake() && simulation.network.connects(node, other)) {
                 other.transport().asked(request, answer::complete);

@@ -10,6 +10,7 @@ import io.github.distributedsupervisor.internal.records.BetweenRuns;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.StoredSpec.PlannedRun;
 import io.github.distributedsupervisor.internal.simulation.SimulatedNode.Release;
+import io.github.distributedsupervisor.internal.transport.NodeRequest.ChildRequest;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -117,6 +118,31 @@ class ToleranceRulesTest {
         assertThat(rowOfJob(script).spec().runs().get(0).next()).isGreaterThan(due);
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void allIsBackAfterALongOutageAndNoRunIsRepeated(int nodes) {
+        RowScript script = new RowScript();
+        SimulatedNode host = hostOfEntityAndWorker(script);
+        if (nodes > 1) {
+            script.add();
+        }
+        startJob(script, host, LEASE);
+        long due = rowOfJob(script).spec().runs().get(0).next();
+        awaitRun(script);
+
+        script.database.failing = true;
+        script.run(2 * TOLERANCE);
+        assertThat(script.begun).allMatch(SimulatedProcess::isToldToStop);
+        script.database.failing = false;
+        script.run(3 * LEASE);
+
+        assertThat(List.of(ENTITY, WORKER, JOB))
+                .allSatisfy(name ->
+                        assertThat(instances(script, name)).hasSize(2).last().matches(SimulatedProcess::mayAct));
+        assertThat(rowOfJob(script)).matches(BetweenRuns::is);
+        assertThat(rowOfJob(script).spec().runs().get(0).next()).isGreaterThan(due);
+    }
+
     @Test
     void runThatIsDueInAnOutageBeginsAfterIt() {
         RowScript script = new RowScript();
@@ -193,6 +219,28 @@ class ToleranceRulesTest {
         assertThat(nodeOf(script, ENTITY)).isSameAs(successor);
         assertThat(nodeOf(script, WORKER)).isSameAs(host);
         assertThat(successor.authority().role().orElseThrow().reason()).contains("is active", "acceptLostNodes");
+    }
+
+    /** Some of the requests come after the short wait, and before the standby has asked whether it may remove children. */
+    @ParameterizedTest
+    @ValueSource(strings = {ENTITY, JOB, WORKER})
+    void terminationWaitsOnlyAsLongAsASuccessor(String name) {
+        RowScript script = new RowScript();
+        SimulatedNode host = hostOfEntityAndWorker(script);
+        SimulatedNode standby = addStandby(script);
+        startJob(script, host, 1);
+        script.run(LEASE);
+        ChildRecord before = Objects.requireNonNull(script.database.recordOf(name));
+
+        script.database.cutOff(host);
+        script.simulation.await(() -> script.database.row().lists(standby.groupId()));
+        script.simulation.referee.terminating(name);
+        for (long waited = 0; waited < 2 * LEASE; waited += 5) {
+            standby.transport().asked(ChildRequest.Terminate.of(name, before, 0), reply -> {});
+            script.run(5);
+        }
+
+        assertThat(script.database.recordOf(name)).matches(row -> row.live() == name.equals(WORKER));
     }
 
     enum Change {

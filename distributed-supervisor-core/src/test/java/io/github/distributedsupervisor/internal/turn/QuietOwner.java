@@ -60,21 +60,12 @@ public class QuietOwner implements ProcessOwner {
             ScheduledExecutorService scheduler,
             Consumer<VirtualMachineError> fatal,
             BooleanSupplier permit) {
-        return services(executor, scheduler, fatal, permit, Time.SYSTEM);
-    }
-
-    static ProcessServices services(
-            Executor executor,
-            ScheduledExecutorService scheduler,
-            Consumer<VirtualMachineError> fatal,
-            BooleanSupplier permit,
-            Time time) {
         return new ProcessServices(
                 executor,
                 new Timer(scheduler),
                 new PlainCodec(),
                 SizeLimits.NONE,
-                time,
+                Time.SYSTEM,
                 QuietOwner::none,
                 QuietOwner::none,
                 name -> none(),
