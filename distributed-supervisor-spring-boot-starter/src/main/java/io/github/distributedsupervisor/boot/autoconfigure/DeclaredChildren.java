@@ -120,7 +120,7 @@ final class DeclaredChildren {
     }
 
     private NodeRole.@Nullable Kind role() {
-        return SupervisorFactory.roleOf(supervisor).map(NodeRole::kind).orElse(null);
+        return NodeRoles.of(supervisor).map(NodeRole::kind).orElse(null);
     }
 
     /** A standby declares its permanent children anew, like a new process. The others may have done their work. */

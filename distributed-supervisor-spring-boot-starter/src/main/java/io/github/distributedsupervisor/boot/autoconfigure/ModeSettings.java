@@ -98,7 +98,7 @@ final class ModeSettings {
     /** Refuses a supervisor that would run its children whatever the database says. */
     static void requireDatabaseMode(DistributedSupervisor supervisor) {
         // a mock in the tests of an application has no name, and runs nothing
-        if (supervisor.name() != null && SupervisorFactory.roleOf(supervisor).isEmpty()) {
+        if (supervisor.name() != null && NodeRoles.of(supervisor).isEmpty()) {
             throw new InvalidSupervisorSetupException(
                     "The set-up is database, but the supervisor '" + supervisor.name()
                             + "' does not use the starter's database, because"

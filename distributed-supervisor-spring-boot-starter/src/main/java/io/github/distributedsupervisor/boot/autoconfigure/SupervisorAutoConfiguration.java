@@ -64,7 +64,7 @@ class SupervisorAutoConfiguration {
 
     @Bean
     SupervisorLifecycle supervisorLifecycle(SupervisorFactory factory) {
-        return new SupervisorLifecycle(factory);
+        return new SupervisorLifecycle(factory, new StartLog(factory.application()));
     }
 
     @Bean

@@ -26,12 +26,14 @@ final class SupervisorLifecycle
     private static final Logger LOGGER = LogText.logger(SupervisorLifecycle.class);
 
     private final SupervisorFactory factory;
+    private final StartLog startLog;
     private List<RunningSupervisor> supervisors = List.of();
     private volatile boolean running;
     private @Nullable ApplicationContext context;
 
-    SupervisorLifecycle(SupervisorFactory factory) {
+    SupervisorLifecycle(SupervisorFactory factory, StartLog startLog) {
         this.factory = factory;
+        this.startLog = startLog;
     }
 
     @Override
@@ -40,7 +42,7 @@ final class SupervisorLifecycle
         factory.openEvents();
         supervisors.forEach(each -> each.declaredChildren().declare());
         supervisors.forEach(each -> each.supervisor().join());
-        factory.logStartedSupervisors();
+        startLog.logStartedSupervisors();
         supervisors.forEach(each -> each.declaredChildren().start());
         running = true;
     }

@@ -23,7 +23,7 @@ class SupervisorLifecycleTest {
     private final DistributedSupervisor supervisor = mock(DistributedSupervisor.class);
     private final DistributedSupervisor further = mock(DistributedSupervisor.class);
     private final SupervisorFactory factory = mock(SupervisorFactory.class);
-    private final SupervisorLifecycle lifecycle = new SupervisorLifecycle(factory);
+    private final SupervisorLifecycle lifecycle = new SupervisorLifecycle(factory, mock(StartLog.class));
 
     @BeforeEach
     void twoSupervisors() {
