@@ -165,11 +165,11 @@ class PackagesTest {
                                 .anyMatch(dependency -> keepsRecords(dependency.getTargetClass())))
                         .map(type -> type.getName().replaceAll(".*\\.|\\$.*", "")))
                 .containsOnly(
-                        "BackLinks",
                         "ClusterAssembly",
                         "CoordinatorAssembly",
                         "NodePlan",
                         "Ownership",
+                        "RowLinks",
                         "SenderAssembly",
                         "SupervisorAssembly");
     }

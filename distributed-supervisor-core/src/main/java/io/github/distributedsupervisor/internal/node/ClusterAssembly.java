@@ -46,7 +46,8 @@ record ClusterAssembly(
         String node = base.identity().nameOf(hazelcast.getCluster().getLocalMember());
         FlightRecorder recorder = recorder(plan, node, base.time(), threads, base.links());
         List<SupervisorListener> listeners = new ArrayList<>(plan.listeners());
-        List<MemberListener> memberListeners = new ArrayList<>(List.of(base.links(), ofSenders(base.channels())));
+        DirectoryLinks directoryLinks = new DirectoryLinks(base.links());
+        List<MemberListener> memberListeners = new ArrayList<>(List.of(directoryLinks, ofSenders(base.channels())));
         if (recorder != null) {
             listeners.add(recorder);
             memberListeners.add(recordingNodes(recorder, base.links()));
@@ -60,7 +61,7 @@ record ClusterAssembly(
                 threads.control(),
                 threads.timer(),
                 base.closed()::get);
-        Ownership ownership = Ownership.of(plan, registry, threads, base.time(), events, base.links());
+        Ownership ownership = Ownership.of(plan, registry, threads, base.time(), events, new RowLinks(base.links()));
         Authority guard = ownership.guard();
         Records records = ownership.records();
         NodeEventClaims eventClaims = plan.nodeMonitoring() == NodeMonitoring.ONE_NODE
@@ -76,7 +77,7 @@ record ClusterAssembly(
                         nodeEvents,
                         GuardedPlacement.of(settings.placement(), threads.placement()),
                         guard,
-                        base.links(),
+                        directoryLinks,
                         base.types().known()),
                 base.time());
         NodeContext context =

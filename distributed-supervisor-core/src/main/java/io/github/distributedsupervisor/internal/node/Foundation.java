@@ -30,6 +30,7 @@ record Foundation(
         ClusterTime time,
         ThreadPools threads,
         BackLinks links,
+        HostLinks hostLinks,
         Late<NodeRuntime> runtime,
         Late<LocalNode> node,
         Late<DefaultSupervisor> supervisor,
@@ -51,7 +52,9 @@ record Foundation(
         ThreadPools threads =
                 new ThreadPools(name, settings.childThreads(), settings.virtualThreads(), plan.classLoader());
 
-        BackLinks links = new BackLinks(
+        BackLinks links = new BackLinks();
+        HostLinks hostLinks = new HostLinks(
+                links,
                 typesWhere(plan, ChildFactory::actsOnlyInRuns),
                 typesWhere(plan, factory -> hasClass(factory, ChildClass::fastFailover)),
                 typesWhere(
@@ -65,6 +68,7 @@ record Foundation(
                 time,
                 threads,
                 links,
+                hostLinks,
                 new Late<>(),
                 new Late<>(),
                 new Late<>(),

@@ -69,12 +69,12 @@ record HostAssembly(
         ProcessServices usual = withPermit.apply(context.guard()::holds);
         ProcessServices ofShort = withPermit.apply(context.guard()::holdsShort);
         Function<ChildRecord, ProcessServices> services =
-                record -> base.links().hasShortTolerance(record) ? ofShort : usual;
+                record -> base.hostLinks().hasShortTolerance(record) ? ofShort : usual;
         ChildHost host = new ChildHost(new HostParts(
                 cluster.records(),
                 cluster.transport()::control,
                 processes(services, streams.invoker(), base.types(), threads, base.watch()),
-                base.links(),
+                base.hostLinks(),
                 cluster.events(),
                 threads,
                 base.time(),

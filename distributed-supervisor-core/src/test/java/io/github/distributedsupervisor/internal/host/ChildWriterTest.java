@@ -8,6 +8,7 @@ import io.github.distributedsupervisor.ChildContext.Checkpoint;
 import io.github.distributedsupervisor.Restart;
 import io.github.distributedsupervisor.Shutdown;
 import io.github.distributedsupervisor.internal.node.BackLinks;
+import io.github.distributedsupervisor.internal.node.HostLinks;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Outcome;
 import io.github.distributedsupervisor.internal.records.RecordSaves;
@@ -65,7 +66,7 @@ class ChildWriterTest implements RecordSaves, ChildWriter.Listener {
                 new ChildWriter.Services(
                         this,
                         new Confirmations(this, () -> CompletableFuture.completedFuture(null), timer),
-                        new ChildCatalog(new BackLinks(Set.of(), Set.of(), Set.of()), this::sleeping),
+                        new ChildCatalog(new HostLinks(new BackLinks(), Set.of(), Set.of(), Set.of()), this::sleeping),
                         timer.on(control::add),
                         Time.SYSTEM,
                         this));

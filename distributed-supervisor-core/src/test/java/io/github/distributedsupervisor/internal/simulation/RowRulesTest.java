@@ -143,7 +143,7 @@ class RowRulesTest {
         needs(Mitigation.AGREED_CHECKPOINT, "confirmed", script -> {
             SimulatedNode host = script.add();
             script.simulation.faults.separate(List.of(script.add()), List.of(host), 2);
-            CompletableFuture<?> confirmation = host.links.confirmation();
+            CompletableFuture<?> confirmation = host.hostLinks.confirmation();
             script.run(LEASE / 2);
             assertThat(confirmation.isDone()).as("confirmed").isFalse();
         });

@@ -20,6 +20,8 @@ import io.github.distributedsupervisor.internal.host.ChildTypes;
 import io.github.distributedsupervisor.internal.host.HostParts;
 import io.github.distributedsupervisor.internal.node.BackLinks;
 import io.github.distributedsupervisor.internal.node.CoordinatorAssembly;
+import io.github.distributedsupervisor.internal.node.DirectoryLinks;
+import io.github.distributedsupervisor.internal.node.HostLinks;
 import io.github.distributedsupervisor.internal.node.NodeParts;
 import io.github.distributedsupervisor.internal.placement.TakenNames;
 import io.github.distributedsupervisor.internal.placement.decisions.NodeState;
@@ -121,7 +123,8 @@ final class SimulatedNode {
     private final Records records;
     private final NodeDirectory directory;
     private final WeakHost host;
-    final BackLinks links = new WeakLinks();
+    final BackLinks links = new BackLinks();
+    final HostLinks hostLinks = new WeakHostLinks();
     final NodeMessages messages;
     final SimulatedLocks locks;
     private final NodeParts parts;
@@ -188,15 +191,16 @@ final class SimulatedNode {
         this.guard = newAuthority(rows);
         this.records = rows == null ? new WeakRecords(this, map, simulation) : rows;
         this.messages = new NodeMessages(this, simulation);
+        DirectoryLinks directoryLinks = new WeakDirectoryLinks();
         this.directory = new WeakDirectory(
                 new NodeDirectory.Parts(
                         hazelcast.instance(),
                         new NodeIdentity(process(), Map.of("lease", lease.toString())),
                         transport,
-                        new NodeEvents(NOBODY_LISTENS, NodeMonitoring.NONE, null, List.of(links, messages)),
+                        new NodeEvents(NOBODY_LISTENS, NodeMonitoring.NONE, null, List.of(directoryLinks, messages)),
                         PlacementStrategy.partitionOwner(),
                         guard,
-                        links,
+                        directoryLinks,
                         TYPES.known()),
                 time,
                 simulation);
@@ -205,7 +209,7 @@ final class SimulatedNode {
                         records,
                         transport::control,
                         (record, mailbox) -> SimulatedProcess.of(record, mailbox, this, simulation),
-                        links,
+                        hostLinks,
                         NOBODY_LISTENS,
                         threads,
                         time,
@@ -239,15 +243,22 @@ final class SimulatedNode {
                 };
     }
 
-    private final class WeakLinks extends BackLinks {
+    private final class WeakDirectoryLinks extends DirectoryLinks {
 
-        WeakLinks() {
-            super(Set.of(), Set.of(), Set.of());
+        WeakDirectoryLinks() {
+            super(links);
         }
 
         @Override
         public int children() {
             return super.children() + pretendedChildren;
+        }
+    }
+
+    private final class WeakHostLinks extends HostLinks {
+
+        WeakHostLinks() {
+            super(links, Set.of(), Set.of(), Set.of());
         }
 
         @Override

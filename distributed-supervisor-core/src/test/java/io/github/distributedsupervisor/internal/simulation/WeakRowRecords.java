@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.internal.simulation;
 
 import io.github.distributedsupervisor.internal.cluster.Authority;
+import io.github.distributedsupervisor.internal.node.RowLinks;
 import io.github.distributedsupervisor.internal.records.BetweenRuns;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Condition;
@@ -21,7 +22,10 @@ final class WeakRowRecords extends RowRecords {
     private final Registry entries;
 
     WeakRowRecords(SimulatedNode node, Registry map, StoreSetup store, Simulation simulation) {
-        super(map, store, new Setup(new Rules(simulation), node.threads().store(), Simulation.SWEEP, node.links));
+        super(
+                map,
+                store,
+                new Setup(new Rules(simulation), node.threads().store(), Simulation.SWEEP, new RowLinks(node.links)));
 
         this.node = node;
         this.simulation = simulation;

@@ -1,0 +1,99 @@
+package io.github.distributedsupervisor.internal.node;
+
+import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
+import io.github.distributedsupervisor.internal.host.HostParts;
+import io.github.distributedsupervisor.internal.placement.decisions.FailedStarts;
+import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.records.StoredSpec;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** Answers what the host asks of the rest of its node. */
+public class HostLinks implements HostParts.Node {
+
+    private final BackLinks links;
+    private final Set<String> announcing;
+    private final Set<String> failingOverFast;
+    private final Set<String> withShortTolerance;
+
+    /**
+     * Creates the answers for the types of a node.
+     *
+     * @param announcing the types of children that act only in their runs
+     * @param failingOverFast those whose class has {@code fastFailover}
+     * @param withShortTolerance those of entities and listeners
+     */
+    public HostLinks(
+            BackLinks links, Set<String> announcing, Set<String> failingOverFast, Set<String> withShortTolerance) {
+        this.links = links;
+        this.announcing = Set.copyOf(announcing);
+        this.failingOverFast = Set.copyOf(failingOverFast);
+        this.withShortTolerance = Set.copyOf(withShortTolerance);
+    }
+
+    @Override
+    public CompletableFuture<@Nullable Void> confirmation() {
+        return links.parts.get().keeper().confirmation();
+    }
+
+    @Override
+    public @Nullable CompletableFuture<Optional<StoredSpec>> beforeStart(ChildRecord record) {
+        return links.parts.get().declarations().beforeStart(record);
+    }
+
+    @Override
+    public int countNodesFor(String type) {
+        return links.context().directory().view().nodesFor(type).size();
+    }
+
+    @Override
+    public @Nullable String nextNodeFor(ChildRecord record) {
+        return FailedStarts.nextNode(
+                record,
+                links.context().directory().view(),
+                links.context().hazelcast().getCluster().getMembers().stream()
+                        .map(member -> member.getUuid().toString())
+                        .toList());
+    }
+
+    @Override
+    public void replacedHasLeft(String name) {
+        links.parts.get().checks().names(List.of(name), 0);
+    }
+
+    @Override
+    public boolean announcesRuns(ChildRecord record) {
+        return announcing.contains(record.spec().type());
+    }
+
+    @Override
+    public boolean failsOverFast(ChildRecord record) {
+        return failingOverFast.contains(record.spec().type());
+    }
+
+    @Override
+    public boolean hasShortTolerance(ChildRecord record) {
+        return withShortTolerance.contains(record.spec().type());
+    }
+
+    @Override
+    public boolean coordinates(String name) {
+        NodeDirectory directory = links.context().directory();
+        return directory.self().equals(directory.coordinatorOf(name));
+    }
+
+    @Override
+    public void rests(String name) {
+        links.parts.get()
+                .checks()
+                .names(List.of(name), links.context().settings().sweepInterval().toMillis());
+    }
+
+    @Override
+    public void failedOver(String name) {
+        links.messages().ifPresent(each -> each.failedOver(name));
+    }
+}
