@@ -6,6 +6,7 @@ import io.github.distributedsupervisor.DistributedSupervisorBuilder;
 import io.github.distributedsupervisor.RestartIntensity;
 import io.github.distributedsupervisor.Shutdown;
 import io.github.distributedsupervisor.boot.internal.OncePerClusterChildren;
+import io.github.distributedsupervisor.boot.internal.ScheduledAnnotations;
 import io.github.distributedsupervisor.boot.internal.brokers.Broker;
 import io.github.distributedsupervisor.boot.internal.brokers.BrokerListener;
 import io.github.distributedsupervisor.boot.internal.setup.Placeholders;
@@ -41,7 +42,6 @@ import org.springframework.core.annotation.AnnotationUtils;
 import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.Scheduled;
-import org.springframework.scheduling.annotation.Schedules;
 import org.springframework.scheduling.config.TaskManagementConfigUtils;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
@@ -176,20 +176,18 @@ final class OncePerClusterBeans implements OncePerClusterChildren {
                     StringUtils.capitalize(origin) + " has restartIfStopped, which is only for lifecycle beans.",
                     "Remove restartIfStopped. A listener that stops after an error is restarted without it.");
         }
-        Set<Scheduled> scheduled =
-                AnnotatedElementUtils.getMergedRepeatableAnnotations(method, Scheduled.class, Schedules.class);
+        Set<Scheduled> scheduled = ScheduledAnnotations.on(method);
         if (scheduled.isEmpty() && Broker.listens(method)) {
             addListener(bean, method, annotation, origin);
             return;
         }
-        boolean suspends = KotlinDetector.isSuspendingFunction(method); // its last parameter is its continuation
-        if (scheduled.isEmpty() || method.getParameterCount() > (suspends ? 1 : 0)) {
+        if (scheduled.isEmpty() || ScheduledAnnotations.takesParameters(method)) {
             throw new InvalidOncePerClusterException(
                     StringUtils.capitalize(origin) + " has @OncePerCluster, but "
                             + (scheduled.isEmpty() ? "is not @Scheduled." : "takes parameters."),
                     "Put the annotation on a method that is @Scheduled and takes no parameters, or that has @JmsListener, @KafkaListener or, from Spring Boot 4.1 on, @RabbitListener.");
         }
-        if (suspends
+        if (KotlinDetector.isSuspendingFunction(method)
                 && !ClassUtils.isPresent(
                         "kotlinx.coroutines.BuildersKt", getClass().getClassLoader())) {
             throw new InvalidOncePerClusterException(

@@ -1,6 +1,6 @@
 package io.github.distributedsupervisor.boot.once;
 
-import java.lang.reflect.Method;
+import io.github.distributedsupervisor.boot.internal.ScheduledAnnotations;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
@@ -10,7 +10,6 @@ import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.springframework.scheduling.annotation.Scheduled;
-import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
 import org.springframework.scheduling.config.CronTask;
 import org.springframework.scheduling.config.DelayedTask;
 import org.springframework.scheduling.config.FixedDelayTask;
@@ -19,7 +18,6 @@ import org.springframework.scheduling.config.IntervalTask;
 import org.springframework.scheduling.config.ScheduledTask;
 import org.springframework.scheduling.config.Task;
 import org.springframework.scheduling.support.SimpleTriggerContext;
-import org.springframework.util.ClassUtils;
 import org.springframework.util.DigestUtils;
 import org.springframework.util.StringValueResolver;
 
@@ -54,18 +52,7 @@ final class Schedule {
      * @throws IllegalArgumentException when the annotation is not valid
      */
     static Optional<Schedule> of(Scheduled annotation, StringValueResolver placeholders, Runnable method) {
-        Reader reader = new Reader(method);
-        reader.setEmbeddedValueResolver(placeholders);
-        try {
-            reader.read(annotation);
-        } catch (IllegalStateException e) {
-            // removes the name of Runnable.run from Spring's message, because the user does not know that method
-            throw new IllegalArgumentException(
-                    String.valueOf(e.getMessage()).replace("Encountered invalid @Scheduled method 'run': ", ""), e);
-        }
-        return reader.getScheduledTasks().stream()
-                .map(task -> new Schedule(task, annotation))
-                .findFirst();
+        return ScheduledAnnotations.read(annotation, placeholders, method).map(task -> new Schedule(task, annotation));
     }
 
     private static String textOf(Task task, String zone) {
@@ -169,26 +156,5 @@ final class Schedule {
         long before = Duration.between(scheduledFor, last.begun()).dividedBy(period);
         long passed = Duration.between(scheduledFor, last.ended()).dividedBy(period);
         return after(scheduledFor, period.multipliedBy(Math.max(before + 1, passed)));
-    }
-
-    /** Lets Spring read the annotation of a method, without scheduling the method. */
-    private static final class Reader extends ScheduledAnnotationBeanPostProcessor {
-
-        private static final Method RUN = ClassUtils.getMethod(Runnable.class, "run");
-
-        private final Runnable method;
-
-        Reader(Runnable method) {
-            this.method = method;
-        }
-
-        void read(Scheduled annotation) {
-            processScheduled(annotation, RUN, method);
-        }
-
-        @Override
-        protected Runnable createRunnable(Object target, Method run, @Nullable String scheduler) {
-            return method;
-        }
     }
 }

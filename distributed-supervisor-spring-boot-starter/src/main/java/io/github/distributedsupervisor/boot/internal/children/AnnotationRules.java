@@ -5,6 +5,7 @@ import io.github.distributedsupervisor.boot.NodeDownEvent;
 import io.github.distributedsupervisor.boot.NodeTerminatingEvent;
 import io.github.distributedsupervisor.boot.NodeUpEvent;
 import io.github.distributedsupervisor.boot.RoleChangedEvent;
+import io.github.distributedsupervisor.boot.internal.ScheduledAnnotations;
 import io.github.distributedsupervisor.boot.internal.jdbc.transactions.MethodAnnotations;
 import io.github.distributedsupervisor.internal.turn.classes.ChildClass;
 import io.github.distributedsupervisor.internal.turn.classes.ChildRule;
@@ -85,7 +86,7 @@ public final class AnnotationRules implements ChildRule {
 
     private static void checkTriggers(Class<?> type, boolean sleeps, List<Slip> slips) {
         Set<String> scheduled =
-                namesOf(type, sleeps ? ChildSchedule.annotationsOf(type)::containsKey : method -> false);
+                namesOf(type, sleeps ? ScheduledAnnotations.in(type)::containsKey : method -> false);
         if (!scheduled.isEmpty()) {
             slips.add(new Slip(
                     "The scheduled methods " + scheduled + " of the entity " + type.getName()

@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.boot.internal.children;
 
+import io.github.distributedsupervisor.boot.internal.ScheduledAnnotations;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -54,6 +55,6 @@ public final class ChildSchedulingBypass implements MergedBeanDefinitionPostProc
     private boolean isScheduled(Object child) {
         return scheduled.computeIfAbsent(
                 AopProxyUtils.ultimateTargetClass(child),
-                type -> !ChildSchedule.annotationsOf(type).isEmpty());
+                type -> !ScheduledAnnotations.in(type).isEmpty());
     }
 }
