@@ -33,7 +33,7 @@ class LateCallsTest {
         assertThat(replies).isEmpty();
         time.pass(Duration.ofMillis(20));
         assertThat(replies).containsExactly(Map.entry("hasty", Reply.Refused.LATE));
-        time.pass(Duration.ofMillis(23_000));
+        time.pass(Duration.ofSeconds(23));
         assertThat(replies).hasSize(1);
         time.pass(Duration.ofMillis(100));
         assertThat(replies).containsEntry("patient", Reply.Refused.LATE);

@@ -26,7 +26,7 @@ import org.springframework.test.annotation.DirtiesContext;
 @SpringBootTest(classes = Plant.class, webEnvironment = SpringBootTest.WebEnvironment.NONE)
 class ReminderLimitTest {
 
-    private static final RuntimeException LIMIT =
+    private final RuntimeException limit =
             new UncategorizedSQLException("sort", null, new SQLException("above temp_file_limit", "53400"));
 
     @Autowired
@@ -55,7 +55,7 @@ class ReminderLimitTest {
 
     @Test
     void itStaysWithItsFailureUntilAnOperatorRunsIt() {
-        Plant.Machine machine = remindAndFail(LIMIT);
+        Plant.Machine machine = remindAndFail(limit);
 
         ChildReport report = supervisor.operations().child("machine:press").orElseThrow();
         assertThat(attempts).hasValue(400);
@@ -71,7 +71,7 @@ class ReminderLimitTest {
 
     @Test
     void theApplicationMayAskForFurtherAttempts() {
-        remindAndFail(new RetryLaterException("the limit is raised tomorrow", LIMIT));
+        remindAndFail(new RetryLaterException("the limit is raised tomorrow", limit));
 
         assertThat(attempts).hasValueGreaterThan(400);
     }

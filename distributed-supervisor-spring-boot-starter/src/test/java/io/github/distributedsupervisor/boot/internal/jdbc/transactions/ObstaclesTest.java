@@ -15,7 +15,7 @@ import org.springframework.dao.QueryTimeoutException;
 
 class ObstaclesTest {
 
-    private static final SQLException LOST = new SQLException("reset", "08S01");
+    private final SQLException lost = new SQLException("reset", "08S01");
 
     private final AtomicLong seconds = new AtomicLong();
     private final TransactionTimes times = new TransactionTimes(300, () -> TimeUnit.SECONDS.toNanos(seconds.get()));
@@ -53,9 +53,9 @@ class ObstaclesTest {
         seconds.set(301);
         times.statementBegins();
 
-        assertThat(Obstacles.of(LOST, times)).isEqualTo(Obstacle.LIMIT);
+        assertThat(Obstacles.of(lost, times)).isEqualTo(Obstacle.LIMIT);
         seconds.addAndGet(60);
-        assertThat(Obstacles.of(LOST, times)).isEqualTo(Obstacle.LIMIT);
+        assertThat(Obstacles.of(lost, times)).isEqualTo(Obstacle.LIMIT);
     }
 
     @Test
@@ -65,7 +65,7 @@ class ObstaclesTest {
             times.statementBegins();
         }
 
-        assertThat(Obstacles.of(LOST, times)).isEqualTo(Obstacle.SETBACK);
+        assertThat(Obstacles.of(lost, times)).isEqualTo(Obstacle.SETBACK);
     }
 
     @Test
@@ -74,6 +74,6 @@ class ObstaclesTest {
         times.statementBegins();
         seconds.addAndGet(100);
 
-        assertThat(Obstacles.of(LOST, times)).isEqualTo(Obstacle.SETBACK);
+        assertThat(Obstacles.of(lost, times)).isEqualTo(Obstacle.SETBACK);
     }
 }
