@@ -28,7 +28,7 @@ final class KnownSessions {
         GONE
     }
 
-    /** @param losses how many connections the store had lost when the session was first seen */
+    /** @param losses how many connections the store had lost at the last look before the session was first seen */
     private record Known(long losses, long seenNanos, Place place, String server) {
 
         Known at(Place found, String ofServer) {
@@ -42,13 +42,15 @@ final class KnownSessions {
     }
 
     private final Map<DriverSession, Known> known = new HashMap<>();
+    private long lossesAtLastLook;
 
     void see(Set<DriverSession> open, long losses, long nowNanos) {
         known.keySet().retainAll(open);
-        open.forEach(session -> known.putIfAbsent(session, new Known(losses, nowNanos, Place.NOT_ASKED, "")));
+        open.forEach(session -> known.putIfAbsent(session, new Known(lossesAtLastLook, nowNanos, Place.NOT_ASKED, "")));
+        lossesAtLastLook = losses;
         known.replaceAll((session, each) ->
                 each.place == Place.ELSEWHERE && each.losses < losses && nowNanos - each.seenNanos < NOTICE_NANOS
-                        ? each.at(Place.ON_PRIMARY, "")
+                        ? each.at(Place.NOT_ASKED, "")
                         : each);
     }
 

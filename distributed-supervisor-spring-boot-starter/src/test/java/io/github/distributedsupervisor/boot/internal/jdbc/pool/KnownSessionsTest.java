@@ -78,6 +78,23 @@ class KnownSessionsTest {
     }
 
     @Test
+    void soIsOneThatIsFirstSeenAfterTheLoss() {
+        known.see(Set.of(ONE), losses, 0);
+        assertThat(known.goneFrom(server("a"), losses, 0)).isEmpty();
+        losses++;
+
+        assertThat(goneAt(5, server("b", ONE, TWO))).containsExactlyInAnyOrder(ONE, TWO);
+    }
+
+    @Test
+    void aSessionThatHasReachedTheNewPrimaryBeforeTheStoreStays() {
+        assertThat(goneAt(0, server("a", TWO))).isEmpty();
+        losses++;
+
+        assertThat(goneAt(5, server("b", ONE))).containsExactly(ONE);
+    }
+
+    @Test
     void aSessionBehindAPoolerOrAtAnotherAddressIsNeverGone() {
         assertThat(goneAt(0, new Listing(null, "a", null, Set.of()))).isEmpty();
         losses++;
