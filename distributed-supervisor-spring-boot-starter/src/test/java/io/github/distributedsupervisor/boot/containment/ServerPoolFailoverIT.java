@@ -136,6 +136,33 @@ class ServerPoolFailoverIT extends RunningPlant {
         assertThat(rows()).isEqualTo(hanging);
     }
 
+    /** The node cannot close these connections, just as it cannot behind a pooler. */
+    @Test
+    void otherWorkFlowsBesideSilentConnectionsWhoseSessionsExist() {
+        settle();
+        Gate gate = new Gate();
+        for (int i = 0; i < CONCURRENCY; i++) {
+            submit("service", gate::insertRow);
+        }
+        await().until(() -> gate.arrived.get() == CONCURRENCY);
+        Sessions sessions = new Sessions(bean(StoreDatabase.class).statements());
+        long lost = sessions.lostByStore();
+
+        gate.failOver(false);
+        bean(HikariDataSource.class).getHikariPoolMXBean().softEvictConnections(); // only this work shall hang
+        await().ignoreExceptions()
+                .until(() ->
+                        sessions.lostByStore() > lost && sessions.list(List.of()).isPresent());
+
+        List<String> others = List.of("message", "reminder", "listener", "transactional-job");
+        others.forEach(other -> submit(other, this::insert));
+        await().until(() -> rows() == others.size());
+        assertThat(gate.arrived).hasValue(CONCURRENCY);
+        relay.endSilentConnections();
+        cluster.awaitMessages();
+        assertThat(rows()).isEqualTo(others.size() + CONCURRENCY);
+    }
+
     /** A server that keeps the session ends it after the limit for an idle transaction. */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
