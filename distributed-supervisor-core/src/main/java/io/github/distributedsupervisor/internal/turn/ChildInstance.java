@@ -219,10 +219,7 @@ final class ChildInstance {
     /** Frees what others wait for, although a thread may still run the child's code. Can be called on any thread. */
     void abandon() {
         background.abandon();
-        MessageInbox inbox = turns.transactions().inbox();
-        if (inbox != null) {
-            inbox.freePlaces();
-        }
+        turns.transactions().abandon();
     }
 
     /** Handles the next durable message. Returns false when there is none, or the mailbox has its turn. */

@@ -32,7 +32,7 @@ final class TransactionQueue {
     /** Null when the child has none. */
     private @Nullable Ticket held;
 
-    /** Null unless a message or run waits for a connection. */
+    /** Null unless the child waits for a connection. */
     private volatile @Nullable Request request;
 
     /** The request of each group that a call has overtaken. Its work asks with that ticket again, and so keeps its place. */
@@ -79,11 +79,13 @@ final class TransactionQueue {
         Ticket ticket = earlier != null ? earlier.ticket() : needed.ticket(group, this::goOn);
         waits = !ticket.acquire();
         held = waits ? null : ticket;
-        if (!waits || group.equals(Group.CALLS)) {
+        if (!waits) {
             return;
         }
         int overtakes = earlier != null ? earlier.overtakes() : 0;
-        if (overtakes >= MAX_OVERTAKES && ticket.isNext()) {
+        if (group.equals(Group.CALLS)) {
+            request = new Request(ticket, Place.AHEAD, overtakes);
+        } else if (overtakes >= MAX_OVERTAKES && ticket.isNext()) {
             Request ahead = new Request(ticket, Place.AHEAD, overtakes);
             request = ahead;
             parts.services().timer().after(AHEAD_MILLIS, () -> parts.thread().order(() -> endLead(ahead)));
@@ -158,6 +160,14 @@ final class TransactionQueue {
             request = null;
             waits = false;
         });
+    }
+
+    /** Ends the wait of an instance that is over, because the gate may outlive its node. Can be called on any thread. */
+    void withdraw() {
+        Request waiting = request;
+        if (waiting != null) {
+            waiting.ticket().withdraw();
+        }
     }
 
     /** Called after each turn, and when the child gives its thread back without having used its place. */

@@ -214,6 +214,14 @@ final class TransactionalCommits implements TurnTransactions {
     }
 
     @Override
+    public void abandon() {
+        queue.withdraw();
+        if (inbox != null) {
+            inbox.freePlaces();
+        }
+    }
+
+    @Override
     public @Nullable MessageInbox inbox() {
         return inbox;
     }

@@ -96,6 +96,9 @@ interface TurnTransactions {
     /** Called when the child gives its thread back, or begins to stop. */
     default void rest() {}
 
+    /** Called when the instance is over, on any thread. */
+    default void abandon() {}
+
     /** Null unless the child can receive durable messages. Can be called on any thread. */
     default @Nullable MessageInbox inbox() {
         return null;

@@ -5,8 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchNullPointerException;
 
+import io.github.distributedsupervisor.boot.internal.jdbc.pool.PoolGates;
 import io.github.distributedsupervisor.exception.ChildInvocationException;
 import io.github.distributedsupervisor.exception.InvalidMessageException;
+import io.github.distributedsupervisor.internal.turn.transactions.Gate;
+import io.github.distributedsupervisor.internal.turn.transactions.Gate.Ticket;
+import io.github.distributedsupervisor.internal.turn.transactions.Shares.Group;
 import io.github.distributedsupervisor.operations.FailedMessage;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
@@ -29,6 +33,7 @@ import java.util.function.IntUnaryOperator;
 import java.util.function.LongUnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -145,6 +150,29 @@ abstract class EntityCases extends RunningPlant {
         await().until(() -> machine(id + "-reminded").count() == 1);
         await().until(() -> machine(id + "-receiver").count() == 1);
         assertThat(begun).hasValue(sharedConnections + 3);
+    }
+
+    /** The gate of a pool may outlive a node, whose child could then never give its place back. */
+    @Test
+    void anEntityThatStopsNoLongerWaitsForAPlace() {
+        Gate gate = new PoolGates(cluster.node(0).applicationContext())
+                .of(bean(DataSource.class))
+                .transactions();
+        Group reminders = Group.ofTurns("~runs of machine");
+        List<Ticket> others = IntStream.range(0, 8)
+                .mapToObj(i -> gate.ticket(Group.ofTurns("other" + i)))
+                .toList();
+        try {
+            others.forEach(Ticket::acquire);
+            machine.remind(step(() -> {}));
+            await().until(() -> gate.waiting(reminders) == 1);
+
+            assertThat(cluster.supervisor(0).operations().purge("machine:" + id)).isTrue();
+
+            await().until(() -> gate.waiting(reminders) == 0);
+        } finally {
+            others.forEach(Ticket::release);
+        }
     }
 
     @Test
