@@ -83,12 +83,11 @@ public final class SteppedInstance implements ChildThread.Steps {
 
     private Runnable nextOfMailbox() {
         Delivery delivery = mailbox.poll();
-        if (delivery != null && delivery.isExpired(services.time().nanos())) {
+        long now = services.time().nanos(); // the turn begins now, even if the caller runs it later
+        if (delivery != null && delivery.isExpired(now)) {
             return () -> delivery.reply(Reply.Refused.NOT_HERE);
         }
-        return delivery == null
-                ? () -> {}
-                : () -> step(() -> instance.handle(delivery, services.time().nanos()));
+        return delivery == null ? () -> {} : () -> step(() -> instance.handle(delivery, now));
     }
 
     public void queue(RunningChild.DueRun run) {
