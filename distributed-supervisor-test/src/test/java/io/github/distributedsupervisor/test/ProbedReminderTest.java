@@ -7,7 +7,9 @@ import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.ChildContext;
 import io.github.distributedsupervisor.Due;
 import io.github.distributedsupervisor.Durable;
+import io.github.distributedsupervisor.EntityChild;
 import io.github.distributedsupervisor.Stateful;
+import io.github.distributedsupervisor.SupervisedEntity;
 import io.github.distributedsupervisor.exception.ChildInvocationException;
 import io.github.distributedsupervisor.exception.ChildReplyException;
 import java.io.IOException;
@@ -91,6 +93,33 @@ class ProbedReminderTest {
         public void restoreState(Integer state) {
             sent = state;
         }
+    }
+
+    interface Calendar {
+        void plan(int reminders);
+    }
+
+    @SupervisedEntity("calendar")
+    static class CalendarChild extends EntityChild<Integer> implements Calendar {
+        CalendarChild() {
+            super(0);
+        }
+
+        @Override
+        public void plan(int reminders) {
+            for (int i = 0; i < reminders; i++) {
+                context().remind("r" + i, Duration.ofDays(1));
+            }
+        }
+    }
+
+    @Test
+    void theCallerCatchesTooManyRemindersAsAnIllegalState() {
+        Calendar calendar = ChildProbe.of(CalendarChild.class).start().as(Calendar.class);
+
+        assertThatThrownBy(() -> calendar.plan(10_001))
+                .isInstanceOf(IllegalStateException.class)
+                .hasMessageContaining("Send delayed messages instead");
     }
 
     @Test

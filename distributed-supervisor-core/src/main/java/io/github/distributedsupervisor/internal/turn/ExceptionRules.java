@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.internal.turn;
 import io.github.distributedsupervisor.exception.ChildReplyException;
 import io.github.distributedsupervisor.exception.RetryLaterException;
 import io.github.distributedsupervisor.exception.SupervisorException;
+import io.github.distributedsupervisor.exception.TooManyRemindersException;
 import io.github.distributedsupervisor.internal.calls.content.CallRules;
 import io.github.distributedsupervisor.internal.calls.content.ClientErrors;
 import io.github.distributedsupervisor.internal.calls.content.UncallableException;
@@ -175,6 +176,7 @@ public record ExceptionRules(Subject subject, ChildClass traits, Set<String> ofS
 
     /** Recognizes the failure of a nested call. A caller would take it for that of its own call, which has run. */
     private static boolean isOfLibrary(Throwable failure) {
-        return failure.getClass().getPackageName().equals(SupervisorException.class.getPackageName());
+        return failure.getClass().getPackageName().equals(SupervisorException.class.getPackageName())
+                && !(failure instanceof TooManyRemindersException);
     }
 }
