@@ -130,10 +130,14 @@ public final class Auditor {
             differences.put(each.getKey(), reply.incarnations());
         }
         Set<Audit.Sighting> seen = Audit.compare(view, records, differences);
+        Set<String> names = seen.stream().map(Audit.Sighting::name).collect(Collectors.toSet());
+        if (context.directory().databaseFails()) { // entities and listeners stop then, and no child is claimed
+            seen.removeIf(sighting -> sighting.finding() == Audit.Finding.MISSING);
+        }
         for (Audit.Sighting found : round(seen, partitions)) {
             LOG.warn("child '{}' has had the problem {} for several sweeps", found.name(), found.finding());
         }
-        return seen.stream().map(Audit.Sighting::name).collect(Collectors.toSet());
+        return names;
     }
 
     private void ended(Set<Integer> partitions, @Nullable Set<String> problems) {
