@@ -24,7 +24,8 @@ public final class MessageTooLargeException extends InvalidMessageException {
         super(
                 what + " of child '" + child + "': " + size + " bytes" + (size - limit >= 1 << 20 ? " or more" : "")
                         + ", but at most " + limit
-                        + " are allowed; store large data elsewhere and send a reference to it, or raise the limit",
+                        + " are allowed; store large data elsewhere and send a reference to it, or raise the limit"
+                        + " (max-message-size, or max-state-size for a state)",
                 null);
         this.child = child;
         this.size = size;
