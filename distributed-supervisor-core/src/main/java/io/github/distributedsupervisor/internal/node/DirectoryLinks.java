@@ -19,7 +19,8 @@ public class DirectoryLinks implements NodeDirectory.Load, MemberListener {
 
     @Override
     public boolean hangs() {
-        return links.context().threads().controlHangs() || links.parts.get().merge().isSlow();
+        return links.context().threads().controlHangs()
+                || links.parts.get().merge().isSlow();
     }
 
     @Override

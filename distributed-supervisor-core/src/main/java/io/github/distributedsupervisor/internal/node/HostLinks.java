@@ -87,7 +87,8 @@ public class HostLinks implements HostParts.Node {
 
     @Override
     public void rests(String name) {
-        links.parts.get()
+        links.parts
+                .get()
                 .checks()
                 .names(List.of(name), links.context().settings().sweepInterval().toMillis());
     }

@@ -167,7 +167,8 @@ abstract class EntityCases extends RunningPlant {
             machine.remind(step(() -> {}));
             await().until(() -> gate.waiting(reminders) == 1);
 
-            assertThat(cluster.supervisor(0).operations().purge("machine:" + id)).isTrue();
+            assertThat(cluster.supervisor(0).operations().purge("machine:" + id))
+                    .isTrue();
 
             await().until(() -> gate.waiting(reminders) == 0);
         } finally {

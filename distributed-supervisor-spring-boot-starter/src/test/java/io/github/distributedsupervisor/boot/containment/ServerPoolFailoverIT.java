@@ -151,8 +151,8 @@ class ServerPoolFailoverIT extends RunningPlant {
         gate.failOver(false);
         bean(HikariDataSource.class).getHikariPoolMXBean().softEvictConnections(); // only this work shall hang
         await().ignoreExceptions()
-                .until(() ->
-                        sessions.lostByStore() > lost && sessions.list(List.of()).isPresent());
+                .until(() -> sessions.lostByStore() > lost
+                        && sessions.list(List.of()).isPresent());
 
         List<String> others = List.of("message", "reminder", "listener", "transactional-job");
         others.forEach(other -> submit(other, this::insert));

@@ -85,8 +85,7 @@ public final class AnnotationRules implements ChildRule {
     }
 
     private static void checkTriggers(Class<?> type, boolean sleeps, List<Slip> slips) {
-        Set<String> scheduled =
-                namesOf(type, sleeps ? ScheduledAnnotations.in(type)::containsKey : method -> false);
+        Set<String> scheduled = namesOf(type, sleeps ? ScheduledAnnotations.in(type)::containsKey : method -> false);
         if (!scheduled.isEmpty()) {
             slips.add(new Slip(
                     "The scheduled methods " + scheduled + " of the entity " + type.getName()
