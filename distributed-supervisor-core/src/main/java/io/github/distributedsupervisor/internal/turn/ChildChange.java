@@ -90,8 +90,10 @@ public record ChildChange(
         Map<String, @Nullable Long> all = reminders;
         if (next.changesRuns()) {
             all = new LinkedHashMap<>(reminders);
-            if (next.endOfRun != null && next.endOfRun.run().isReminder()) {
-                all.remove(next.endOfRun.run().name()); // it has run as it was set
+            EndOfRun end = next.endOfRun;
+            if (end != null && end.run().isReminder() && all.containsKey(end.run().name())) {
+                // it has run as it was set here. The record may have another time, on which the end has no effect
+                all.put(end.run().name(), end.again());
             }
             all.putAll(next.reminders);
         }

@@ -139,6 +139,23 @@ class ChildWriterTest implements RecordSaves, ChildWriter.Listener {
     }
 
     @Test
+    void reminderThatWasMovedAndMovedBackEndsWithItsRun() {
+        var unused = commit(1, remind("flush", 5L));
+        StoredSpec.PlannedRun flush = store().spec().runs().get(0);
+        var moved = commit(2, remind("flush", 9L));
+        var movedBack = commit(3, remind("flush", 5L));
+        var ran = commit(
+                4,
+                ChildChange.ofRuns(
+                        Map.of(), new ChildChange.EndOfRun(flush, new StoredSpec.PastRun(5, 5, 5, null), null, false)));
+
+        store();
+
+        assertThat(RunPlanner.reminders(store().spec())).isEmpty();
+        assertThat(List.of(moved, movedBack, ran)).allMatch(CompletableFuture::isDone);
+    }
+
+    @Test
     void sharedWriteHasTheRemindersAsItsLastTurnLeftThem() {
         var unused = commit(1, remind("flush", 5L));
         StoredSpec.PlannedRun flush = store().spec().runs().get(0);
