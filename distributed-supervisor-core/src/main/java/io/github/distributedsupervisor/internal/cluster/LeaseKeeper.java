@@ -7,6 +7,7 @@ import io.github.distributedsupervisor.internal.support.Timer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
@@ -38,14 +39,21 @@ public final class LeaseKeeper {
     /** Guarded by the lock. */
     private final List<Confirmation> confirmations = new ArrayList<>();
 
+    /** From a stop of the children until they may run again. Guarded by the lock. */
+    private boolean stopped;
+
     private final AtomicBoolean queued = new AtomicBoolean();
     private boolean soon;
     private volatile boolean suspended;
     private volatile boolean started;
     private volatile boolean closed;
 
-    /** A caller that waits until the lease is confirmed by answers to a question that was asked after {@code since}. */
-    private record Confirmation(Lease.Moment since, CompletableFuture<@Nullable Void> confirmed) {}
+    /**
+     * A caller that waits until the lease is confirmed by answers to a question that was asked after {@code since}.
+     *
+     * @param confirmed gets false if other nodes may have taken over in between
+     */
+    private record Confirmation(Lease.Moment since, CompletableFuture<Boolean> confirmed) {}
 
     /** What the keeper needs from the children of this node. No method blocks. */
     public interface Children {
@@ -121,14 +129,26 @@ public final class LeaseKeeper {
 
     /**
      * Asks the other nodes once more. Completes when their answers renew the lease. This proves that no other node had
-     * taken over the children before the call. It may never complete. It completes at once
-     * before {@link #start}, when this node runs no children yet. Any thread.
+     * taken over the children before the call, so it fails if they were stopped meanwhile. It may never complete. It
+     * completes at once before {@link #start}, when this node runs no children yet. Any thread.
      */
     public CompletableFuture<@Nullable Void> confirmation() {
+        return renewal()
+                .thenAcceptAsync(
+                        unbroken -> {
+                            if (!unbroken) {
+                                throw new CompletionException(
+                                        new TimeoutException("this node has lost its lease meanwhile"));
+                            }
+                        },
+                        Runnable::run);
+    }
+
+    private CompletableFuture<Boolean> renewal() {
         if (!started) {
-            return CompletableFuture.completedFuture(null);
+            return CompletableFuture.completedFuture(true);
         }
-        CompletableFuture<@Nullable Void> confirmed = new CompletableFuture<>();
+        CompletableFuture<Boolean> confirmed = new CompletableFuture<>();
         boolean asked;
         synchronized (lock) {
             asked = !confirmations.isEmpty();
@@ -142,15 +162,20 @@ public final class LeaseKeeper {
 
     /**
      * Reads something, and completes after a {@link #confirmation}. After {@link #start}, this proves
-     * that the result was not outdated. A read that began without a lease is repeated, because the confirmation may
-     * come only after a split has ended. Any thread.
+     * that the result was not outdated. A read is repeated if this node had no lease at its beginning or has lost it
+     * since, because the confirmation may come only after a split has ended. Any thread.
      */
     public <T extends @Nullable Object> CompletableFuture<T> confirmedRead(Supplier<CompletableFuture<T>> read) {
         boolean held = !started || lease.holds();
-        CompletableFuture<T> confirmed = read.get()
+        return read.get()
                 .thenComposeAsync(
-                        result -> confirmation().thenApplyAsync(done -> result, Runnable::run), Runnable::run);
-        return held ? confirmed : confirmed.thenComposeAsync(outdated -> confirmedRead(read), Runnable::run);
+                        result -> renewal()
+                                .thenComposeAsync(
+                                        unbroken -> held && unbroken
+                                                ? CompletableFuture.completedFuture(result)
+                                                : confirmedRead(read),
+                                        Runnable::run),
+                        Runnable::run);
     }
 
     private void failConfirmations(Exception why) {
@@ -258,7 +283,9 @@ public final class LeaseKeeper {
 
     private void renew(Lease.Moment asked, Predicate<Confirmation> proven) {
         List<Confirmation> settled = List.of();
+        boolean unbroken;
         synchronized (lock) {
+            unbroken = !stopped;
             if (!suspended) {
                 lease.renew(asked);
                 settled = takeConfirmations(proven);
@@ -270,7 +297,7 @@ public final class LeaseKeeper {
                 }
             }
         }
-        settled.forEach(each -> each.confirmed().complete(null));
+        settled.forEach(each -> each.confirmed().complete(unbroken));
     }
 
     // ---- when the lease has ended
@@ -297,11 +324,15 @@ public final class LeaseKeeper {
     private void stopChildren(String why) {
         if (gracePeriod.shouldStopChildren()) {
             LOG.warn("this node stops its children: {}", why);
+            synchronized (lock) {
+                stopped = true;
+            }
             children.stop();
         }
     }
 
     private void recovered() {
+        List<Confirmation> outdated;
         synchronized (lock) {
             if (suspended) {
                 return; // the caller of suspend() stops the children, and they must not run after that
@@ -310,9 +341,12 @@ public final class LeaseKeeper {
                 LOG.info("this node has a lease again after {} ms", gracePeriod.upMillis(time.millis()));
             }
             gracePeriod.end();
+            outdated = stopped ? takeConfirmations(each -> true) : List.of();
+            stopped = false;
             lease.clearLapse();
             policy.recovered();
             children.letRun();
         }
+        outdated.forEach(each -> each.confirmed().complete(false));
     }
 }

@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -334,6 +335,28 @@ class DatabaseModeTest {
         assertThat(simulation.nodes()).allMatch(SimulatedNode::isActive);
         assertThat(begun).isEmpty();
         assertThat(simulation.grid.record(NAME)).isNull();
+    }
+
+    @Test
+    void nodeThatWasDroppedConfirmsNothingOfThatTime() {
+        List<SimulatedNode> dropped = List.of(add(), add());
+        SimulatedNode winner = add();
+        dropped.forEach(database::cutOff);
+        simulation.faults.separate(dropped, List.of(winner), 2);
+        simulation.grid.checkAfter(0);
+        CompletableFuture<?> before = dropped.get(0).parts().keeper().confirmation();
+        simulation.runFor(2 * TOLERANCE);
+        CompletableFuture<?> during = dropped.get(0).parts().keeper().confirmation();
+        String id = dropped.get(0).id();
+
+        simulation.network.heal();
+        database.reconnect();
+        simulation.grid.mergeAfter(0);
+        simulation.runFor(2 * TOLERANCE);
+
+        assertThat(dropped.get(0).id()).as("the other side has merged").isEqualTo(id);
+        assertThat(simulation.nodes()).allMatch(SimulatedNode::isActive);
+        assertThat(List.of(before, during)).allMatch(CompletableFuture::isCompletedExceptionally);
     }
 
     @ParameterizedTest
