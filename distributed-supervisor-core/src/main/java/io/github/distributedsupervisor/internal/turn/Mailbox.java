@@ -207,12 +207,12 @@ public final class Mailbox {
 
     private void watch(Delivery delivery) {
         if (alarm != null && delivery.canBeLate()) {
-            alarm.ringBy(delivery.lateAtNanos(), this);
+            alarm.ringBy(delivery.lateAtNanos(), this::refuseLate);
         }
     }
 
     /** Refuses the calls whose time is nearly over, so that their callers learn that nothing was executed. */
-    void refuseLate(long nowNanos) {
+    private void refuseLate(long nowNanos) {
         Consumer<Reply> late;
         synchronized (this) {
             Objects.requireNonNull(alarm).cancel();

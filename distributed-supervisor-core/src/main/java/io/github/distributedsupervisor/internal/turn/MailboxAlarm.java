@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.internal.turn;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.support.Timer;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,12 +25,12 @@ public final class MailboxAlarm {
         this.time = time;
     }
 
-    void ringBy(long nanos, Mailbox mailbox) {
+    void ringBy(long nanos, LongConsumer refuseLate) {
         if (planned == null || nanos - atNanos < 0) {
             cancel();
             atNanos = nanos;
             long millis = Math.max(SHORTEST_MILLIS, TimeUnit.NANOSECONDS.toMillis(nanos - time.nanos()) + 1);
-            planned = timer.after(millis, () -> mailbox.refuseLate(time.nanos()));
+            planned = timer.after(millis, () -> refuseLate.accept(time.nanos()));
         }
     }
 
