@@ -2,7 +2,7 @@ package io.github.distributedsupervisor.internal.codec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.distributedsupervisor.internal.calls.content.Reply;
+import io.github.distributedsupervisor.internal.protocol.Reply;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.net.URI;

@@ -1,8 +1,9 @@
-package io.github.distributedsupervisor.internal.calls.content;
+package io.github.distributedsupervisor.internal.calls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.distributedsupervisor.internal.calls.content.MessageContent;
 import io.github.distributedsupervisor.internal.codec.DefaultCodec;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,7 +1,9 @@
-package io.github.distributedsupervisor.internal.calls.content;
+package io.github.distributedsupervisor.internal.calls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.distributedsupervisor.internal.calls.content.OnceMethod;
+import io.github.distributedsupervisor.internal.calls.content.KeyedRequest;
 import io.github.distributedsupervisor.internal.codec.DefaultCodec;
 import io.github.distributedsupervisor.internal.codec.Versions;
 import io.github.distributedsupervisor.spi.MessageCodec;
@@ -25,7 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** A repetition is recognized after each change of a class that a state survives, and another request is not. */
 class KeyedRequestTest {
 
-    private static final OnceMethod METHOD = new OnceMethod(0, 0, true);
+    private static final OnceMethod METHOD = new OnceMethod(0, 0, true, List.of());
 
     private static final String FIRST = """
             enum Way { CARD, CASH, CHEQUE }
