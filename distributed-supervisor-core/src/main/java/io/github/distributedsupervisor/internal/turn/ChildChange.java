@@ -91,7 +91,9 @@ public record ChildChange(
         if (next.changesRuns()) {
             all = new LinkedHashMap<>(reminders);
             EndOfRun end = next.endOfRun;
-            if (end != null && end.run().isReminder() && all.containsKey(end.run().name())) {
+            if (end != null
+                    && end.run().isReminder()
+                    && all.containsKey(end.run().name())) {
                 // it has run as it was set here. The record may have another time, on which the end has no effect
                 all.put(end.run().name(), end.again());
             }

@@ -2,8 +2,8 @@ package io.github.distributedsupervisor.internal.calls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.distributedsupervisor.internal.calls.content.OnceMethod;
 import io.github.distributedsupervisor.internal.calls.content.KeyedRequest;
+import io.github.distributedsupervisor.internal.calls.content.OnceMethod;
 import io.github.distributedsupervisor.internal.codec.DefaultCodec;
 import io.github.distributedsupervisor.internal.codec.Versions;
 import io.github.distributedsupervisor.spi.MessageCodec;
