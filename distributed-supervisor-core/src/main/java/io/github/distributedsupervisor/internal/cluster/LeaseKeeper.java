@@ -162,8 +162,8 @@ public final class LeaseKeeper {
 
     /**
      * Reads something, and completes after a {@link #confirmation}. After {@link #start}, this proves
-     * that the result was not outdated. A read is repeated if this node had no lease at its beginning or has lost it
-     * since, because the confirmation may come only after a split has ended. Any thread.
+     * that the result was not outdated. A read is repeated if this node had no lease at its beginning or loses it
+     * while it waits for the confirmation, which may come only after a split has ended. Any thread.
      */
     public <T extends @Nullable Object> CompletableFuture<T> confirmedRead(Supplier<CompletableFuture<T>> read) {
         boolean held = !started || lease.holds();

@@ -316,8 +316,16 @@ final class ChildWriter {
     private static StoredSpec applied(ChildChange change, StoredSpec before) {
         StoredSpec spec = change.owner() == null ? before : before.ownedBy(change.owner());
         ChildChange.EndOfRun end = change.endOfRun();
-        return RunPlanner.remind(
-                end == null ? spec : RunPlanner.ended(spec, end.run(), end.past(), end.again()), change.reminders());
+        if (end == null) {
+            return RunPlanner.remind(spec, change.reminders());
+        }
+        String name = end.run().name();
+        Long again = end.again();
+        StoredSpec after = RunPlanner.remind(RunPlanner.ended(spec, end.run(), end.past(), again), change.reminders());
+        // a shared write has the next time among its reminders too, where the last run is missing
+        return again != null && again.equals(change.reminders().get(name))
+                ? after.withRun(StoredSpec.PlannedRun.reminder(name, again, end.past()))
+                : after;
     }
 
     private void ended(ByChild write, @Nullable Outcome outcome) {

@@ -156,6 +156,21 @@ class ChildWriterTest implements RecordSaves, ChildWriter.Listener {
     }
 
     @Test
+    void reminderThatRunsAgainKeepsItsLastRunInASharedWrite() {
+        var unused = commit(1, remind("flush", 5L));
+        StoredSpec.PlannedRun flush = store().spec().runs().get(0);
+        var underWay = commit(2, remind("flush", 9L));
+        var movedBack = commit(3, remind("flush", 5L));
+        StoredSpec.PastRun past = new StoredSpec.PastRun(5, 5, 5, null);
+        var ran = commit(4, ChildChange.ofRuns(Map.of(), new ChildChange.EndOfRun(flush, past, 7L, false)));
+
+        store();
+
+        assertThat(store().spec().runs()).containsExactly(StoredSpec.PlannedRun.reminder("flush", 7, past));
+        assertThat(List.of(underWay, movedBack, ran)).allMatch(CompletableFuture::isDone);
+    }
+
+    @Test
     void sharedWriteHasTheRemindersAsItsLastTurnLeftThem() {
         var unused = commit(1, remind("flush", 5L));
         StoredSpec.PlannedRun flush = store().spec().runs().get(0);
