@@ -22,7 +22,8 @@ import org.springframework.context.support.GenericApplicationContext;
  * and some more. Its properties and its {@link NodeOptions} are system properties.
  */
 @Configuration(proxyBeanMethods = false)
-@EnableAutoConfiguration
+// The test kit needs the core of its own build, and this node also runs with that of the last release.
+@EnableAutoConfiguration(excludeName = "io.github.distributedsupervisor.test.RealSupervisors")
 class DatabaseNode {
 
     /** The system property that adds the jobs of a {@link JobNode}. Its value is their failover. */
