@@ -31,7 +31,7 @@ final class WaitsAndQueues {
             "Gate", // as long as the caller says
             "ServiceTransactions", // a minute for a place, and then for one transaction at a time
             "EventDelivery", // a minute for a place
-            "EventQueue", // in onStop, whose limit interrupts the methods and then abandons the child
+            "ParallelReader", // in onStop, whose limit interrupts the methods and then abandons the child
             "TransactionQueue", // a place for the transaction after a method: 2 s
             "TransactionOfTurn", // a change of the host, before the row is written: 2 s
             "SplitMerge", // children to stop before a merge: 5 s
@@ -68,7 +68,7 @@ final class WaitsAndQueues {
             "Mailbox", // mailbox.capacity for each child, mailbox.max-memory for all
             "Messenger", // answers without a callback thread: mailbox.max-memory, then asynchronous calls are refused
             "Outbox", // the messages of the channels, for a moment: 256 KB gather, and then they leave
-            "MessageInbox", // one batch: 50 small messages, or a large one
+            "OrderedReader", // one batch: 50 small messages, or a large one
             "ReadyEvents", // two batches each of new events and of retries
             "Gate", // one entry for each instance that waits, or two pages of receivers of each type
             "RecordCheck", // the records that it has taken out of the map

@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 final class ListenerChild implements Child, QueueOwner {
 
     private final ListenerType type;
-    private @Nullable Function<ChildContext, EventQueue> assembly;
-    private volatile @Nullable EventQueue queue;
+    private @Nullable Function<ChildContext, ParallelReader> assembly;
+    private volatile @Nullable ParallelReader queue;
 
     ListenerChild(ListenerType type) {
         this.type = type;
@@ -29,7 +29,7 @@ final class ListenerChild implements Child, QueueOwner {
         assembly = context -> {
             Transactions transactions = host.transactions();
             MessageTable table = Objects.requireNonNull(transactions.messages());
-            return new EventQueue(new ListenerParts(
+            return new ParallelReader(new ListenerParts(
                     context.name(),
                     context.incarnation(),
                     type,

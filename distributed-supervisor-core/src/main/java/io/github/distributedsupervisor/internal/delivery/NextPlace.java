@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The place at the gate of the pool that a listener's next attempt needs. Its {@link EventQueue} guards it. */
+/** The place at the gate of the pool that a listener's next attempt needs. Its {@link ParallelReader} guards it. */
 final class NextPlace {
 
     /** Null for a listener that has no transaction and has chosen its concurrency. */

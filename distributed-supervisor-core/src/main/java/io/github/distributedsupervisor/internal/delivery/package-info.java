@@ -11,7 +11,7 @@
  * <ul>
  *   <li><b>The deletion is the fence.</b> A transactional method commits only if its statement deletes the event. So an
  *       instance that was replaced cannot add a second effect.
- *   <li><b>Other methods share their deletions</b>, every 50 ms and before the child stops. {@code EventQueue} leaves
+ *   <li><b>Other methods share their deletions</b>, every 50 ms and before the child stops. {@code ParallelReader} leaves
  *       an event out of its reads until the change of its row has committed.
  *   <li><b>A failed event waits like a delayed message</b>, so no read has to skip it.
  *   <li><b>A move waits for a moment without attempts.</b> A stop cannot be undone, and a hanging method would keep the
@@ -30,7 +30,7 @@
  * <h2>Outbox</h2>
  *
  * <p>The outbox of durable messages and events: inserts them, notifies their receivers, and polls for those that are due.
- * A receiver reads its messages in {@code turn}, or in {@code EventQueue} if it is a listener. The interface of the table
+ * A receiver reads its messages in {@code turn}, or in {@code ParallelReader} if it is a listener. The interface of the table
  * is in {@code turn.transactions}, because the starter implements it.
  *
  * <p>A message is a row of its own. Its sender never touches the receiver's row, not even by a foreign key, or two
@@ -42,7 +42,7 @@
  *   <li><b>A send is one {@code INSERT} at its place</b>, with Spring's translation of exceptions. A buffer would run
  *       its statements between those of the application, and so change what {@code last_insert_id()}, {@code lastval()}
  *       and {@code ROW_COUNT()} return.
- *   <li><b>No cursor.</b> Ids commit out of order, so {@code MessageInbox} always reads the lowest ones that remain.
+ *   <li><b>No cursor.</b> Ids commit out of order, so {@code OrderedReader} always reads the lowest ones that remain.
  *       The order needs a sequence without a cache. Only a listener, whose events have no order, begins its reads near
  *       the last one, and relies on the sweep for what comes late.
  *   <li><b>Notifications have no content.</b> After the commit, {@code MessageDispatcher} tells the receiver only that

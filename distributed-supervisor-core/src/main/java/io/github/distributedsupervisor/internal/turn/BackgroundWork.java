@@ -368,7 +368,7 @@ public final class BackgroundWork {
     }
 
     public boolean messageWaits() {
-        MessageInbox inbox = turns.transactions().inbox();
+        OrderedReader inbox = turns.transactions().inbox();
         return mailbox.hasNext() || (inbox != null && inbox.isActive());
     }
 

@@ -197,12 +197,12 @@ final class ChildInstance {
     }
 
     void handle(Delivery delivery, long nowNanos) {
-        MessageInbox inbox = turns.transactions().inbox();
+        OrderedReader inbox = turns.transactions().inbox();
         if (inbox != null && delivery.envelope().headers().containsKey(MessageContent.HINT)) {
             inbox.hinted(delivery);
         } else if (child.get() instanceof QueueOwner queue) {
             queue.hinted();
-            delivery.reply(MessageInbox.DONE);
+            delivery.reply(OrderedReader.DONE);
         } else {
             Work work = messages.workFor(delivery, nowNanos);
             if (work == null) {
@@ -224,7 +224,7 @@ final class ChildInstance {
 
     /** Handles the next durable message. Returns false when there is none, or the mailbox has its turn. */
     boolean receive() {
-        MessageInbox inbox = turns.transactions().inbox();
+        OrderedReader inbox = turns.transactions().inbox();
         StoredMessage next = inbox == null ? null : inbox.next();
         if (inbox != null && inbox.wasCreatedForNothing() && endIfUnused(inbox)) {
             return true;
@@ -232,7 +232,7 @@ final class ChildInstance {
         if (inbox == null || next == null) {
             return false;
         }
-        MessageDelivery delivery = new MessageDelivery(parts, once, tenant, inbox, next);
+        MessageTurn delivery = new MessageTurn(parts, once, tenant, inbox, next);
         context.receives(delivery);
         turns.take(delivery);
         context.receives(null);
@@ -246,7 +246,7 @@ final class ChildInstance {
     }
 
     /** A message that has ended its receiver may create it again: if two nodes have found it, or if its key is sent once more. */
-    private boolean endIfUnused(MessageInbox inbox) {
+    private boolean endIfUnused(OrderedReader inbox) {
         if (parts.mailbox().hasNext()) { // which may be only the hint of another node
             inbox.decideAtNextRead();
             return false;
@@ -262,13 +262,13 @@ final class ChildInstance {
 
     /** Can be called on any thread. */
     boolean hasDurableMessages() {
-        MessageInbox inbox = turns.transactions().inbox();
+        OrderedReader inbox = turns.transactions().inbox();
         return inbox != null && inbox.isActive();
     }
 
     /** Can be called on any thread. */
     boolean awaitsDurableMessages() {
-        MessageInbox inbox = turns.transactions().inbox();
+        OrderedReader inbox = turns.transactions().inbox();
         return inbox != null && inbox.keepsAwake();
     }
 
@@ -332,7 +332,7 @@ final class ChildInstance {
         background.stop(reason);
         reminders.take(); // they belong to a state that is not saved
         context.afterLastTurn();
-        MessageInbox inbox = turns.transactions().inbox();
+        OrderedReader inbox = turns.transactions().inbox();
         if (inbox != null) {
             inbox.stop();
         }

@@ -46,7 +46,7 @@ final class ProcessContext implements ChildContext, JobContext {
     /** Whether the instance has taken its last turn. On the child's thread. */
     private boolean stopping;
 
-    private @Nullable MessageDelivery received;
+    private @Nullable MessageTurn received;
 
     /** The reminders that the constructor and {@code onStart} have set so far; null after them. On the child's thread. */
     private @Nullable Set<String> setInStart = new HashSet<>();
@@ -81,7 +81,7 @@ final class ProcessContext implements ChildContext, JobContext {
         stopping = true;
     }
 
-    void receives(@Nullable MessageDelivery delivery) {
+    void receives(@Nullable MessageTurn delivery) {
         received = delivery;
     }
 

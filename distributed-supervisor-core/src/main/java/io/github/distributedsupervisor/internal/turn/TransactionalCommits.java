@@ -29,7 +29,7 @@ final class TransactionalCommits implements TurnTransactions {
     private final Class<?> type;
     private final CommitPolicy.Durable saves;
     private final TransactionQueue queue;
-    private final @Nullable MessageInbox inbox;
+    private final @Nullable OrderedReader inbox;
 
     /** Inserts the durable messages that were sent without a transaction. They stay while their turn is open. */
     private final List<Runnable> outgoing = new ArrayList<>(0);
@@ -52,7 +52,7 @@ final class TransactionalCommits implements TurnTransactions {
         this.transactions = parts.owner().owner().transactions();
         this.queue = new TransactionQueue(parts);
         MessageTable messages = transactions.messages();
-        this.inbox = messages == null ? null : new MessageInbox(parts, messages);
+        this.inbox = messages == null ? null : new OrderedReader(parts, messages);
         transactions.check(parts.child().get(), type);
     }
 
@@ -222,7 +222,7 @@ final class TransactionalCommits implements TurnTransactions {
     }
 
     @Override
-    public @Nullable MessageInbox inbox() {
+    public @Nullable OrderedReader inbox() {
         return inbox;
     }
 }

@@ -100,7 +100,7 @@ interface TurnTransactions {
     default void abandon() {}
 
     /** Null unless the child can receive durable messages. Can be called on any thread. */
-    default @Nullable MessageInbox inbox() {
+    default @Nullable OrderedReader inbox() {
         return null;
     }
 }

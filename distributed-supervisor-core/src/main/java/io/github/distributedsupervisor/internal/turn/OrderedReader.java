@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * The durable messages that one instance has read, and the hints that have made it read. A hint has no message, because it
  * could overtake one that was lost. Used on the child's thread only, except where noted.
  */
-final class MessageInbox {
+final class OrderedReader {
 
     /** The reply to a hint when nothing is left that could be delivered now. */
     static final Reply DONE = Reply.Accepted.INSTANCE;
@@ -56,7 +56,7 @@ final class MessageInbox {
 
     private volatile @Nullable Ticket lastChance;
 
-    MessageInbox(InstanceParts parts, MessageTable table) {
+    OrderedReader(InstanceParts parts, MessageTable table) {
         this.parts = parts;
         this.table = table;
         this.reception = parts.owner().owner().receptionOf(parts.name(), table.policies());

@@ -27,9 +27,9 @@ import org.slf4j.Logger;
  * Reads the events of one listener in batches, runs them within its limits, and deletes the finished ones together. Each change ends
  * in {@link #advance}, which begins what can begin. Any thread.
  */
-final class EventQueue implements QueueOwner.Attempts {
+final class ParallelReader implements QueueOwner.Attempts {
 
-    private static final Logger LOG = LogText.logger(EventQueue.class);
+    private static final Logger LOG = LogText.logger(ParallelReader.class);
 
     private static final int BATCH = 200;
     private static final long MILLI = 1_000_000;
@@ -151,7 +151,7 @@ final class EventQueue implements QueueOwner.Attempts {
         }
     }
 
-    EventQueue(ListenerParts parts) {
+    ParallelReader(ListenerParts parts) {
         Reception reception =
                 parts.host().receptionOf(parts.name(), parts.table().policies());
         this.parts = parts;

@@ -26,13 +26,13 @@ import org.jspecify.annotations.Nullable;
  * One attempt to deliver a durable message. Its row is deleted with the commit of its turn. After any exception the turn
  * rolls back, and the row gets the failure instead.
  */
-final class MessageDelivery implements Work {
+final class MessageTurn implements Work {
 
     private final InstanceParts parts;
     private final ProcessServices services;
     private final OnceCalls once;
     private final EntityOwner owner;
-    private final MessageInbox inbox;
+    private final OrderedReader inbox;
     private final StoredMessage message;
     private final int losses;
     private Stage stage = Stage.WAITING;
@@ -63,7 +63,7 @@ final class MessageDelivery implements Work {
     private @Nullable Runnable leaveContext;
     private MessageObserver.@Nullable Handling observer;
 
-    MessageDelivery(InstanceParts parts, OnceCalls once, EntityOwner owner, MessageInbox inbox, StoredMessage message) {
+    MessageTurn(InstanceParts parts, OnceCalls once, EntityOwner owner, OrderedReader inbox, StoredMessage message) {
         this.parts = parts;
         this.services = parts.services();
         this.once = once;
