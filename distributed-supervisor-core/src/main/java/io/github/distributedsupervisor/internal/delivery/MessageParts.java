@@ -33,7 +33,7 @@ public record MessageParts(NodeContext context, MessageTable table, ChildHost ho
     /** Saves and reports a failure. Blocks. */
     void fail(StoredMessage message, MessageFailure failure, long incarnation) {
         if (table.fail(message, failure, incarnation)) {
-            host.messageFailed(describe(message, failure));
+            host.failedMessages.failed(describe(message, failure));
         }
     }
 }

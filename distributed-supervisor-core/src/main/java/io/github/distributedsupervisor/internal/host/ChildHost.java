@@ -1,9 +1,6 @@
 package io.github.distributedsupervisor.internal.host;
 
-import io.github.distributedsupervisor.ChildContext.Checkpoint;
-import io.github.distributedsupervisor.ChildFailure;
 import io.github.distributedsupervisor.StartReason;
-import io.github.distributedsupervisor.StopReason;
 import io.github.distributedsupervisor.internal.calls.content.Envelope;
 import io.github.distributedsupervisor.internal.calls.content.Reply;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
@@ -12,29 +9,17 @@ import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.RecordSaves;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
-import io.github.distributedsupervisor.internal.support.FailureText;
-import io.github.distributedsupervisor.internal.support.LimitedWarnings;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.support.SharedSpace;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.time.RunPlanner;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
-import io.github.distributedsupervisor.internal.turn.ChildChange;
-import io.github.distributedsupervisor.internal.turn.Confirmation;
 import io.github.distributedsupervisor.internal.turn.Delivery;
-import io.github.distributedsupervisor.internal.turn.HeldRecord;
-import io.github.distributedsupervisor.internal.turn.InstanceEnd;
 import io.github.distributedsupervisor.internal.turn.Mailbox;
 import io.github.distributedsupervisor.internal.turn.MailboxAlarm;
-import io.github.distributedsupervisor.internal.turn.ProcessOwner;
-import io.github.distributedsupervisor.internal.turn.Reception;
 import io.github.distributedsupervisor.internal.turn.RunningChild;
 import io.github.distributedsupervisor.internal.turn.transactions.DurableListener;
-import io.github.distributedsupervisor.internal.turn.transactions.MessagePolicies;
-import io.github.distributedsupervisor.internal.turn.transactions.NotCommittedException;
-import io.github.distributedsupervisor.internal.turn.transactions.Transactions;
-import io.github.distributedsupervisor.operations.FailedMessage;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -49,11 +34,8 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
-/**
- * The entrance to the children of this node. It admits children and delivers their messages. It passes the events of
- * their processes to {@link ChildLife}, on the control thread.
- */
-public class ChildHost implements ProcessOwner {
+/** The entrance to the children of this node. It admits children and delivers their messages. */
+public class ChildHost {
 
     private static final Logger LOG = LogText.logger(ChildHost.class);
 
@@ -71,7 +53,6 @@ public class ChildHost implements ProcessOwner {
     private final ChildLife life;
     private final ChildStops stops;
     private final StuckChildren stuck = new StuckChildren();
-    private final LimitedWarnings setbacks;
     private long stuckLookedForMillis = Long.MIN_VALUE / 2;
     private boolean refusesNew;
 
@@ -83,7 +64,6 @@ public class ChildHost implements ProcessOwner {
         this.time = parts.time();
         this.receivers = new Receivers(parts);
         this.failedMessages = new FailureReports(LOG, time, parts.events());
-        this.setbacks = new LimitedWarnings(LOG, time, 10, Duration.ofSeconds(10));
         this.events = new ChildEvents(parts.events());
         this.mailboxSpace = new SharedSpace(settings.messageMemory());
         this.dueRuns = new DueRuns(
@@ -97,7 +77,13 @@ public class ChildHost implements ProcessOwner {
                 records, parts.node()::confirmation, parts.threads().timer());
         this.writing = new ChildWriter.Services(
                 records, confirmations, children.catalog, parts.threads().control(), time, new AfterWrites());
-        this.life = new ChildLife(parts, children, dueRuns, events, failedMessages, this);
+        this.life = new ChildLife(
+                parts,
+                children,
+                dueRuns,
+                events,
+                failedMessages,
+                created -> new ProcessEvents(parts, children, created, stuck, receivers, LOG));
         this.stops = new ChildStops(parts, children, life, dueRuns);
     }
 
@@ -258,6 +244,35 @@ public class ChildHost implements ProcessOwner {
         return parts.node().confirmation();
     }
 
+    /** Changes the record of a child that handles messages here. Tells whether it was changed. Any thread. */
+    public CompletableFuture<Boolean> changeIfRunning(String name, UnaryOperator<ChildRecord> update) {
+        CompletableFuture<Boolean> changed = new CompletableFuture<>();
+        parts.threads().control().execute(() -> {
+            HostedChild child = children.find(name);
+            if (child == null || !child.is(HostedChild.Stage.RUNNING)) {
+                changed.complete(false);
+            } else {
+                change(child, update, () -> changed.complete(true), () -> changed.complete(false));
+            }
+        });
+        return changed;
+    }
+
+    /** Interrupts the remaining children and answers their callers, because the supervisor is closed. Any thread. */
+    public void close() {
+        failedMessages.summarizeNow();
+        for (HostedChild child : children.view()) {
+            child.mailbox.seal(null);
+            child.mailbox.giveUpTakenCall("the supervisor of its node was closed before the child answered");
+            child.process().hurry();
+        }
+    }
+
+    /** The children at this moment. */
+    public List<HostedChild> all() {
+        return children.all();
+    }
+
     // ---- control thread
 
     /**
@@ -353,162 +368,6 @@ public class ChildHost implements ProcessOwner {
         child.writer.change(update, then, otherwise);
     }
 
-    // ---- the events of processes, on their threads
-
-    @Override
-    public void busy(RunningChild process) {
-        stuck.watch(process.name());
-    }
-
-    @Override
-    public void started(RunningChild process) {
-        life.onControl(process, life::started);
-    }
-
-    @Override
-    public void failedToStart(RunningChild process, Throwable thrown) {
-        // not on the control thread, because the methods of an exception can be user code
-        ChildFailure failure = FailureText.failureOf(thrown, process.incarnation(), time.epochMillis());
-        life.onControl(process, child -> life.failedToStart(child, thrown, failure));
-    }
-
-    @Override
-    public void ended(RunningChild process, StopReason reason, @Nullable Throwable thrown) {
-        ChildFailure failure = thrown == null ? null : crash(process, thrown);
-        long thrownBytes = FailureText.bytesOf(thrown);
-        life.onControl(process, child -> {
-            if (process.instanceEnd().reported()) {
-                events.stopped(child, reason, thrown, thrownBytes);
-            }
-            life.ended(child, reason, failure);
-        });
-    }
-
-    /** Logs a crash. Not called on the control thread, because the methods of an exception can be user code. */
-    private ChildFailure crash(RunningChild process, Throwable thrown) {
-        HostedChild child = children.of(process);
-        InstanceEnd end = process.instanceEnd();
-        if (end.warning() == InstanceEnd.Warning.NONE) {
-            LOG.debug("child '{}' {}", process.name(), end.describe(thrown), thrown);
-        } else if (end.warning() == InstanceEnd.Warning.MESSAGE) {
-            failedMessages.crashed(process.name(), "child '" + process.name() + "' " + end.describe(thrown), thrown);
-        } else if (child != null && !child.leaving()) {
-            LOG.warn("child '{}' {}", child.name, end.describe(thrown), thrown);
-        }
-        return FailureText.failureOf(thrown, process.incarnation(), time.epochMillis());
-    }
-
-    @Override
-    public void abandoned(RunningChild process) {
-        life.onControl(process, life.abandoned::report);
-    }
-
-    @Override
-    public CompletableFuture<Checkpoint> save(RunningChild process, ChildChange change, Confirmation confirmation) {
-        HostedChild child = children.find(process.name());
-        return child == null
-                ? CompletableFuture.failedFuture(new IllegalStateException("this instance has left the node"))
-                : child.writer.save(process, change, confirmation);
-    }
-
-    @Override
-    public void answersAfterWrites(RunningChild process, boolean fastFailover) {
-        HostedChild child = children.of(process);
-        if (child == null) {
-            return; // it has left, and opens no more
-        }
-        if (fastFailover) {
-            String why = parts.node().announcesRuns(child.record())
-                    ? "its factory says that it acts only in its runs, which must never overlap. Remove one of the two"
-                    : records.whyNoFastFailover();
-            if (why != null) {
-                throw new IllegalStateException(
-                        "child '" + child.name + "' is @Durable(fastFailover = true), but " + why);
-            }
-            child.writer.promiseFastFailover();
-        } else if (child.writer.promisesFastFailover()) {
-            throw new IllegalStateException(
-                    "child '" + child.name + "' has started here with @Durable(fastFailover = true), but its"
-                            + " factory has now made an object without that. Let all its classes have the same annotation");
-        }
-    }
-
-    @Override
-    public Transactions transactions() {
-        return records.transactions();
-    }
-
-    @Override
-    public CompletableFuture<HeldRecord> hold(RunningChild process) {
-        HostedChild child = children.find(process.name());
-        return child == null
-                ? CompletableFuture.failedFuture(new IllegalStateException("this instance has left the node"))
-                : child.writer.hold(process);
-    }
-
-    @Override
-    public void setBack(RunningChild process, String why) {
-        setbacks.warn("child '" + process.name() + "' " + why);
-    }
-
-    @Override
-    public @Nullable String tenantOf(String name) {
-        HostedChild child = find(name);
-        return child == null ? null : child.writer.plannedSpec().notes().owner();
-    }
-
-    @Override
-    public boolean isFirst(String name, long incarnation) {
-        HostedChild child = find(name);
-        return child != null && child.firstIncarnation == incarnation;
-    }
-
-    @Override
-    public boolean startsFromStore(RunningChild process) {
-        HostedChild child = children.of(process);
-        return child != null && child.woke(process);
-    }
-
-    @Override
-    public long failedOverAt(String name) {
-        HostedChild child = find(name);
-        return child == null ? 0 : child.failedOverAt;
-    }
-
-    @Override
-    public Reception receptionOf(String name, MessagePolicies policies) {
-        HostedChild child = find(name);
-        if (child == null) {
-            throw new NotCommittedException("this instance has left the node");
-        }
-        return receivers.receptionOf(child, policies);
-    }
-
-    @Override
-    public void workFailed(String name, String text, Throwable thrown) {
-        failedMessages.crashed(name, text, thrown);
-    }
-
-    @Override
-    public void warnOnce(Object kind, String text) {
-        failedMessages.warnOnce(kind, text);
-    }
-
-    @Override
-    public void eventFailed(FailedMessage event) {
-        failedMessages.eventFailed(event);
-    }
-
-    @Override
-    public void messageFailed(FailedMessage message) {
-        failedMessages.failed(message);
-    }
-
-    @Override
-    public @Nullable String outage() {
-        return records.outage();
-    }
-
     private final class AfterWrites implements ChildWriter.Listener {
 
         @Override
@@ -531,50 +390,5 @@ public class ChildHost implements ProcessOwner {
                 life.stopReplaced(child);
             }
         }
-    }
-
-    @Override
-    public Map<String, Long> reminders(RunningChild process) {
-        HostedChild child = children.find(process.name());
-        return child == null ? Map.of() : child.writer.plannedReminders();
-    }
-
-    @Override
-    public void stateNotCaptured(RunningChild process, String why) {
-        life.onControl(process, child -> events.stateNotCaptured(child, why));
-    }
-
-    @Override
-    public void stateUnreadable(RunningChild process, String why) {
-        life.onControl(process, child -> events.stateUnreadable(child, why));
-    }
-
-    /** Changes the record of a child that handles messages here. Tells whether it was changed. Any thread. */
-    public CompletableFuture<Boolean> changeIfRunning(String name, UnaryOperator<ChildRecord> update) {
-        CompletableFuture<Boolean> changed = new CompletableFuture<>();
-        parts.threads().control().execute(() -> {
-            HostedChild child = children.find(name);
-            if (child == null || !child.is(HostedChild.Stage.RUNNING)) {
-                changed.complete(false);
-            } else {
-                change(child, update, () -> changed.complete(true), () -> changed.complete(false));
-            }
-        });
-        return changed;
-    }
-
-    /** Interrupts the remaining children and answers their callers, because the supervisor is closed. Any thread. */
-    public void close() {
-        failedMessages.summarizeNow();
-        for (HostedChild child : children.view()) {
-            child.mailbox.seal(null);
-            child.mailbox.giveUpTakenCall("the supervisor of its node was closed before the child answered");
-            child.process().hurry();
-        }
-    }
-
-    /** The children at this moment. */
-    public List<HostedChild> all() {
-        return children.all();
     }
 }

@@ -33,6 +33,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -68,12 +69,12 @@ final class ChildLife {
     final HandOffQueue handOffs;
     final AbandonedChildren abandoned;
     final LostStates lostStates;
+    final ChildEvents events;
+    final FailureReports failures;
 
     private final HostParts parts;
     private final HostedChildren children;
     private final DueRuns dueRuns;
-    private final ChildEvents events;
-    private final FailureReports failures;
     private final ProcessOwner owner;
     private final CrashRestarts restarts;
     private final Timer control;
@@ -86,13 +87,12 @@ final class ChildLife {
             DueRuns dueRuns,
             ChildEvents events,
             FailureReports failures,
-            ProcessOwner owner) {
+            Function<ChildLife, ProcessOwner> ownerOf) {
         this.failures = failures;
         this.parts = parts;
         this.children = children;
         this.dueRuns = dueRuns;
         this.events = events;
-        this.owner = owner;
         this.control = parts.threads().control();
         this.time = parts.time();
         this.restarts = new CrashRestarts(parts.settings().restartBackOff(), time);
@@ -104,6 +104,7 @@ final class ChildLife {
             HostedChild child = children.find(name);
             return child != null && child.process().isUrgent();
         });
+        this.owner = ownerOf.apply(this);
     }
 
     /** Runs an action on the control thread, unless the child has restarted or left by then. Any thread. */

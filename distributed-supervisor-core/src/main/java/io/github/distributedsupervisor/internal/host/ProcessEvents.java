@@ -1,0 +1,230 @@
+package io.github.distributedsupervisor.internal.host;
+
+import io.github.distributedsupervisor.ChildContext.Checkpoint;
+import io.github.distributedsupervisor.ChildFailure;
+import io.github.distributedsupervisor.StopReason;
+import io.github.distributedsupervisor.internal.records.RecordSaves;
+import io.github.distributedsupervisor.internal.support.FailureText;
+import io.github.distributedsupervisor.internal.support.LimitedWarnings;
+import io.github.distributedsupervisor.internal.support.Time;
+import io.github.distributedsupervisor.internal.turn.ChildChange;
+import io.github.distributedsupervisor.internal.turn.Confirmation;
+import io.github.distributedsupervisor.internal.turn.HeldRecord;
+import io.github.distributedsupervisor.internal.turn.InstanceEnd;
+import io.github.distributedsupervisor.internal.turn.ProcessOwner;
+import io.github.distributedsupervisor.internal.turn.Reception;
+import io.github.distributedsupervisor.internal.turn.RunningChild;
+import io.github.distributedsupervisor.internal.turn.transactions.MessagePolicies;
+import io.github.distributedsupervisor.internal.turn.transactions.NotCommittedException;
+import io.github.distributedsupervisor.internal.turn.transactions.Transactions;
+import io.github.distributedsupervisor.operations.FailedMessage;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+
+/**
+ * Serves the running children of this node. It passes their changes to their {@link ChildWriter}, and their starts and
+ * ends to {@link ChildLife}, on the control thread.
+ */
+final class ProcessEvents implements ProcessOwner {
+
+    private final HostParts parts;
+    private final RecordSaves records;
+    private final Time time;
+    private final HostedChildren children;
+    private final ChildLife life;
+    private final StuckChildren stuck;
+    private final Receivers receivers;
+    private final Logger log;
+    private final LimitedWarnings setbacks;
+
+    ProcessEvents(
+            HostParts parts,
+            HostedChildren children,
+            ChildLife life,
+            StuckChildren stuck,
+            Receivers receivers,
+            Logger log) {
+        this.parts = parts;
+        this.records = parts.records();
+        this.time = parts.time();
+        this.children = children;
+        this.life = life;
+        this.stuck = stuck;
+        this.receivers = receivers;
+        this.log = log;
+        this.setbacks = new LimitedWarnings(log, time, 10, Duration.ofSeconds(10));
+    }
+
+    @Override
+    public void busy(RunningChild process) {
+        stuck.watch(process.name());
+    }
+
+    @Override
+    public void started(RunningChild process) {
+        life.onControl(process, life::started);
+    }
+
+    @Override
+    public void failedToStart(RunningChild process, Throwable thrown) {
+        // not on the control thread, because the methods of an exception can be user code
+        ChildFailure failure = FailureText.failureOf(thrown, process.incarnation(), time.epochMillis());
+        life.onControl(process, child -> life.failedToStart(child, thrown, failure));
+    }
+
+    @Override
+    public void ended(RunningChild process, StopReason reason, @Nullable Throwable thrown) {
+        ChildFailure failure = thrown == null ? null : crash(process, thrown);
+        long thrownBytes = FailureText.bytesOf(thrown);
+        life.onControl(process, child -> {
+            if (process.instanceEnd().reported()) {
+                life.events.stopped(child, reason, thrown, thrownBytes);
+            }
+            life.ended(child, reason, failure);
+        });
+    }
+
+    /** Logs a crash. Not called on the control thread, because the methods of an exception can be user code. */
+    private ChildFailure crash(RunningChild process, Throwable thrown) {
+        HostedChild child = children.of(process);
+        InstanceEnd end = process.instanceEnd();
+        if (end.warning() == InstanceEnd.Warning.NONE) {
+            log.debug("child '{}' {}", process.name(), end.describe(thrown), thrown);
+        } else if (end.warning() == InstanceEnd.Warning.MESSAGE) {
+            life.failures.crashed(process.name(), "child '" + process.name() + "' " + end.describe(thrown), thrown);
+        } else if (child != null && !child.leaving()) {
+            log.warn("child '{}' {}", child.name, end.describe(thrown), thrown);
+        }
+        return FailureText.failureOf(thrown, process.incarnation(), time.epochMillis());
+    }
+
+    @Override
+    public void abandoned(RunningChild process) {
+        life.onControl(process, life.abandoned::report);
+    }
+
+    @Override
+    public CompletableFuture<Checkpoint> save(RunningChild process, ChildChange change, Confirmation confirmation) {
+        HostedChild child = children.find(process.name());
+        return child == null
+                ? CompletableFuture.failedFuture(new IllegalStateException("this instance has left the node"))
+                : child.writer.save(process, change, confirmation);
+    }
+
+    @Override
+    public void answersAfterWrites(RunningChild process, boolean fastFailover) {
+        HostedChild child = children.of(process);
+        if (child == null) {
+            return; // it has left, and opens no more
+        }
+        if (fastFailover) {
+            String why = parts.node().announcesRuns(child.record())
+                    ? "its factory says that it acts only in its runs, which must never overlap. Remove one of the two"
+                    : records.whyNoFastFailover();
+            if (why != null) {
+                throw new IllegalStateException(
+                        "child '" + child.name + "' is @Durable(fastFailover = true), but " + why);
+            }
+            child.writer.promiseFastFailover();
+        } else if (child.writer.promisesFastFailover()) {
+            throw new IllegalStateException(
+                    "child '" + child.name + "' has started here with @Durable(fastFailover = true), but its"
+                            + " factory has now made an object without that. Let all its classes have the same annotation");
+        }
+    }
+
+    @Override
+    public Transactions transactions() {
+        return records.transactions();
+    }
+
+    @Override
+    public CompletableFuture<HeldRecord> hold(RunningChild process) {
+        HostedChild child = children.find(process.name());
+        return child == null
+                ? CompletableFuture.failedFuture(new IllegalStateException("this instance has left the node"))
+                : child.writer.hold(process);
+    }
+
+    @Override
+    public void setBack(RunningChild process, String why) {
+        setbacks.warn("child '" + process.name() + "' " + why);
+    }
+
+    @Override
+    public @Nullable String tenantOf(String name) {
+        HostedChild child = children.find(name);
+        return child == null ? null : child.writer.plannedSpec().notes().owner();
+    }
+
+    @Override
+    public boolean isFirst(String name, long incarnation) {
+        HostedChild child = children.find(name);
+        return child != null && child.firstIncarnation == incarnation;
+    }
+
+    @Override
+    public boolean startsFromStore(RunningChild process) {
+        HostedChild child = children.of(process);
+        return child != null && child.woke(process);
+    }
+
+    @Override
+    public long failedOverAt(String name) {
+        HostedChild child = children.find(name);
+        return child == null ? 0 : child.failedOverAt;
+    }
+
+    @Override
+    public Reception receptionOf(String name, MessagePolicies policies) {
+        HostedChild child = children.find(name);
+        if (child == null) {
+            throw new NotCommittedException("this instance has left the node");
+        }
+        return receivers.receptionOf(child, policies);
+    }
+
+    @Override
+    public void workFailed(String name, String text, Throwable thrown) {
+        life.failures.crashed(name, text, thrown);
+    }
+
+    @Override
+    public void warnOnce(Object kind, String text) {
+        life.failures.warnOnce(kind, text);
+    }
+
+    @Override
+    public void eventFailed(FailedMessage event) {
+        life.failures.eventFailed(event);
+    }
+
+    @Override
+    public void messageFailed(FailedMessage message) {
+        life.failures.failed(message);
+    }
+
+    @Override
+    public @Nullable String outage() {
+        return records.outage();
+    }
+
+    @Override
+    public Map<String, Long> reminders(RunningChild process) {
+        HostedChild child = children.find(process.name());
+        return child == null ? Map.of() : child.writer.plannedReminders();
+    }
+
+    @Override
+    public void stateNotCaptured(RunningChild process, String why) {
+        life.onControl(process, child -> life.events.stateNotCaptured(child, why));
+    }
+
+    @Override
+    public void stateUnreadable(RunningChild process, String why) {
+        life.onControl(process, child -> life.events.stateUnreadable(child, why));
+    }
+}
