@@ -1,11 +1,9 @@
 package io.github.distributedsupervisor.internal.host;
 
 import io.github.distributedsupervisor.ChildContext.Checkpoint;
-import io.github.distributedsupervisor.internal.records.BetweenRuns;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.FastFailover;
 import io.github.distributedsupervisor.internal.records.Outcome;
-import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.RecordEncoder;
 import io.github.distributedsupervisor.internal.records.RecordSaves;
 import io.github.distributedsupervisor.internal.records.Registry;
@@ -126,7 +124,7 @@ final class ChildWriter {
         @Override
         public boolean write(ChildChange change, Transaction transaction) {
             plan(own, change);
-            written = Registry.resultOf(record, promised(applied(change, record)));
+            written = Registry.resultOf(record, promised(RecordChanges.applied(change, record, services.time())));
             encoder = encoder == null ? new RecordEncoder() : encoder;
             return transaction.write(encoder.toStored(written));
         }
@@ -185,7 +183,7 @@ final class ChildWriter {
     synchronized StoredSpec plannedSpec() {
         StoredSpec planned = record.spec();
         for (ChildChange change : unwritten()) {
-            planned = applied(change, planned);
+            planned = RecordChanges.applied(change, planned);
         }
         return planned;
     }
@@ -293,39 +291,11 @@ final class ChildWriter {
         } else {
             attempt(
                     record,
-                    before -> applied(write.change, before).transactional(write.process.isTransactional()),
+                    before -> RecordChanges.applied(write.change, before, services.time())
+                            .transactional(write.process.isTransactional()),
                     Runnable::run,
                     outcome -> ended(write, outcome));
         }
-    }
-
-    private ChildRecord applied(ChildChange change, ChildRecord before) {
-        byte[] state = change.savedState();
-        ChildRecord after = state == null ? before : before.checkpointed(state);
-        if (change.changesRuns()
-                || change.owner() != null
-                || state == null) { // also an empty change makes a new revision
-            after = after.withSpec(applied(change, after.spec()));
-        }
-        if (change.terminates()) {
-            return after.stopping(services.time().epochMillis());
-        }
-        return change.endOfRun() != null && change.endOfRun().announced() ? BetweenRuns.begin(after) : after;
-    }
-
-    private static StoredSpec applied(ChildChange change, StoredSpec before) {
-        StoredSpec spec = change.owner() == null ? before : before.ownedBy(change.owner());
-        ChildChange.EndOfRun end = change.endOfRun();
-        if (end == null) {
-            return RunPlanner.remind(spec, change.reminders());
-        }
-        String name = end.run().name();
-        Long again = end.again();
-        StoredSpec after = RunPlanner.remind(RunPlanner.ended(spec, end.run(), end.past(), again), change.reminders());
-        // a shared write has the next time among its reminders too, where the last run is missing
-        return again != null && again.equals(change.reminders().get(name))
-                ? after.withRun(StoredSpec.PlannedRun.reminder(name, again, end.past()))
-                : after;
     }
 
     private void ended(ByChild write, @Nullable Outcome outcome) {
@@ -428,11 +398,11 @@ final class ChildWriter {
 
     /** Continues the child under a later record if that comes from a merge, and returns whether it does. */
     boolean adopt(ChildRecord later) {
-        if (!wasMerged(later)) {
+        if (!RecordChanges.isOfMerge(later, record)) {
             return false;
         }
         inTurn(() -> {
-            if (wasMerged(later)) { // an earlier change may have adopted it
+            if (RecordChanges.isOfMerge(later, record)) { // an earlier change may have adopted it
                 continueAs(later);
             }
             next(true);
@@ -551,13 +521,15 @@ final class ChildWriter {
             Consumer<@Nullable Outcome> end) {
         ChildRecord current = outcome.current();
         // after the child has left, a later record is that of its successor
-        if (current != null && instance != null && wasMerged(current)) {
+        if (current != null && instance != null && RecordChanges.isOfMerge(current, record)) {
             continueAs(current);
             attempt(record, update, services.control(), end);
         } else if (current == null && expected != null) {
             LOG.warn("the record of child '{}' was missing and is written again", record.name());
             attempt(null, update, services.control(), end);
-        } else if (current != null && isOwnEarlier(current) && !ChildRecord.same(current, expected)) {
+        } else if (current != null
+                && RecordChanges.isEarlierOfSameHost(current, record)
+                && !ChildRecord.same(current, expected)) {
             attempt(current, update, services.control(), end);
         } else {
             RunningChild running = instance;
@@ -576,17 +548,6 @@ final class ChildWriter {
         }
     }
 
-    /** An outdated backup can bring such a record back, and so can a late copy of a write after the map was cleared. */
-    private boolean isOwnEarlier(ChildRecord current) {
-        return current.host() != null
-                && current.host().equals(record.host())
-                && current.phase() != Phase.STOPPING
-                && !current.underSuspicion()
-                && current.startId().equals(record.startId())
-                && current.incarnation() <= record.incarnation()
-                && current.revision() < record.revision();
-    }
-
     /** Gives a running instance the higher incarnation that its record got in the merge of a split cluster. */
     private void continueAs(ChildRecord merged) {
         LOG.info(
@@ -598,20 +559,6 @@ final class ChildWriter {
         if (running != null) {
             running.continueAs(merged.incarnation());
         }
-    }
-
-    /**
-     * Whether the record of a running child was changed by the merge of a split cluster. Only the host and such a merge
-     * write this record while the child runs.
-     */
-    private boolean wasMerged(ChildRecord current) {
-        ChildRecord known = record;
-        return current.incarnation() > known.incarnation()
-                && current.phase() == known.phase()
-                && current.startId().equals(known.startId())
-                && current.live()
-                && known.host() != null
-                && known.host().equals(current.host());
     }
 
     private void onControl(Runnable action) {
