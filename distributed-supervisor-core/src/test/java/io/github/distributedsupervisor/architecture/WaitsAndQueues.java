@@ -14,7 +14,8 @@ final class WaitsAndQueues {
     static final DescribedPredicate<JavaClass> WAITS = listed(
             "WAITS",
             "Waits", // the confirmation of a checkpoint: 30 s, or until the child is fenced
-            "DefaultOperations", // the answers of other nodes: 2 s; a declared child that is to be paused: 10 s
+            "DefaultOperations", // a declared child that is to be paused: 10 s
+            "NodeQuestions", // the answers of other nodes: 2 s
             "DefaultSupervisor", // a start, a termination, a release: start-timeout; a record: call-timeout
             "ElasticExecutor", // the futures of Messenger and DefaultSupervisor
             "EventDispatcher", // listeners, on close: 1 s

@@ -33,7 +33,6 @@ final class ChildPages {
     private static final int READ_AT_ONCE = 20;
 
     private final DefaultSupervisor.Parts parts;
-    private final DefaultOperations operations;
     private final ChildDescriptions descriptions;
     private final ChildQuery query;
     private final List<SupervisorNode> asked;
@@ -58,14 +57,9 @@ final class ChildPages {
         }
     }
 
-    ChildPages(
-            DefaultSupervisor.Parts parts,
-            DefaultOperations operations,
-            ChildDescriptions descriptions,
-            ChildQuery query) {
+    ChildPages(DefaultSupervisor.Parts parts, ChildDescriptions descriptions, ChildQuery query) {
         parts.directory().requireAccess();
         this.parts = parts;
-        this.operations = operations;
         this.descriptions = descriptions;
         this.query = query;
         String wanted = query.node();
@@ -125,7 +119,7 @@ final class ChildPages {
                 limit,
                 after);
         List<String> silent = new ArrayList<>();
-        Map<SupervisorNode, NodeReply> replies = operations.gather(listing, asked, silent);
+        Map<SupervisorNode, NodeReply> replies = new NodeQuestions(parts).gather(listing, asked, silent);
         asked.retainAll(replies.keySet()); // one page waits only once for a node that hangs
         List<NodeReply.Page> pages = new ArrayList<>();
         replies.values().forEach(reply -> pages.add(NodeReply.Page.of(reply)));
@@ -149,11 +143,11 @@ final class ChildPages {
         int from = 0;
         for (boolean answers = true; answers && from < names.size(); ) {
             int to = Math.min(from + READ_AT_ONCE, names.size());
-            answers = describe(names.subList(from, to), DefaultOperations.ANSWER_MILLIS, children);
+            answers = describe(names.subList(from, to), NodeQuestions.ANSWER_MILLIS, children);
             from = to;
         }
         // a node hangs: the other nodes still have a chance to answer
-        describe(names.subList(from, names.size()), DefaultOperations.LATE_MILLIS, children);
+        describe(names.subList(from, names.size()), NodeQuestions.LATE_MILLIS, children);
         return children;
     }
 
@@ -163,7 +157,7 @@ final class ChildPages {
         Map<String, CompletableFuture<@Nullable ChildRecord>> reads = new LinkedHashMap<>();
         names.forEach(name -> reads.put(name, parts.records().readUntilAnswered(name)));
         reads.forEach((name, read) -> {
-            var unused = DefaultOperations.await(read, deadline);
+            var unused = NodeQuestions.await(read, deadline);
             // without the cancellation, a read without an answer would be repeated
             if (read.cancel(false) || read.isCompletedExceptionally()) {
                 unreachable.add(Optional.ofNullable(parts.directory().coordinatorOf(name))

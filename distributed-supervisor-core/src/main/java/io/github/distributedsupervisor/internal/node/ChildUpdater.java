@@ -12,30 +12,25 @@ import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.support.CurrentChild;
-import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
 import io.github.distributedsupervisor.internal.transport.NodeRequest.ChildRequest;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /** Gives existing children another spec. Runs on the thread of the caller. */
-record ChildUpdater(
-        DefaultSupervisor.Parts parts,
-        DefaultOperations operations,
-        CoordinatorClient coordinators,
-        Settings settings) {
+record ChildUpdater(DefaultSupervisor.Parts parts) {
 
     private static final long LOOK_MILLIS = 20;
 
     /** Returns false when there is no such child. */
     boolean update(StoredSpec spec) {
-        long deadline = Time.SYSTEM.millis() + settings.startTimeout().toMillis();
+        long deadline = Time.SYSTEM.millis() + parts.context().settings().startTimeout().toMillis();
         DeclarationRules rules = askNodes();
         while (true) {
-            ChildRecord seen =
-                    operations.record(spec.name(), left(spec, deadline)).orElse(null);
+            ChildRecord seen = recordOf(spec, deadline);
             if (seen == null) {
                 return false;
             }
@@ -44,7 +39,7 @@ record ChildUpdater(
             boolean restarts = SpecChanges.needsStop(seen.spec(), wanted);
             refuseIfPointless(wanted, rules, restarts);
             NodeReply reply = DefaultSupervisor.join(
-                    coordinators.ask(ChildRequest.Update.of(seen, wanted), left(spec, deadline)));
+                    parts.coordinators().ask(ChildRequest.Update.of(seen, wanted), left(spec, deadline)));
             if (reply.status() == NodeReply.Status.DECLINED) {
                 throw new UnknownChildTypeException(
                         spec.type(), "child '" + spec.name() + "' stays as it is: " + reply.text());
@@ -61,7 +56,7 @@ record ChildUpdater(
 
     private DeclarationRules askNodes() {
         DeclarationWatch watch = parts.declarations();
-        DeclarationPolls.Result poll = DefaultSupervisor.join(coordinators.untilClosed(watch.polls.poll()));
+        DeclarationPolls.Result poll = DefaultSupervisor.join(parts.coordinators().untilClosed(watch.polls.poll()));
         return watch.rules(poll);
     }
 
@@ -81,8 +76,7 @@ record ChildUpdater(
     /** Waits for the instance after the given one, unless the child sleeps, is quarantined or has no node. */
     private void awaitStart(StoredSpec spec, long stopped, long deadline) {
         while (true) {
-            ChildRecord record =
-                    operations.record(spec.name(), left(spec, deadline)).orElse(null);
+            ChildRecord record = recordOf(spec, deadline);
             if (record == null || record.phase() == Phase.RUNNING) {
                 return;
             }
@@ -99,14 +93,18 @@ record ChildUpdater(
                 return;
             }
             DefaultSupervisor.join(
-                    coordinators.untilClosed(parts.threads().timer().within(LOOK_MILLIS, new CompletableFuture<>())));
+                    parts.coordinators().untilClosed(parts.threads().timer().within(LOOK_MILLIS, new CompletableFuture<>())));
         }
+    }
+
+    private @Nullable ChildRecord recordOf(StoredSpec spec, long deadline) {
+        return new RecordReads(parts).record(spec.name(), left(spec, deadline)).orElse(null);
     }
 
     private Duration left(StoredSpec spec, long deadline) {
         long millis = deadline - Time.SYSTEM.millis();
         if (millis <= 0) {
-            throw coordinators.tooLate("the update of child '" + spec.name() + "'", "it is changing");
+            throw parts.coordinators().tooLate("the update of child '" + spec.name() + "'", "it is changing");
         }
         return Duration.ofMillis(millis);
     }

@@ -1,7 +1,6 @@
 package io.github.distributedsupervisor.internal.node;
 
 import io.github.distributedsupervisor.ChildSpec;
-import io.github.distributedsupervisor.EntityName;
 import io.github.distributedsupervisor.RestartIntensity;
 import io.github.distributedsupervisor.SupervisorNode;
 import io.github.distributedsupervisor.exception.ChildUnavailableException;
@@ -13,22 +12,17 @@ import io.github.distributedsupervisor.internal.delivery.DefaultMessages;
 import io.github.distributedsupervisor.internal.delivery.MessageSender;
 import io.github.distributedsupervisor.internal.host.ChildDescriptions;
 import io.github.distributedsupervisor.internal.placement.ChildQueries;
-import io.github.distributedsupervisor.internal.placement.DeclarationReplies;
-import io.github.distributedsupervisor.internal.placement.DeclarationWatch;
-import io.github.distributedsupervisor.internal.placement.ProcessLoad;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
-import io.github.distributedsupervisor.internal.transport.NodeRequest;
 import io.github.distributedsupervisor.internal.transport.NodeRequest.ChildRequest;
 import io.github.distributedsupervisor.internal.transport.NodeRequest.Query;
 import io.github.distributedsupervisor.internal.transport.PartitionInternals;
 import io.github.distributedsupervisor.internal.turn.transactions.FailingRuns;
 import io.github.distributedsupervisor.internal.turn.transactions.NoMessages;
-import io.github.distributedsupervisor.operations.ChildCounts;
 import io.github.distributedsupervisor.operations.ChildPage;
 import io.github.distributedsupervisor.operations.ChildQuery;
 import io.github.distributedsupervisor.operations.ChildReport;
@@ -46,33 +40,23 @@ import io.github.distributedsupervisor.operations.StuckChild;
 import io.github.distributedsupervisor.operations.SupervisorOperations;
 import io.github.distributedsupervisor.operations.SupervisorOverview;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
-/** Answers operators: sends requests to the nodes and combines their replies. Runs on the thread of the caller. */
+/** Answers operators, and passes their actions to the nodes. Runs on the thread of the caller. */
 final class DefaultOperations implements SupervisorOperations, NodeCondition.Source, FailingRuns {
 
     private static final Logger LOG = LogText.logger(DefaultOperations.class);
 
-    static final long ANSWER_MILLIS = 2_000;
-    static final long LATE_MILLIS = 500;
     private static final long DECLARED_MILLIS = 10_000;
     private static final long STEP_MILLIS = 50;
 
@@ -82,7 +66,8 @@ final class DefaultOperations implements SupervisorOperations, NodeCondition.Sou
     private final CoordinatorClient coordinators;
     private final Settings settings;
     private final Predicate<String> terminate;
-    final ChildUpdater updater;
+    private final RecordReads reads;
+    private final NodeQuestions questions;
 
     /** @param terminate ends the child with this name, and tells whether there was one */
     DefaultOperations(DefaultSupervisor.Parts parts, ChildDescriptions descriptions, Predicate<String> terminate) {
@@ -93,7 +78,8 @@ final class DefaultOperations implements SupervisorOperations, NodeCondition.Sou
                 parts.directory(), new PartitionInternals(parts.context().hazelcast()));
         this.coordinators = parts.coordinators();
         this.settings = parts.context().settings();
-        this.updater = new ChildUpdater(parts, this, coordinators, settings);
+        this.reads = new RecordReads(parts);
+        this.questions = new NodeQuestions(parts);
     }
 
     @Override
@@ -117,28 +103,12 @@ final class DefaultOperations implements SupervisorOperations, NodeCondition.Sou
 
     @Override
     public SupervisorOverview overview() {
-        parts.directory().requireAccess();
-        Map<SupervisorNode, Long> hosted = new LinkedHashMap<>();
-        Map<SupervisorNode, Double> load = new HashMap<>();
-        ChildCounts sum = new ChildCounts(Map.of());
-        List<String> unreachable = new ArrayList<>();
-        List<SupervisorNode> nodes = parts.directory().nodes();
-        Map<SupervisorNode, NodeReply> replies = gather(new Query.Count(), nodes, unreachable);
-        for (SupervisorNode node : nodes) {
-            NodeReply reply = replies.get(node);
-            ChildCounts counts = reply == null ? null : ChildQueries.counts(reply);
-            hosted.put(node, counts == null ? -1 : counts.hosted());
-            sum = counts == null ? sum : sum.plus(counts);
-            if (reply != null && ProcessLoad.isIn(reply)) {
-                load.put(node, ProcessLoad.in(reply));
-            }
-        }
-        return new SupervisorOverview(hosted, load, sum, unreachable);
+        return questions.overview();
     }
 
     @Override
     public ChildPage children(ChildQuery query) {
-        return new ChildPages(parts, this, descriptions, query).read();
+        return new ChildPages(parts, descriptions, query).read();
     }
 
     @Override
@@ -148,7 +118,7 @@ final class DefaultOperations implements SupervisorOperations, NodeCondition.Sou
 
     @Override
     public Optional<ChildReport> child(String name) {
-        return record(resolve(name)).map(this::report);
+        return reads.record(reads.resolve(name)).map(this::report);
     }
 
     private ChildReport report(ChildRecord record) {
@@ -167,20 +137,20 @@ final class DefaultOperations implements SupervisorOperations, NodeCondition.Sou
 
     private @Nullable MailboxReport mailbox(ChildRecord record) {
         SupervisorNode host = forecasts.nodeOf(record.host());
-        NodeReply reply = host == null ? null : ask(host, new Query.Inspect(record.name()));
+        NodeReply reply = host == null ? null : questions.ask(host, new Query.Inspect(record.name()));
         return reply == null ? null : ChildQueries.mailbox(reply);
     }
 
     @Override
     public Optional<PlacementExplanation> explain(String name) {
-        return record(resolve(name)).map(forecasts::explain);
+        return reads.record(reads.resolve(name)).map(forecasts::explain);
     }
 
     @Override
     public LossForecast ifLost(SupervisorNode node) {
         coordinators.requireOpen();
         SupervisorNode there = NodeNames.present(parts.directory().nodes(), node);
-        NodeReply reply = ask(there, new Query.IfLost());
+        NodeReply reply = questions.ask(there, new Query.IfLost());
         if (reply == null || !reply.isOk()) {
             throw new NodeUnavailableException("node '" + there.name() + "' does not answer; try again");
         }
@@ -189,7 +159,7 @@ final class DefaultOperations implements SupervisorOperations, NodeCondition.Sou
 
     @Override
     public List<HistoryEvent> history(String name) {
-        String child = resolve(name);
+        String child = reads.resolve(name);
         return history(recorder -> recorder.of(child));
     }
 
@@ -217,7 +187,8 @@ final class DefaultOperations implements SupervisorOperations, NodeCondition.Sou
         if (recorder == null) {
             return List.of();
         }
-        List<HistoryEvent> events = await(question.apply(recorder), Time.SYSTEM.millis() + ANSWER_MILLIS);
+        List<HistoryEvent> events =
+                NodeQuestions.await(question.apply(recorder), Time.SYSTEM.millis() + NodeQuestions.ANSWER_MILLIS);
         if (events == null) {
             throw new SupervisorException("the node that keeps this part of the history does not answer; try again");
         }
@@ -226,23 +197,12 @@ final class DefaultOperations implements SupervisorOperations, NodeCondition.Sou
 
     @Override
     public List<SpecDifference> differences() {
-        Map<String, SpecDifference> byName = new TreeMap<>();
-        for (NodeReply reply : gather(new Query.Differences(), parts.directory().nodes(), new ArrayList<>())
-                .values()) {
-            DeclarationReplies.differences(reply).forEach(each -> byName.put(each.name(), each));
-        }
-        return byName.values().stream()
-                .limit(DeclarationWatch.MOST_LISTED)
-                .map(each -> new SpecDifference(EntityName.readable(each.name()), each.difference(), each.advice()))
-                .toList();
+        return questions.differences();
     }
 
     @Override
     public List<StuckChild> stuckChildren() {
-        return gather(new Query.Count(), parts.directory().nodes(), new ArrayList<>()).entrySet().stream()
-                .flatMap(reply -> ChildQueries.stuck(reply.getValue(), reply.getKey()).stream())
-                .sorted(Comparator.comparing(StuckChild::busyFor).reversed().thenComparing(StuckChild::name))
-                .toList();
+        return questions.stuckChildren();
     }
 
     // ---- actions
@@ -259,20 +219,20 @@ final class DefaultOperations implements SupervisorOperations, NodeCondition.Sou
 
     @Override
     public boolean applyDeclaration(String written) {
-        String name = resolve(written);
+        String name = reads.resolve(written);
         requireNode("apply the declaration of child '" + name + "'");
         StoredSpec spec = parts.types().declarations().of(name);
-        if (spec == null && record(name).isPresent()) {
+        if (spec == null && reads.record(name).isPresent()) {
             throw new NodeUnavailableException("child '" + name + "' stays as it is: node '"
                     + parts.directory().localNode().name() + "' has no declaration or template for it");
         }
-        return spec != null && updater.update(spec);
+        return spec != null && new ChildUpdater(parts).update(spec);
     }
 
     @Override
     public boolean restart(String written) {
-        String name = resolve(written);
-        return record(name)
+        String name = reads.resolve(written);
+        return reads.record(name)
                 .map(record -> done(new ChildRequest.Restart(name, record.incarnation())))
                 .orElse(false);
     }
@@ -281,17 +241,17 @@ final class DefaultOperations implements SupervisorOperations, NodeCondition.Sou
     public boolean move(String name, SupervisorNode node) {
         coordinators.requireOpen(); // a closed supervisor knows no nodes
         SupervisorNode there = NodeNames.taking(parts.directory().nodes(), node);
-        return done(new ChildRequest.Move(resolve(name), there.id()));
+        return done(new ChildRequest.Move(reads.resolve(name), there.id()));
     }
 
     @Override
     public boolean unpin(String name) {
-        return done(new ChildRequest.Unpin(resolve(name)));
+        return done(new ChildRequest.Unpin(reads.resolve(name)));
     }
 
     @Override
     public boolean runNow(String written, String schedule) {
-        String name = resolve(written);
+        String name = reads.resolve(written);
         boolean done =
                 done(new ChildRequest.RunNow(name, schedule, parts.directory().epochMillis()));
         if (done) { // without this, a sleeping child would wait for the next sweep
@@ -302,7 +262,7 @@ final class DefaultOperations implements SupervisorOperations, NodeCondition.Sou
 
     @Override
     public boolean pauseSchedules(String written) {
-        String name = resolve(written);
+        String name = reads.resolve(written);
         ChildRequest.Pause pause = new ChildRequest.Pause(name);
         long deadline = parts.context().time().millis() + DECLARED_MILLIS;
         while (true) {
@@ -322,7 +282,7 @@ final class DefaultOperations implements SupervisorOperations, NodeCondition.Sou
     /** Declared children start in the background, and a node of 0.6.0 pauses only a job that has planned its runs. */
     private boolean mayGetSchedules(String name) {
         return parts.types().declares(name)
-                && record(name)
+                && reads.record(name)
                         .map(record -> parts.types().plansRuns(record.spec().type()))
                         .orElse(true);
     }
@@ -339,7 +299,7 @@ final class DefaultOperations implements SupervisorOperations, NodeCondition.Sou
 
     @Override
     public boolean resumeSchedules(String name) {
-        return done(new ChildRequest.Resume(resolve(name)));
+        return done(new ChildRequest.Resume(reads.resolve(name)));
     }
 
     private boolean done(ChildRequest.Forwarded request) {
@@ -363,7 +323,7 @@ final class DefaultOperations implements SupervisorOperations, NodeCondition.Sou
     private void tell(SupervisorNode node, ChildRequest change, String done) {
         coordinators.requireOpen();
         SupervisorNode there = NodeNames.present(parts.directory().nodes(), node);
-        NodeReply reply = ask(there, change);
+        NodeReply reply = questions.ask(there, change);
         if (reply == null || !reply.isOk()) {
             String why = reply == null ? "it did not answer; look whether it happens all the same" : reply.text();
             throw new NodeUnavailableException("node '" + there.name() + "' is not " + done + ": " + why);
@@ -374,7 +334,7 @@ final class DefaultOperations implements SupervisorOperations, NodeCondition.Sou
 
     @Override
     public Optional<SavedState> state(String name) {
-        return new SavedStates(parts, descriptions).read(accessible(name));
+        return new SavedStates(parts, descriptions).read(reads.accessible(name));
     }
 
     @Override
@@ -382,7 +342,7 @@ final class DefaultOperations implements SupervisorOperations, NodeCondition.Sou
         requireNode("replace the state of child '" + name + "'");
         new SavedStates(parts, descriptions)
                 .replace(
-                        accessible(name),
+                        reads.accessible(name),
                         Objects.requireNonNull(version, "version"),
                         Objects.requireNonNull(state, "state"));
     }
@@ -390,71 +350,10 @@ final class DefaultOperations implements SupervisorOperations, NodeCondition.Sou
     @Override
     public boolean purge(String name) {
         requireNode("purge child '" + name + "'");
-        return new Purge(parts, this, terminate, accessible(name)).run();
+        return new Purge(parts, terminate, reads.accessible(name)).run();
     }
 
-    // ---- helpers
-
-    /** Returns the stored name for what the application has written. An ended child counts until it is purged. */
-    String resolve(String name) {
-        return WrittenNames.resolve(
-                name,
-                other -> anyRecord(read(other), settings.callTimeout())
-                        .filter(record -> !record.isPurged())
-                        .isPresent());
-    }
-
-    /** Like {@link #resolve}, but throws an exception if the current thread works for another tenant than the child. */
-    private String accessible(String name) {
-        String child = resolve(name);
-        parts.ownership().requireAccess(child, () -> record(child));
-        return child;
-    }
-
-    private void requireNode(String action) {
-        if (parts.directory().isClient()) {
-            throw new IllegalStateException(
-                    "a process with distributed-supervisor.role=client cannot " + action + ". Do that on a node");
-        }
-    }
-
-    /** Asks one node. Returns null when it does not answer in time. */
-    private @Nullable NodeReply ask(SupervisorNode node, NodeRequest request) {
-        return gather(request, List.of(node), new ArrayList<>()).get(node);
-    }
-
-    /** Returns the replies that arrive in time. Adds the names of the other nodes to {@code unreachable}. */
-    Map<SupervisorNode, NodeReply> gather(NodeRequest request, List<SupervisorNode> nodes, List<String> unreachable) {
-        coordinators.requireOpen();
-        Map<SupervisorNode, CompletableFuture<NodeReply>> asked = new LinkedHashMap<>();
-        nodes.forEach(node -> asked.put(node, coordinators.send(node.id(), request)));
-        long deadline = Time.SYSTEM.millis() + ANSWER_MILLIS;
-        Map<SupervisorNode, NodeReply> replies = new LinkedHashMap<>();
-        asked.forEach((node, answer) -> {
-            NodeReply reply = await(answer, deadline);
-            boolean answered = reply != null
-                    && reply.status() != NodeReply.Status.RETRY
-                    && reply.status() != NodeReply.Status.NONE;
-            if (answered) {
-                replies.put(node, reply);
-            } else {
-                unreachable.add(node.name());
-            }
-        });
-        return replies;
-    }
-
-    /** Waits for a result. Null when it fails or does not arrive in time. */
-    static <T> @Nullable T await(CompletableFuture<T> future, long deadlineMillis) {
-        try {
-            return future.get(Math.max(0, deadlineMillis - Time.SYSTEM.millis()), TimeUnit.MILLISECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new SupervisorException("interrupted while waiting for other nodes", e);
-        } catch (ExecutionException | TimeoutException e) {
-            return null;
-        }
-    }
+    // ---- this node
 
     @Override
     public OpenStreams localStreams() {
@@ -463,14 +362,7 @@ final class DefaultOperations implements SupervisorOperations, NodeCondition.Sou
 
     @Override
     public Map<String, OpenStreams> streams() {
-        Map<String, CompletableFuture<@Nullable OpenStreams>> asked = new HashMap<>();
-        parts.directory()
-                .nodes()
-                .forEach(node -> asked.put(node.id(), parts.messenger().streams.countOn(node.id())));
-        long deadline = Time.SYSTEM.millis() + LATE_MILLIS;
-        Map<String, OpenStreams> counts = new HashMap<>();
-        asked.forEach((node, answer) -> counts.compute(node, (key, none) -> await(answer, deadline)));
-        return counts;
+        return questions.streams();
     }
 
     @Override
@@ -493,49 +385,10 @@ final class DefaultOperations implements SupervisorOperations, NodeCondition.Sou
         return lost;
     }
 
-    /** Whether the map knows the child, if that is cheaper to find out than its {@link #record}. */
-    boolean isAwake(String name) {
-        return Boolean.TRUE.equals(await(parts.records().isKnownAwake(name), Time.SYSTEM.millis() + LATE_MILLIS));
-    }
-
-    /** Reads the current record of a child. Empty when there is no such child or it has ended. */
-    Optional<ChildRecord> record(String name) {
-        return record(name, settings.callTimeout());
-    }
-
-    Optional<ChildRecord> record(String name, Duration patience) {
-        return result(read(name), patience);
-    }
-
-    /**
-     * Like {@link #record}, but the record is not outdated. On a node that is cut off without knowing
-     * it, this fails, because no quorum confirms the lease of that node.
-     */
-    Optional<ChildRecord> confirmedRecord(String name, Duration patience) {
-        if (parts.node().onlySends()) {
-            return record(name, patience); // it has no lease; the coordinator checks what it has read
+    private void requireNode(String action) {
+        if (parts.directory().isClient()) {
+            throw new IllegalStateException(
+                    "a process with distributed-supervisor.role=client cannot " + action + ". Do that on a node");
         }
-        CompletableFuture<@Nullable ChildRecord> confirmed = parts.keeper().confirmedRead(() -> read(name));
-        try {
-            return result(confirmed, patience);
-        } catch (SupervisorException e) {
-            throw coordinators.tooLate("the termination of child '" + name + "'", e.toString());
-        }
-    }
-
-    /** If the node with the record has just died, the read is repeated until a backup answers. */
-    private CompletableFuture<@Nullable ChildRecord> read(String name) {
-        parts.directory().requireAccess();
-        return parts.records().readUntilAnswered(ChildSpec.checkName(name));
-    }
-
-    private Optional<ChildRecord> result(CompletableFuture<@Nullable ChildRecord> read, Duration patience) {
-        return anyRecord(read, patience).filter(ChildRecord::live);
-    }
-
-    /** Also returns a tombstone. */
-    private Optional<ChildRecord> anyRecord(CompletableFuture<@Nullable ChildRecord> read, Duration patience) {
-        return Optional.ofNullable(DefaultSupervisor.join(
-                parts.threads().timer().limit(coordinators.untilClosed(read), patience.toMillis())));
     }
 }

@@ -73,6 +73,7 @@ public final class DefaultSupervisor implements DistributedSupervisor {
     private final CoordinatorClient coordinators;
     private final ChildStarter starter;
     private final ChildDescriptions descriptions;
+    private final RecordReads reads;
     private final DefaultOperations operations;
     /** The thread that created this supervisor, until {@link #join}. This node takes no children while it waits. */
     private volatile @Nullable Thread creator = Thread.currentThread();
@@ -128,6 +129,7 @@ public final class DefaultSupervisor implements DistributedSupervisor {
                 settings.startTimeout());
         this.descriptions = new ChildDescriptions(
                 parts.directory(), settings.sweepInterval().toMillis());
+        this.reads = new RecordReads(parts);
         this.operations = new DefaultOperations(parts, descriptions, child -> terminate(child, 0));
     }
 
@@ -233,7 +235,7 @@ public final class DefaultSupervisor implements DistributedSupervisor {
                 .orElseThrow(
                         () -> new IllegalArgumentException("the spec needs the name of the child to update: " + spec));
         requireNodes();
-        if (!operations.updater.update(parts.types().stored(spec, child))) {
+        if (!new ChildUpdater(parts).update(parts.types().stored(spec, child))) {
             throw new ChildNotFoundException(
                     "there is no child '" + child + "' to update; start it with startChild or getOrStart");
         }
@@ -242,9 +244,8 @@ public final class DefaultSupervisor implements DistributedSupervisor {
 
     @Override
     public boolean releaseFromQuarantine(String written) {
-        String child = operations.resolve(written);
-        UUID seen = operations
-                .record(child, settings.startTimeout())
+        String child = reads.resolve(written);
+        UUID seen = reads.record(child, settings.startTimeout())
                 .filter(record -> record.phase() == Phase.QUARANTINED)
                 .map(ChildRecord::startId)
                 .orElse(null);
@@ -254,7 +255,7 @@ public final class DefaultSupervisor implements DistributedSupervisor {
 
     @Override
     public boolean terminateChild(String child) {
-        return terminate(operations.resolve(child), 0);
+        return terminate(reads.resolve(child), 0);
     }
 
     @Override
@@ -275,8 +276,7 @@ public final class DefaultSupervisor implements DistributedSupervisor {
         long deadline = Time.SYSTEM.millis() + settings.startTimeout().toMillis();
         NodeReply reply;
         do {
-            ChildRecord seen = operations
-                    .confirmedRecord(child, until(deadline))
+            ChildRecord seen = reads.confirmedRecord(child, until(deadline))
                     .filter(record -> incarnation == 0 || record.incarnation() == incarnation)
                     .orElse(null);
             parts.ownership().requireAccess(child, () -> Optional.ofNullable(seen));
@@ -331,8 +331,8 @@ public final class DefaultSupervisor implements DistributedSupervisor {
     boolean reaches(String child, boolean creates) {
         return parts.host().hosts(child)
                 || (creates && parts.types().startsOnDemand(child))
-                || operations.isAwake(child)
-                || operations.record(child).isPresent();
+                || reads.isAwake(child)
+                || reads.record(child).isPresent();
     }
 
     @Override
@@ -342,7 +342,7 @@ public final class DefaultSupervisor implements DistributedSupervisor {
 
     @Override
     public Optional<ChildInfo> whereis(String child) {
-        return operations.record(EntityName.stored(child)).map(descriptions::describe);
+        return reads.record(EntityName.stored(child)).map(descriptions::describe);
     }
 
     @Override

@@ -32,7 +32,6 @@ import org.jspecify.annotations.Nullable;
 public final class Purge {
 
     private final DefaultSupervisor.Parts parts;
-    private final DefaultOperations operations;
     private final Predicate<String> terminate;
     private final String name;
     private final DirectChange change;
@@ -41,8 +40,7 @@ public final class Purge {
     /** The highest incarnation that the child is known to have had. */
     private long incarnation;
 
-    Purge(DefaultSupervisor.Parts parts, DefaultOperations operations, Predicate<String> terminate, String name) {
-        this.operations = operations;
+    Purge(DefaultSupervisor.Parts parts, Predicate<String> terminate, String name) {
         this.parts = parts;
         this.terminate = terminate;
         this.name = name;
@@ -103,7 +101,7 @@ public final class Purge {
             return null;
         }
         List<String> silent = new ArrayList<>();
-        return operations
+        return new NodeQuestions(parts)
                 .gather(new Query.Inspect(name, true), parts.directory().nodes(), silent)
                 .values()
                 .stream()
