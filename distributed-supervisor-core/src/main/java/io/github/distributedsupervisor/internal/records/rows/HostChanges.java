@@ -83,7 +83,7 @@ record HostChanges(StoreWrites writes, Hints hints, RowRepair repair, SleepingRo
         CompletableFuture<Outcome> result = hints.publish(before, next)
                 .thenApplyAsync(outcome -> outcome.applied() ? outcome : Outcome.of(false, before), Runnable::run);
         timer.unlessDone(result, Takes.MAP_MILLIS, () -> {
-            CompletableFuture<Boolean> stored = writes.isSaved(next, Wait.UNTIL_DECIDED);
+            CompletableFuture<Boolean> stored = writes.isSaved(next);
             stored.thenAcceptAsync(
                     saved -> result.complete(
                             Outcome.of(saved, saved ? next : before).stored(saved)),

@@ -260,7 +260,7 @@ public class RowRecords extends RecordsInMap implements GroupRecords {
 
     @Override
     public CompletableFuture<Boolean> whenStored(ChildRecord record) {
-        return writes.isSaved(record, Wait.UNTIL_DECIDED);
+        return writes.isSaved(record);
     }
 
     @Override

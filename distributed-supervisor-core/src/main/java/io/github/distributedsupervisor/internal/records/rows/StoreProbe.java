@@ -50,7 +50,7 @@ public final class StoreProbe {
     interface Listener {
 
         /** The store has not answered. Called before those who have asked get this result. */
-        void failed(Throwable failure);
+        void failed();
 
         /** A check has ended, whatever its result. */
         void checked();
@@ -104,7 +104,7 @@ public final class StoreProbe {
             }
         }
         if (failure != null) {
-            listener.failed(failure);
+            listener.failed();
         }
         asked.forEach(each -> each.complete(failure));
         if (again) {

@@ -2,7 +2,6 @@ package io.github.distributedsupervisor.internal.records.rows;
 
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.RecordFormat;
-import io.github.distributedsupervisor.internal.records.RecordStoreException;
 import io.github.distributedsupervisor.internal.records.rows.UnsavedRecords.Attempt;
 import io.github.distributedsupervisor.internal.records.rows.UnsavedRecords.Taken;
 import io.github.distributedsupervisor.internal.records.rows.UnsavedRecords.Waiter;
@@ -18,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -75,8 +73,8 @@ public final class StoreWrites {
         this.unsaved = new UnsavedRecords(time, table.savesTogether(), table.concurrentWrites());
         this.probe = new StoreProbe(node, table, calls, time, new StoreProbe.Listener() {
             @Override
-            public void failed(Throwable failure) {
-                answer(unsaved.cancelAttempts(), failure);
+            public void failed() {
+                endWaits(unsaved.cancelAttempts());
             }
 
             @Override
@@ -101,7 +99,7 @@ public final class StoreWrites {
 
     /** With {@code onlyStatus}, {@link #giveUpStatuses} may drop the change. */
     public CompletableFuture<WriteResult> save(ChildRecord record, Wait wait, boolean onlyStatus) {
-        Waiter waiter = new Waiter(record.name(), record.incarnation(), wait, new CompletableFuture<>());
+        Waiter waiter = new Waiter(record.incarnation(), wait, new CompletableFuture<>());
         synchronized (unsaved) { // so that an outage which begins now finds the waiter
             if (wait == Wait.NOT_AT_ALL || (wait == Wait.BRIEFLY && isUnavailable())) {
                 waiter.result().complete(WriteResult.UNKNOWN);
@@ -112,15 +110,13 @@ public final class StoreWrites {
         if (wait == Wait.BRIEFLY) {
             timer.unlessDone(
                     waiter.result(), BRIEF_MILLIS, () -> waiter.result().complete(WriteResult.UNKNOWN));
-        } else if (wait == Wait.FOR_ONE_ATTEMPT) {
-            limitAttempt(waiter);
         }
         return waiter.result();
     }
 
-    /** Like {@link #save}. A caller that gives up completes the future. */
-    public CompletableFuture<Boolean> isSaved(ChildRecord record, Wait wait) {
-        CompletableFuture<WriteResult> result = save(record, wait);
+    /** Like {@link #save}, until it is decided. A caller that gives up completes the future. */
+    public CompletableFuture<Boolean> isSaved(ChildRecord record) {
+        CompletableFuture<WriteResult> result = save(record, Wait.UNTIL_DECIDED);
         CompletableFuture<Boolean> saved = result.thenApplyAsync(WriteResult.SAVED::equals, Runnable::run);
         saved.thenRunAsync(() -> result.complete(WriteResult.UNKNOWN), Runnable::run);
         return saved;
@@ -130,30 +126,11 @@ public final class StoreWrites {
         return unsaved.has(name);
     }
 
-    private void limitAttempt(Waiter waiter) {
-        if (isUnavailable()) { // perhaps it answers again
-            probe.ask()
-                    .thenAcceptAsync(
-                            noAnswer -> {
-                                if (noAnswer != null) {
-                                    answer(List.of(waiter), noAnswer);
-                                }
-                            },
-                            Runnable::run);
-        }
-        timer.unlessDone(waiter.result(), ATTEMPT_MILLIS, () -> {
-            String refusal = unsaved.latestRefusal();
-            answer(
-                    List.of(waiter),
-                    new TimeoutException("not saved in time" + (refusal == null ? "" : "; " + refusal)));
-        });
-    }
-
     /** During an outage, gives up the records of which the store lacks only the status. */
     public void giveUpStatuses() {
         StoreProbe.Outage outage = probe.outage();
         if (outage != null && time.millis() - outage.sinceMillis() >= SHORT_OUTAGE_MILLIS) {
-            answer(unsaved.dropStatuses(), outage.cause());
+            endWaits(unsaved.dropStatuses());
         }
     }
 
@@ -255,13 +232,14 @@ public final class StoreWrites {
 
     /** The store answers, but has not taken this record. Returns what is left to do, to be run without the lock. */
     private Runnable retryLater(Taken taken, Throwable failure) {
-        String problem = failure(taken.name, failure).getMessage();
+        String problem = "the store of node " + node + " did not save the record of child '" + taken.name + "': "
+                + LogText.explain(failure);
         UnsavedRecords.Refusal refusal = unsaved.refused(taken, problem, failure instanceof StoreBusyException);
         return () -> {
             if (refusal.earlier() == 0) {
                 LOG.warn("{}; this is repeated until the record is saved", problem);
             }
-            answer(refusal.waiters(), failure);
+            endWaits(refusal.waiters());
             timer.after(RETRIES.millis(refusal.earlier()), () -> {
                 unsaved.retry(taken);
                 saveReady();
@@ -269,21 +247,8 @@ public final class StoreWrites {
         };
     }
 
-    private void answer(List<Waiter> waiters, Throwable failure) {
-        for (Waiter waiter : waiters) {
-            if (waiter.waits() == Wait.FOR_ONE_ATTEMPT) {
-                waiter.result().completeExceptionally(failure(waiter.name(), failure));
-            } else {
-                waiter.result().complete(WriteResult.UNKNOWN);
-            }
-        }
-    }
-
-    private RecordStoreException failure(String name, Throwable cause) {
-        return new RecordStoreException(
-                "the store of node " + node + " did not save the record of child '" + name + "': "
-                        + LogText.explain(cause),
-                cause);
+    private static void endWaits(List<Waiter> waiters) {
+        waiters.forEach(waiter -> waiter.result().complete(WriteResult.UNKNOWN));
     }
 
     public boolean isUnavailable() {

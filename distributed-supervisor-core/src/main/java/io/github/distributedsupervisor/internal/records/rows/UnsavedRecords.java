@@ -101,7 +101,7 @@ final class UnsavedRecords {
         }
     }
 
-    record Waiter(String name, long incarnation, Wait waits, CompletableFuture<WriteResult> result) {}
+    record Waiter(long incarnation, Wait waits, CompletableFuture<WriteResult> result) {}
 
     /** @param earlier how often the store has refused this name before */
     record Refusal(int earlier, List<Waiter> waiters) {}

@@ -6,8 +6,6 @@ public enum Wait {
     NOT_AT_ALL,
     /** A moment at most, and not during an outage. */
     BRIEFLY,
-    /** Some seconds at most. Unless the row is saved or superseded then, the future fails with the reason. */
-    FOR_ONE_ATTEMPT,
     /** Through all outages, until the row is saved or superseded. */
     UNTIL_DECIDED
 }

@@ -99,7 +99,7 @@ class StoreWritesTest {
 
     /** The future tells whether the store had the record when the save was acknowledged. */
     private CompletableFuture<Boolean> save(String name, int bytes) {
-        return client.save(recordOf(name, bytes), Wait.FOR_ONE_ATTEMPT)
+        return client.save(recordOf(name, bytes), Wait.BRIEFLY)
                 .thenApplyAsync(result -> result == WriteResult.SAVED && stored.contains(name), Runnable::run);
     }
 
@@ -150,7 +150,7 @@ class StoreWritesTest {
         runCalls();
         assertThat(shared).containsExactly(40);
         assertThat(saves).allMatch(save -> save.getNow(false));
-        assertThat(bad).isCompletedExceptionally();
+        assertThat(bad).isCompletedWithValue(false);
         assertThat(client.report().unsaved()).isOne();
     }
 
@@ -232,7 +232,7 @@ class StoreWritesTest {
     void reportNamesTheLatestFailureOfTheRecordsThatWait() {
         CompletableFuture<Boolean> bad = save("bad", 0);
         runCalls();
-        assertThat(bad).isCompletedExceptionally();
+        assertThat(bad).isCompletedWithValue(false);
         locked = true;
         CompletableFuture<Boolean> later = save("later", 0);
         runCalls();
