@@ -2,8 +2,8 @@ package io.github.distributedsupervisor.internal.cluster;
 
 /**
  * Decides what happens to the children of this node when its lease has ended. First they wait, because the other nodes
- * may only have been slow. If the lease does not come back soon, the children are stopped. For one thread; only
- * {@link #isUp} can be called on any thread.
+ * may only have been slow. If the lease does not come back soon, the children are stopped. For one thread,
+ * except for {@link #isUp} and {@link #hasStoppedChildren}.
  */
 final class GracePeriod {
 
@@ -59,6 +59,14 @@ final class GracePeriod {
         boolean first = everHeld && !stopped;
         stopped = everHeld;
         return first;
+    }
+
+    /**
+     * True from a stop of the children until they may run again. Another thread may ask under the lock that is held for
+     * {@link #shouldStopChildren} and {@link #end}.
+     */
+    boolean hasStoppedChildren() {
+        return stopped;
     }
 
     /** Called when there is a lease. */

@@ -39,9 +39,6 @@ public final class LeaseKeeper {
     /** Guarded by the lock. */
     private final List<Confirmation> confirmations = new ArrayList<>();
 
-    /** From a stop of the children until they may run again. Guarded by the lock. */
-    private boolean stopped;
-
     private final AtomicBoolean queued = new AtomicBoolean();
     private boolean soon;
     private volatile boolean suspended;
@@ -285,7 +282,7 @@ public final class LeaseKeeper {
         List<Confirmation> settled = List.of();
         boolean unbroken;
         synchronized (lock) {
-            unbroken = !stopped;
+            unbroken = !gracePeriod.hasStoppedChildren();
             if (!suspended) {
                 lease.renew(asked);
                 settled = takeConfirmations(proven);
@@ -322,11 +319,12 @@ public final class LeaseKeeper {
     }
 
     private void stopChildren(String why) {
-        if (gracePeriod.shouldStopChildren()) {
+        boolean stops;
+        synchronized (lock) {
+            stops = gracePeriod.shouldStopChildren();
+        }
+        if (stops) {
             LOG.warn("this node stops its children: {}", why);
-            synchronized (lock) {
-                stopped = true;
-            }
             children.stop();
         }
     }
@@ -340,9 +338,8 @@ public final class LeaseKeeper {
             if (gracePeriod.everHeld() && gracePeriod.isUp()) {
                 LOG.info("this node has a lease again after {} ms", gracePeriod.upMillis(time.millis()));
             }
+            outdated = gracePeriod.hasStoppedChildren() ? takeConfirmations(each -> true) : List.of();
             gracePeriod.end();
-            outdated = stopped ? takeConfirmations(each -> true) : List.of();
-            stopped = false;
             lease.clearLapse();
             policy.recovered();
             children.letRun();
