@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.cluster;
 
+import com.hazelcast.cluster.Address;
 import com.hazelcast.cluster.Member;
 import com.hazelcast.core.HazelcastInstance;
 import io.github.distributedsupervisor.SupervisorNode;
@@ -230,6 +231,37 @@ final class KnownNodes {
             }
         }
         return Roster.of(nodes, guard.electorate());
+    }
+
+    /** See {@link NodeDirectory#electorate}. */
+    Map<String, Address> electorate() {
+        Map<String, Address> electorate = new HashMap<>();
+        Map<String, MergingSide.Peer> peers = new HashMap<>();
+        Set<String> present = new HashSet<>();
+        Set<String> silent = new HashSet<>();
+        Set<String> members = new HashSet<>();
+        for (Member member : hazelcast.getCluster().getMembers()) {
+            if (PartitionTable.isOtherClient(member)) {
+                continue;
+            }
+            String id = idOf(member);
+            members.add(id);
+            Announcement announcement = of(id);
+            if (announcement != null && announcement.state() != NodeState.ABSENT) {
+                present.add(id);
+                if (!member.localMember()) {
+                    peers.put(NodeIdentity.addressOf(member), new MergingSide.Peer(id, announcement.version()));
+                    electorate.put(id, member.getAddress());
+                }
+            } else if (announcement == null && !isNoneAt(id)) {
+                silent.add(id);
+                electorate.put(id, member.getAddress());
+            }
+        }
+        guard.sees(present, silent, members);
+        guard.seesPeers(peers);
+        guard.remember(electorate.keySet(), members);
+        return electorate;
     }
 
     boolean isReady(String node) {

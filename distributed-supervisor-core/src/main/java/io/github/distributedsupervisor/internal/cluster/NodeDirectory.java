@@ -1,19 +1,15 @@
 package io.github.distributedsupervisor.internal.cluster;
 
 import com.hazelcast.cluster.Address;
-import com.hazelcast.cluster.Member;
 import com.hazelcast.core.HazelcastInstance;
 import io.github.distributedsupervisor.ChildStatus;
 import io.github.distributedsupervisor.SupervisorNode;
-import io.github.distributedsupervisor.exception.DifferentSettingsException;
-import io.github.distributedsupervisor.exception.DifferentSettingsException.Difference;
 import io.github.distributedsupervisor.internal.placement.decisions.ClusterView;
 import io.github.distributedsupervisor.internal.placement.decisions.NodeState;
 import io.github.distributedsupervisor.internal.placement.decisions.PartitionOwnerPlacement;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.time.ClusterTime;
 import io.github.distributedsupervisor.internal.transport.Announcement;
-import io.github.distributedsupervisor.internal.transport.NodeIds;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
 import io.github.distributedsupervisor.internal.transport.NodeRequest;
 import io.github.distributedsupervisor.internal.transport.NodeRequest.MembershipRequest;
@@ -21,8 +17,6 @@ import io.github.distributedsupervisor.internal.transport.Transport;
 import io.github.distributedsupervisor.spi.PlacementStrategy;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -48,7 +42,6 @@ public class NodeDirectory {
             "this process is a client, and no node of its cluster is active. Look at the logs of the nodes, and compare their distributed-supervisor.name with that of this client";
 
     private final boolean client;
-    private final HazelcastInstance hazelcast;
     private final PartitionTable partitions;
     private final Transport transport;
     private final NodeEvents events;
@@ -81,9 +74,8 @@ public class NodeDirectory {
 
     public NodeDirectory(Parts parts, ClusterTime time) {
         this.time = time;
-        this.hazelcast = parts.hazelcast();
-        this.client = ClientMember.is(hazelcast.getCluster().getLocalMember());
-        this.partitions = new PartitionTable(hazelcast, time);
+        this.client = ClientMember.is(parts.hazelcast().getCluster().getLocalMember());
+        this.partitions = new PartitionTable(parts.hazelcast(), time);
         this.transport = parts.transport();
         this.events = parts.events();
         this.strategy = parts.strategy();
@@ -300,28 +292,9 @@ public class NodeDirectory {
         }
     }
 
-    /** Throws an exception when a node has a release that is too old, or a ready node has different settings. Only logs a warning for settings that may differ
-     * during a rolling restart.
-     */
+    /** See {@link NodeIdentity#requireSameAs}. */
     public void requireSameSettings() {
-        Releases.tooOldAmong(known.others()).ifPresent(old -> {
-            throw new IllegalStateException("this node cannot join, because node '" + LogText.of(old.name())
-                    + "' has a release of this library before 0.6.0. " + Releases.REMEDY);
-        });
-        for (Announcement other : known.others()) {
-            List<Difference> differences =
-                    other.state() == NodeState.READY ? identity.differencesFrom(other.settings()) : List.of();
-            if (!differences.stream().allMatch(NodeIdentity::mayDiffer)) {
-                throw new DifferentSettingsException(other.name(), differences);
-            }
-            if (!differences.isEmpty()) {
-                LOG.warn(
-                        "node '{}' has different settings: {}. Use the same settings on all nodes, and restart those with"
-                                + " other ones. Until then the longer lease and the lower min-nodes apply",
-                        other.name(),
-                        differences);
-            }
-        }
+        identity.requireSameAs(known.others(), LOG);
     }
 
     /** Processes the announcement of another node. One that arrives late does not replace a newer one. */
@@ -428,33 +401,7 @@ public class NodeDirectory {
      * yet whether they run this supervisor. Also tells {@link Authority} which members there are.
      */
     public Map<String, Address> electorate() {
-        Map<String, Address> electorate = new HashMap<>();
-        Map<String, MergingSide.Peer> peers = new HashMap<>();
-        Set<String> present = new HashSet<>();
-        Set<String> silent = new HashSet<>();
-        Set<String> members = new HashSet<>();
-        for (Member member : hazelcast.getCluster().getMembers()) {
-            if (PartitionTable.isOtherClient(member)) {
-                continue;
-            }
-            String id = NodeIds.textOf(member.getUuid());
-            members.add(id);
-            Announcement announcement = known.of(id);
-            if (announcement != null && announcement.state() != NodeState.ABSENT) {
-                present.add(id);
-                if (!member.localMember()) {
-                    peers.put(NodeIdentity.addressOf(member), new MergingSide.Peer(id, announcement.version()));
-                    electorate.put(id, member.getAddress());
-                }
-            } else if (announcement == null && !known.isNoneAt(id)) {
-                silent.add(id);
-                electorate.put(id, member.getAddress());
-            }
-        }
-        guard.sees(present, silent, members);
-        guard.seesPeers(peers);
-        guard.remember(electorate.keySet(), members);
-        return electorate;
+        return known.electorate();
     }
 
     /** Null unless this node takes part and all members have said whether they do. */

@@ -2,10 +2,13 @@ package io.github.distributedsupervisor.internal.cluster;
 
 import com.hazelcast.cluster.Member;
 import io.github.distributedsupervisor.SupervisorNode;
+import io.github.distributedsupervisor.exception.DifferentSettingsException;
 import io.github.distributedsupervisor.exception.DifferentSettingsException.Difference;
 import io.github.distributedsupervisor.internal.placement.decisions.NodeState;
+import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.transport.Announcement;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +16,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
 
 /**
  * The name of a node, and the settings that must be the same on all nodes.
@@ -54,6 +58,31 @@ public record NodeIdentity(@Nullable String name, Map<String, String> settings) 
     static Duration leaseIn(String settingsText) {
         String lease = parse(settingsText).get(LEASE);
         return lease == null ? Duration.ZERO : Duration.parse(lease);
+    }
+
+    /**
+     * Throws an exception when a node has a release that is too old, or a ready node has different settings. Only logs a
+     * warning for settings that may differ during a rolling restart.
+     */
+    void requireSameAs(Collection<Announcement> others, Logger log) {
+        Releases.tooOldAmong(others).ifPresent(old -> {
+            throw new IllegalStateException("this node cannot join, because node '" + LogText.of(old.name())
+                    + "' has a release of this library before 0.6.0. " + Releases.REMEDY);
+        });
+        for (Announcement other : others) {
+            List<Difference> differences =
+                    other.state() == NodeState.READY ? differencesFrom(other.settings()) : List.of();
+            if (!differences.stream().allMatch(NodeIdentity::mayDiffer)) {
+                throw new DifferentSettingsException(other.name(), differences);
+            }
+            if (!differences.isEmpty()) {
+                log.warn(
+                        "node '{}' has different settings: {}. Use the same settings on all nodes, and restart those with"
+                                + " other ones. Until then the longer lease and the lower min-nodes apply",
+                        other.name(),
+                        differences);
+            }
+        }
     }
 
     /** A node that announces {@code min-nodes=1} runs children without a majority, so it can share no cluster. */
