@@ -7,11 +7,11 @@ import io.github.distributedsupervisor.internal.calls.content.Reply;
 import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
 import io.github.distributedsupervisor.internal.streams.Streams;
 import io.github.distributedsupervisor.internal.support.ElasticExecutor;
+import io.github.distributedsupervisor.internal.support.ThreadPools;
 import io.github.distributedsupervisor.internal.support.Timer;
 import io.github.distributedsupervisor.internal.transport.Transport;
 import java.time.Duration;
 import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
 /** Connects the {@link Streams} of a node with the cluster. */
@@ -36,14 +36,8 @@ public final class ClusterStreams implements Streams.Nodes {
 
     /** The threads that call subscribers. They inherit no thread locals, because any subscriber may create one. */
     public static Executor threads(String supervisor, ClassLoader classLoader) {
-        AtomicInteger count = new AtomicInteger();
-        return new ElasticExecutor(THREADS, IDLE, task -> {
-            Thread thread =
-                    new Thread(null, task, "supervisor-" + supervisor + "-stream-" + count.incrementAndGet(), 0, false);
-            thread.setContextClassLoader(classLoader);
-            thread.setDaemon(true);
-            return thread;
-        });
+        return new ElasticExecutor(
+                THREADS, IDLE, ThreadPools.daemons("supervisor-" + supervisor + "-stream-", classLoader));
     }
 
     @Override

@@ -74,7 +74,7 @@ public final class ThreadPools implements Threads {
     public ThreadPools(String supervisor, int childThreads, boolean virtual, ClassLoader classLoader) {
         this.prefix = "supervisor-" + supervisor + "-";
         this.control = Executors.newSingleThreadExecutor(named("control"));
-        ThreadFactory ofChildren = childThreads(classLoader);
+        ThreadFactory ofChildren = daemons(prefix + "child-", classLoader);
         this.urgent = new ElasticExecutor(Integer.MAX_VALUE, IDLE_CHILD_THREAD, ofChildren);
         this.reserve = new ElasticExecutor(RESERVE_THREADS, IDLE, ofChildren);
         ExecutorService virtualThreads = virtual
@@ -99,12 +99,7 @@ public final class ThreadPools implements Threads {
         this.queries = oneThread(named("query"));
         this.audits = oneThread(named("audit"));
         this.readers = Executors.newCachedThreadPool(named("reader"));
-        ThreadFactory placing = named("placement");
-        this.placement = oneThread(task -> {
-            Thread thread = placing.newThread(task);
-            thread.setContextClassLoader(classLoader);
-            return thread;
-        });
+        this.placement = oneThread(daemons(prefix + "placement-", classLoader));
         this.scheduler.setRemoveOnCancelPolicy(true);
         this.scheduler.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
     }
@@ -128,20 +123,6 @@ public final class ThreadPools implements Threads {
         return new ForkJoinPool(Math.max(2, Runtime.getRuntime().availableProcessors()), factory, null, true);
     }
 
-    /**
-     * Creates threads that inherit no thread locals, because the thread that creates one may belong to any sender of a
-     * message.
-     */
-    private ThreadFactory childThreads(ClassLoader classLoader) {
-        AtomicInteger count = new AtomicInteger();
-        return task -> {
-            Thread thread = new Thread(null, task, prefix + "child-" + count.incrementAndGet(), 0, false);
-            thread.setDaemon(true);
-            thread.setContextClassLoader(classLoader);
-            return thread;
-        };
-    }
-
     @Override
     public Timer ownThread(String role) {
         ScheduledThreadPoolExecutor thread =
@@ -152,10 +133,23 @@ public final class ThreadPools implements Threads {
 
     /** Creates named daemon threads. */
     public ThreadFactory named(String role) {
+        return daemons(prefix + role + "-", null);
+    }
+
+    /**
+     * Creates numbered daemon threads. They inherit no thread locals, because the thread that creates one may belong to
+     * any sender of a message.
+     *
+     * @param classLoader their context class loader; null for that of the thread that creates one
+     */
+    public static ThreadFactory daemons(String namePrefix, @Nullable ClassLoader classLoader) {
         AtomicInteger count = new AtomicInteger();
         return task -> {
-            Thread thread = new Thread(null, task, prefix + role + "-" + count.incrementAndGet(), 0, false);
+            Thread thread = new Thread(null, task, namePrefix + count.incrementAndGet(), 0, false);
             thread.setDaemon(true);
+            if (classLoader != null) {
+                thread.setContextClassLoader(classLoader);
+            }
             return thread;
         };
     }
