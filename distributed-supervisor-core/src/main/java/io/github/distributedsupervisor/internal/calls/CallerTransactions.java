@@ -5,6 +5,7 @@ import io.github.distributedsupervisor.internal.calls.content.Envelope;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
 import io.github.distributedsupervisor.internal.turn.classes.ChildClass;
 import io.github.distributedsupervisor.internal.turn.classes.TransactionAnnotation;
+import io.github.distributedsupervisor.internal.turn.transactions.MessageTable;
 import io.github.distributedsupervisor.internal.turn.transactions.ThreadTransaction;
 import io.github.distributedsupervisor.internal.turn.transactions.TransactionOfTest;
 import java.lang.reflect.Method;
@@ -58,7 +59,7 @@ public record CallerTransactions(ThreadTransaction thread, ChildTypes types, Pre
     }
 
     private boolean isOfUnknownType(String child) {
-        String type = child.substring(0, Math.max(0, child.indexOf(':')));
+        String type = MessageTable.typeOf(child);
         return !type.isEmpty() && !types.knows(type) && runsElsewhere.test(type);
     }
 

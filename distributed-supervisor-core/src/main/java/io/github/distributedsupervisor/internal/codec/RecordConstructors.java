@@ -20,8 +20,6 @@ final class RecordConstructors {
     private static final int ALOAD_0 = 0x2a;
     private static final int ALOAD_3 = 0x2d;
     private static final int RETURN = 0xb1;
-    private static final int PUTFIELD = 0xb5;
-    private static final int INVOKESPECIAL = 0xb7;
 
     private RecordConstructors() {}
 
@@ -41,13 +39,13 @@ final class RecordConstructors {
                 .collect(Collectors.joining("", "<init>(", ")V"));
         DataInputStream in =
                 new DataInputStream(new ByteArrayInputStream(file.code().getOrDefault(canonical, new byte[0])));
-        if (in.read() != ALOAD_0 || in.read() != INVOKESPECIAL) {
+        if (in.read() != ALOAD_0 || in.read() != ClassFile.INVOKESPECIAL) {
             return false;
         }
         in.skipNBytes(2);
         int variable = 1;
         for (RecordComponent component : components) {
-            if (in.read() != ALOAD_0 || loadedVariable(in) != variable || in.read() != PUTFIELD) {
+            if (in.read() != ALOAD_0 || loadedVariable(in) != variable || in.read() != ClassFile.PUTFIELD) {
                 return false;
             }
             ClassFile.Member field = file.member(in.readUnsignedShort());

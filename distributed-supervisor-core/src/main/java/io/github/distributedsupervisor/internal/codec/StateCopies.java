@@ -4,7 +4,6 @@ import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.spi.MessageCodec;
 import java.lang.constant.Constable;
-import java.lang.reflect.Array;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
@@ -46,7 +45,7 @@ public final class StateCopies {
         protected Set<Object> computeValue(Class<?> type) {
             return mutableParts(fieldsOf(type)
                     .filter(field -> Modifier.isStatic(field.getModifiers()) && Modifier.isFinal(field.getModifiers()))
-                    .flatMap(field -> Stream.ofNullable(read(field, null))));
+                    .flatMap(field -> Stream.ofNullable(Layout.valueOf(field, null))));
         }
     };
 
@@ -144,7 +143,7 @@ public final class StateCopies {
         List<@Nullable Object> components = new ArrayList<>();
         boolean replaced = false;
         for (Field field : fields) {
-            Object given = read(field, value);
+            Object given = Layout.valueOf(field, value);
             Object own = given == null ? null : change.apply(given);
             components.add(own);
             replaced |= own != given;
@@ -180,8 +179,8 @@ public final class StateCopies {
         return fieldsOf(value.getClass())
                 .filter(field -> !Modifier.isStatic(field.getModifiers()))
                 .anyMatch(field -> Modifier.isTransient(field.getModifiers())
-                        ? !Objects.equals(read(field, value), Array.get(Array.newInstance(field.getType(), 1), 0))
-                        : hasTransientValue(read(field, value), seen, depth + 1));
+                        ? !Objects.equals(Layout.valueOf(field, value), Types.zero(field.getType()))
+                        : hasTransientValue(Layout.valueOf(field, value), seen, depth + 1));
     }
 
     /** Returns each value that may be mutable, and for a record those of its components. */
@@ -215,7 +214,7 @@ public final class StateCopies {
         while (!open.isEmpty()) {
             Object next = open.remove(open.size() - 1);
             if (next != null && !isImmutable(next) && parts.add(next) && opens.test(next)) {
-                FIELDS.get(next.getClass()).forEach(field -> open.add(read(field, next)));
+                FIELDS.get(next.getClass()).forEach(field -> open.add(Layout.valueOf(field, next)));
             }
         }
         return parts;
@@ -240,13 +239,5 @@ public final class StateCopies {
                 : Stream.concat(
                         Stream.of(type.getDeclaredFields()).filter(Field::trySetAccessible),
                         fieldsOf(type.getSuperclass()));
-    }
-
-    private static @Nullable Object read(Field field, @Nullable Object holder) {
-        try {
-            return field.get(holder);
-        } catch (IllegalAccessException e) {
-            throw new IllegalStateException(e);
-        }
     }
 }

@@ -15,6 +15,7 @@ import io.github.distributedsupervisor.internal.support.SizeLimits;
 import io.github.distributedsupervisor.internal.turn.InstanceMaker;
 import io.github.distributedsupervisor.internal.turn.classes.ChildClass;
 import io.github.distributedsupervisor.internal.turn.transactions.DurableListener;
+import io.github.distributedsupervisor.internal.turn.transactions.MessageTable;
 import io.github.distributedsupervisor.internal.turn.transactions.TypeKind;
 import io.github.distributedsupervisor.spi.ChildFactory;
 import io.github.distributedsupervisor.spi.MessageCodec;
@@ -126,7 +127,7 @@ public final class ChildTypes {
 
     /** Whether a child is known not to be reentrant. Its name need not tell its type. */
     public boolean isSequential(String child) {
-        String type = child.substring(0, Math.max(0, child.indexOf(':')));
+        String type = MessageTable.typeOf(child);
         Set<String> possible = onDemand.containsKey(type) ? Set.of(type) : factories.keySet();
         return possible.stream()
                 .flatMap(each -> classOf(each).stream())
@@ -177,7 +178,7 @@ public final class ChildTypes {
 
     /** The class for the type with which the name of an entity begins; null when this node does not know it. */
     public @Nullable Class<?> classOfEntity(String name) {
-        return classOf(name.substring(0, Math.max(0, name.indexOf(':')))).orElse(null);
+        return classOf(MessageTable.typeOf(name)).orElse(null);
     }
 
     public boolean knows(String type) {

@@ -16,6 +16,7 @@ import io.github.distributedsupervisor.internal.placement.SameArguments;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.RecordLookup;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
+import io.github.distributedsupervisor.internal.support.FailureText;
 import io.github.distributedsupervisor.internal.support.SharedSpace;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
@@ -25,7 +26,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -157,8 +157,7 @@ final class ChildStarter {
         var unused = first.whenCompleteAsync(
                 (value, failure) -> {
                     if (failure != null) {
-                        boolean wrapped = failure instanceof CompletionException && failure.getCause() != null;
-                        result.completeExceptionally(wrapped ? failure.getCause() : failure);
+                        result.completeExceptionally(FailureText.unwrapped(failure));
                         return;
                     }
                     try {

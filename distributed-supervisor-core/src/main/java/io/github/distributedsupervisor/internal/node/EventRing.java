@@ -4,6 +4,7 @@ import com.hazelcast.nio.serialization.HazelcastSerializationException;
 import com.hazelcast.ringbuffer.OverflowPolicy;
 import com.hazelcast.ringbuffer.ReadResultSet;
 import com.hazelcast.ringbuffer.Ringbuffer;
+import io.github.distributedsupervisor.internal.support.Futures;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.Portions;
 import io.github.distributedsupervisor.internal.support.Timer;
@@ -159,21 +160,6 @@ final class EventRing {
     }
 
     private <T> CompletableFuture<T> answerOf(Supplier<CompletionStage<T>> request) {
-        CompletableFuture<T> answer = new CompletableFuture<>();
-        try {
-            request.get()
-                    .whenCompleteAsync(
-                            (value, failure) -> {
-                                if (failure == null) {
-                                    answer.complete(value);
-                                } else {
-                                    answer.completeExceptionally(failure);
-                                }
-                            },
-                            Runnable::run);
-        } catch (RuntimeException e) {
-            answer.completeExceptionally(e); // Hazelcast has stopped
-        }
-        return writer.limit(answer, ANSWER_MILLIS);
+        return writer.limit(Futures.answerOf(request), ANSWER_MILLIS);
     }
 }

@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.internal.records;
 
 import com.hazelcast.map.EntryProcessor;
 import com.hazelcast.map.IMap;
+import io.github.distributedsupervisor.internal.support.Futures;
 import io.github.distributedsupervisor.internal.support.Portions;
 import io.github.distributedsupervisor.internal.support.Timer;
 import java.time.Duration;
@@ -79,7 +80,7 @@ final class GridCalls<V> {
             long timeoutMillis,
             Supplier<CompletionStage<MapAccess.Answer>> action,
             BiConsumer<@Nullable T, @Nullable Throwable> handler) {
-        CompletableFuture<MapAccess.Answer> answer = start(action);
+        CompletableFuture<MapAccess.Answer> answer = Futures.answerOf(action);
         long millis = hasLargeValues ? MILLIS_WITH_LARGE_VALUES : timeoutMillis;
         Timer.Task timeout = afterMillis(millis, () -> giveUp(answer));
         answer.whenCompleteAsync(
@@ -97,27 +98,6 @@ final class GridCalls<V> {
                     handler.accept(result, problem);
                 },
                 executor);
-        return answer;
-    }
-
-    /** Starts a request and copies its answer to a plain future, which can time out without an effect on Hazelcast. */
-    private static <T> CompletableFuture<T> start(Supplier<? extends CompletionStage<? extends T>> request) {
-        CompletableFuture<T> answer = new CompletableFuture<>();
-        CompletionStage<? extends T> stage;
-        try {
-            stage = request.get();
-        } catch (RuntimeException e) {
-            stage = CompletableFuture.failedStage(e);
-        }
-        stage.whenCompleteAsync(
-                (value, failure) -> {
-                    if (failure == null) {
-                        answer.complete(value);
-                    } else {
-                        answer.completeExceptionally(failure);
-                    }
-                },
-                Runnable::run);
         return answer;
     }
 

@@ -19,9 +19,9 @@ public final class ClassFile {
     public static final int PUTFIELD = 0xb5;
     public static final int INVOKESPECIAL = 0xb7;
     public static final int INVOKESTATIC = 0xb8;
+    public static final int INVOKEINTERFACE = 0xb9;
     public static final int INVOKEDYNAMIC = 0xba;
 
-    private static final int INVOKEINTERFACE = 0xb9;
     private static final int CHECKCAST = 0xc0;
 
     private final Map<Integer, String> texts = new HashMap<>();

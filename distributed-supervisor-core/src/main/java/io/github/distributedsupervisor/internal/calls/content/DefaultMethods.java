@@ -32,9 +32,6 @@ public final class DefaultMethods {
         }
     };
 
-    private static final int INVOKESPECIAL = 0xb7;
-    private static final int INVOKEINTERFACE = 0xb9;
-
     private final Map<String, OnceMethod> onceMethods;
     private final Set<String> interfaces = new HashSet<>();
 
@@ -137,7 +134,7 @@ public final class DefaultMethods {
                 .ifPresent(file -> file.code().forEach((name, code) -> {
                     for (int i = 0; i + 2 < code.length && (name.equals(method) || name.startsWith(lambdas)); i++) {
                         int instruction = code[i] & 0xFF;
-                        ClassFile.Member call = instruction >= INVOKESPECIAL && instruction <= INVOKEINTERFACE
+                        ClassFile.Member call = instruction >= ClassFile.INVOKESPECIAL && instruction <= ClassFile.INVOKEINTERFACE
                                 ? file.member(((code[i + 1] & 0xFF) << 8) | (code[i + 2] & 0xFF))
                                 : null;
                         if (call != null && call.descriptor().startsWith("(")) {

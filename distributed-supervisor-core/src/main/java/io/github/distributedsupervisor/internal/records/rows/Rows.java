@@ -6,6 +6,7 @@ import io.github.distributedsupervisor.internal.records.RecordStoreException;
 import io.github.distributedsupervisor.internal.records.rows.RowTable.Version;
 import io.github.distributedsupervisor.internal.support.BackOff;
 import io.github.distributedsupervisor.internal.support.Batches;
+import io.github.distributedsupervisor.internal.support.FailureText;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.Portions;
 import io.github.distributedsupervisor.internal.support.Timer;
@@ -19,7 +20,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -176,9 +176,7 @@ final class Rows {
     private <T> CompletableFuture<T> explained(CompletableFuture<T> result, String what) {
         return result.exceptionallyComposeAsync(
                 failure -> {
-                    Throwable cause = failure instanceof CompletionException && failure.getCause() != null
-                            ? failure.getCause()
-                            : failure;
+                    Throwable cause = FailureText.unwrapped(failure);
                     return CompletableFuture.failedFuture(new RecordStoreException(
                             "node " + node + " " + what + ": " + LogText.explain(cause), cause));
                 },
