@@ -68,11 +68,6 @@ public final class Channels {
     }
 
     public Channels(
-            Supplier<String> self, Whereabouts whereabouts, Wire wire, Time time, Timer timer, Capacity capacity) {
-        this(self, whereabouts, wire, time, timer, capacity, RequestLimit.none());
-    }
-
-    public Channels(
             Supplier<String> self,
             Whereabouts whereabouts,
             Wire wire,

@@ -33,10 +33,6 @@ public final class RequestLimit {
         this.isSequential = isSequential;
     }
 
-    static RequestLimit none() {
-        return new RequestLimit(RequestThreads.NONE, name -> false);
-    }
-
     /** Called on the thread of each caller. */
     void beforeCall() {
         threads.beforeCall().run();

@@ -45,11 +45,11 @@ final class ForyMessageCodec {
     private static ThreadSafeFory newFory(ClassLoader classLoader, AllowedTypes allowed) {
         ThreadSafeFory fory =
                 builder(classLoader, allowed).withRefTracking(false).buildThreadLocalFory();
-        fory.registerCallback(each -> refuseOthers(each, allowed));
+        fory.registerCallback(each -> RefusingSerializer.replaceIn(each, allowed));
         return fory;
     }
 
-    /** The settings that all formats share. Call {@link #refuseOthers} with what it builds. */
+    /** The settings that all formats share. Call {@link RefusingSerializer#replaceIn} with what it builds. */
     static ForyBuilder builder(ClassLoader classLoader, AllowedTypes allowed) {
         return new ForyBuilder()
                 .withLanguage(Language.JAVA)
@@ -61,11 +61,6 @@ final class ForyMessageCodec {
                 .withDeserializeUnknownClass(false)
                 .withMaxDepth(DEEPEST)
                 .withTypeChecker((resolver, className) -> allowed.allows(className));
-    }
-
-    /** Applies the list also to the classes that Fory knows by a number. */
-    static void refuseOthers(Fory fory, AllowedTypes allowed) {
-        RefusingSerializer.replaceIn(fory, allowed);
     }
 
     /** Whether each object of an immutable class can be encoded. */

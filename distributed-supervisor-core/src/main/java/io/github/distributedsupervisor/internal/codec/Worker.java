@@ -47,7 +47,7 @@ final class Worker {
                 .serializeEnumByName(true)
                 .withCodegen(false) // generated code can see another class loader's classes, as with DevTools
                 .build();
-        ForyMessageCodec.refuseOthers(fory, allowed);
+        RefusingSerializer.replaceIn(fory, allowed);
         ByForm.registerWith(fory);
         ChangedClassesInFory.registerWith(fory, classes);
         return fory;

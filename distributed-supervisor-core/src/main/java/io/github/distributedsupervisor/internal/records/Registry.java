@@ -125,11 +125,6 @@ public final class Registry extends GridRecords {
                 .thenApplyAsync(answer -> copy == null ? answer : change.complete(answer), Runnable::run);
     }
 
-    /** Whether a change has failed because the member that should keep the record does not have this library. */
-    public static boolean isOfForeignMember(Throwable failure) {
-        return RegistrySerialization.isOfForeignMember(failure);
-    }
-
     /** Declares that the entries are only hints when a split cluster merges. */
     public void mergesHints() {
         hazelcast.getUserContext().put(RecordMergePolicy.HINTS, true);

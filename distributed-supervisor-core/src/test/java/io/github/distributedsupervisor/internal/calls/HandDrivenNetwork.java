@@ -8,6 +8,7 @@ import io.github.distributedsupervisor.internal.calls.content.Reply;
 import io.github.distributedsupervisor.internal.support.SharedSpace;
 import io.github.distributedsupervisor.internal.support.Timer;
 import io.github.distributedsupervisor.internal.turn.PlainCodec;
+import io.github.distributedsupervisor.internal.turn.transactions.RequestThreads;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -54,7 +55,7 @@ final class HandDrivenNetwork implements Channels.Wire, Whereabouts {
     }
 
     Channels channels(int perChild, int inAll) {
-        return channels(perChild, inAll, RequestLimit.none());
+        return channels(perChild, inAll, new RequestLimit(RequestThreads.NONE, name -> false));
     }
 
     Channels channels(int perChild, int inAll, RequestLimit requests) {

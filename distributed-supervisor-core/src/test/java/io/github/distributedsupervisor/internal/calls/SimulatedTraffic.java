@@ -11,6 +11,7 @@ import io.github.distributedsupervisor.internal.calls.content.Reply;
 import io.github.distributedsupervisor.internal.support.SharedSpace;
 import io.github.distributedsupervisor.internal.support.Timer;
 import io.github.distributedsupervisor.internal.turn.PlainCodec;
+import io.github.distributedsupervisor.internal.turn.transactions.RequestThreads;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -36,7 +37,8 @@ final class SimulatedTraffic implements Channels.Wire, Whereabouts {
             this,
             time,
             new Timer(time),
-            new Channels.Capacity(CAPACITY, CAPACITY, SharedSpace.ENDLESS));
+            new Channels.Capacity(CAPACITY, CAPACITY, SharedSpace.ENDLESS),
+            new RequestLimit(RequestThreads.NONE, name -> false));
     private final Map<String, SimulatedMailbox> mailboxes = new HashMap<>();
     private final List<Carried> underWay = new ArrayList<>();
     private final List<Runnable> replies = new ArrayList<>();

@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.internal.simulation;
 
 import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.internal.calls.Channels;
+import io.github.distributedsupervisor.internal.calls.RequestLimit;
 import io.github.distributedsupervisor.internal.calls.content.Envelope;
 import io.github.distributedsupervisor.internal.calls.content.Reply;
 import io.github.distributedsupervisor.internal.cluster.MemberListener;
@@ -14,6 +15,7 @@ import io.github.distributedsupervisor.internal.simulation.SimulatedMessages.Rul
 import io.github.distributedsupervisor.internal.support.SharedSpace;
 import io.github.distributedsupervisor.internal.support.SizeLimits;
 import io.github.distributedsupervisor.internal.turn.transactions.MessageTable;
+import io.github.distributedsupervisor.internal.turn.transactions.RequestThreads;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletionException;
@@ -57,7 +59,8 @@ final class NodeMessages implements MemberListener {
                 this::transmit,
                 node.time(),
                 node.threads().timer(),
-                new Channels.Capacity(100, 100, new SharedSpace(1_000_000)));
+                new Channels.Capacity(100, 100, new SharedSpace(1_000_000)),
+                new RequestLimit(RequestThreads.NONE, name -> false));
         office = new PostOffice(context, table, channels, node.host(), TYPES);
         node.links.follow(office);
         MessageSender.Parts parts = new MessageSender.Parts(

@@ -61,7 +61,7 @@ final class DueRows {
                     .mapToLong(ChildRecord::bytes)
                     .average()
                     .ifPresent(size -> fitting = (int) Math.max(1, Math.min(WHILE_CROWDED, MOST_BYTES / size)));
-            RowRepair.awaitAll(needed.stream()
+            MapWrites.awaitAll(needed.stream()
                     .map(record -> parts.hints().publishOnce(null, record))
                     .toList());
             parts.node().check(needed.stream().map(ChildRecord::name).toList());

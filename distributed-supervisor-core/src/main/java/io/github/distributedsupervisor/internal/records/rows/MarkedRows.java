@@ -68,7 +68,7 @@ final class MarkedRows {
 
     /** With a placeholder in the map, the child would be counted twice. */
     private void dropPlaceholders(Set<String> names) {
-        RowRepair.awaitAll(parts.map().named(names).stream()
+        MapWrites.awaitAll(parts.map().named(names).stream()
                 .filter(ChildRecord::isUnreadableInStore)
                 .map(parts.hints()::drop)
                 .toList());

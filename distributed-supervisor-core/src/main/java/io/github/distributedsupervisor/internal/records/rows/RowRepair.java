@@ -158,7 +158,7 @@ final class RowRepair {
                 different.add(name);
             }
         }
-        awaitAll(dropped.stream().map(parts.hints()::drop).toList());
+        MapWrites.awaitAll(dropped.stream().map(parts.hints()::drop).toList());
         int written = align(different, entries);
         parts.node().check(names);
         return written;
@@ -244,23 +244,10 @@ final class RowRepair {
                                     : parts.hints().publishOnce(entry, row));
                 }
             }
-            awaitAll(changes);
+            MapWrites.awaitAll(changes);
             written.addAndGet(changes.size());
             return true;
         });
         return written.get();
-    }
-
-    static void awaitAll(List<CompletableFuture<Outcome>> changes) {
-        try {
-            for (CompletableFuture<Outcome> change : changes) {
-                MapWrites.await(change);
-            }
-        } catch (Exception e) {
-            if (e instanceof InterruptedException) {
-                Thread.currentThread().interrupt();
-            }
-            throw new IllegalStateException("the map of the records does not answer", e);
-        }
     }
 }
