@@ -41,7 +41,6 @@ record Difference(
     Change asChange(Class<?> root) {
         Class<?> type = culprit == null ? root : culprit.type;
         return new Change(
-                type,
                 (field != null ? field : "a " + type.getTypeName()) + " is read back with " + what + ". " + advice());
     }
 

@@ -197,7 +197,6 @@ final class InitialValues {
         Object zero = Types.zero(member.field().getType());
         if (!isParameter) {
             doubts.accept(new Change(
-                    layout.type,
                     layout.type.getName() + " was written without its field '"
                             + member.slot().name()
                             + "', and no constructor sets it from the saved values, so it stays " + zero

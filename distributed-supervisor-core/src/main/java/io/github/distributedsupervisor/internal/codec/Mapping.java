@@ -69,7 +69,6 @@ final class Mapping {
             return null;
         }
         return new Change(
-                layout.type,
                 layout.type.getName() + " was written with the field '" + name
                         + "', which it does not have on this node,"
                         + " so reading drops its value. If the field is new, finish the update. If its value may be dropped, put @RemovedFields(\""

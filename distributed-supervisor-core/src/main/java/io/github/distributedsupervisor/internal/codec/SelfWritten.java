@@ -192,7 +192,6 @@ final class SelfWritten {
                 type.getTypeDef().getFieldsInfo().stream()
                         .filter(this::hasMoved)
                         .forEach(field -> note(new Change(
-                                layout.type,
                                 layout.type.getName() + " serializes itself, so its field '" + field.getFieldName()
                                         + "' loses its value unless " + field.getDefinedClass()
                                         + " declares it; move it back")));

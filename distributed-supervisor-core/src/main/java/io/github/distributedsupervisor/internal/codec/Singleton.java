@@ -66,7 +66,6 @@ record Singleton(Object instance, Kind kind) {
 
     Change changeOfCopy() {
         return new Change(
-                instance.getClass(),
                 "the object " + instance.getClass().getName() + " was saved with other values than it has"
                         + " on this node, so it would arrive as a second object. Keep changing data in a class, or mark the property @Transient");
     }

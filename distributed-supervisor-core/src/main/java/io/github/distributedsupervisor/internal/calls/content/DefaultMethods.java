@@ -134,9 +134,10 @@ public final class DefaultMethods {
                 .ifPresent(file -> file.code().forEach((name, code) -> {
                     for (int i = 0; i + 2 < code.length && (name.equals(method) || name.startsWith(lambdas)); i++) {
                         int instruction = code[i] & 0xFF;
-                        ClassFile.Member call = instruction >= ClassFile.INVOKESPECIAL && instruction <= ClassFile.INVOKEINTERFACE
-                                ? file.member(((code[i + 1] & 0xFF) << 8) | (code[i + 2] & 0xFF))
-                                : null;
+                        ClassFile.Member call =
+                                instruction >= ClassFile.INVOKESPECIAL && instruction <= ClassFile.INVOKEINTERFACE
+                                        ? file.member(((code[i + 1] & 0xFF) << 8) | (code[i + 2] & 0xFF))
+                                        : null;
                         if (call != null && call.descriptor().startsWith("(")) {
                             calls.add(call);
                         }
