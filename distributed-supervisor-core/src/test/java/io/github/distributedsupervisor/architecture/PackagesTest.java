@@ -168,9 +168,9 @@ class PackagesTest {
                         "ClusterAssembly",
                         "CoordinatorAssembly",
                         "NodePlan",
-                        "Ownership",
                         "RowLinks",
                         "SenderAssembly",
+                        "SetUpAssembly",
                         "SupervisorAssembly");
     }
 

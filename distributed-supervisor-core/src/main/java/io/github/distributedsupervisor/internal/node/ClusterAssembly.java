@@ -61,9 +61,9 @@ record ClusterAssembly(
                 threads.control(),
                 threads.timer(),
                 base.closed()::get);
-        Ownership ownership = Ownership.of(plan, registry, threads, base.time(), events, new RowLinks(base.links()));
-        Authority guard = ownership.guard();
-        Records records = ownership.records();
+        SetUpAssembly setUp = SetUpAssembly.of(plan, registry, threads, base.time(), events, new RowLinks(base.links()));
+        Authority guard = setUp.guard();
+        Records records = setUp.records();
         NodeEventClaims eventClaims = plan.nodeMonitoring() == NodeMonitoring.ONE_NODE
                 ? new NodeEventClaims(
                         hazelcast, maps, plan.name(), settings.backupCount(), threads.timer(), base.closed()::get)

@@ -26,15 +26,15 @@ import io.github.distributedsupervisor.internal.time.ClusterTime;
 import java.nio.file.Path;
 
 /** Who decides which nodes run children, and where the valid record of a child is. */
-record Ownership(Authority guard, Records records) {
+record SetUpAssembly(Authority guard, Records records) {
 
-    static Ownership of(
+    static SetUpAssembly of(
             NodePlan plan, Registry map, Threads threads, ClusterTime time, EventDispatcher events, RowNode node) {
         Settings settings = plan.settings();
         Lease lease = new Lease(settings.lease(), time.clock(), plan.hazelcast().getLifecycleService()::isRunning);
         ClusterDatabase database = plan.database();
         if (database == null) {
-            return new Ownership(new QuorumGuard(quorumSetup(plan), time, lease), new MapRecords(map));
+            return new SetUpAssembly(new QuorumGuard(quorumSetup(plan), time, lease), new MapRecords(map));
         }
         String id = GroupSetup.newId(NodeIdentity.addressOf(map.localMember()));
         RowRecords rows = new RowRecords(
@@ -59,7 +59,7 @@ record Ownership(Authority guard, Records records) {
                 database.toleranceMillis(),
                 role -> events.dispatch(listener -> listener.roleChanged(role)));
         GroupRules rules = new GroupRules();
-        return new Ownership(new GroupGuard(setup, rules, new ListChanges(rules), time, lease), rows);
+        return new SetUpAssembly(new GroupGuard(setup, rules, new ListChanges(rules), time, lease), rows);
     }
 
     private static QuorumSetup quorumSetup(NodePlan plan) {
