@@ -19,6 +19,7 @@ import io.github.distributedsupervisor.internal.host.ChildDescriptions;
 import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.host.HostParts;
 import io.github.distributedsupervisor.internal.host.HostedChild;
+import io.github.distributedsupervisor.internal.host.ProcessEvents;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Outcome;
 import io.github.distributedsupervisor.internal.records.Phase;
@@ -192,11 +193,23 @@ final class ProbedLife implements RecordSaves, ProbedTarget, MemoryTransactions.
         record = next;
     }
 
-    /** Notes the failures of the child, and how it ended by itself. */
     private final class Host extends ChildHost {
 
         Host(HostParts parts) {
             super(parts);
+        }
+
+        @Override
+        protected ProcessEvents newOwner(ProcessEvents.Parts shared) {
+            return new Events(shared);
+        }
+    }
+
+    /** Notes the failures of the child, and how it ended by itself. */
+    private final class Events extends ProcessEvents {
+
+        Events(Parts shared) {
+            super(shared);
         }
 
         @Override

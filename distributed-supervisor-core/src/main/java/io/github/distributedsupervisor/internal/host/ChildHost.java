@@ -83,8 +83,13 @@ public class ChildHost {
                 dueRuns,
                 events,
                 failedMessages,
-                created -> new ProcessEvents(parts, children, created, stuck, receivers, LOG));
+                created -> newOwner(new ProcessEvents.Parts(parts, children, created, stuck, receivers, LOG)));
         this.stops = new ChildStops(parts, children, life, dueRuns);
+    }
+
+    /** Called by the constructor. The test kit overrides it, to hear how its child ends. */
+    protected ProcessEvents newOwner(ProcessEvents.Parts shared) {
+        return new ProcessEvents(shared);
     }
 
     public UnsavedStates newUnsavedStates(NodeContext context) {

@@ -28,7 +28,7 @@ import org.slf4j.Logger;
  * Serves the running children of this node. It passes their changes to their {@link ChildWriter}, and their starts and
  * ends to {@link ChildLife}, on the control thread.
  */
-final class ProcessEvents implements ProcessOwner {
+public class ProcessEvents implements ProcessOwner {
 
     private final HostParts parts;
     private final RecordSaves records;
@@ -40,21 +40,24 @@ final class ProcessEvents implements ProcessOwner {
     private final Logger log;
     private final LimitedWarnings setbacks;
 
-    ProcessEvents(
-            HostParts parts,
+    /** What it shares with its {@link ChildHost}. */
+    public record Parts(
+            HostParts host,
             HostedChildren children,
             ChildLife life,
             StuckChildren stuck,
             Receivers receivers,
-            Logger log) {
-        this.parts = parts;
+            Logger log) {}
+
+    protected ProcessEvents(Parts shared) {
+        this.parts = shared.host();
         this.records = parts.records();
         this.time = parts.time();
-        this.children = children;
-        this.life = life;
-        this.stuck = stuck;
-        this.receivers = receivers;
-        this.log = log;
+        this.children = shared.children();
+        this.life = shared.life();
+        this.stuck = shared.stuck();
+        this.receivers = shared.receivers();
+        this.log = shared.log();
         this.setbacks = new LimitedWarnings(log, time, 10, Duration.ofSeconds(10));
     }
 
