@@ -131,7 +131,7 @@ public final class ChildProbe<C extends Child> {
      * @return an object whose methods send messages to the child
      */
     public <T> T as(Class<T> shape) {
-        return ProbedInterface.proxy(shape, life());
+        return ProbedInterface.proxy(shape, life().channel);
     }
 
     /**
@@ -145,7 +145,7 @@ public final class ChildProbe<C extends Child> {
      */
     @SuppressWarnings({"unchecked", "NullAway"}) // the test knows the type of the answer and whether it can be null
     public <R extends @Nullable Object> R call(Object message) {
-        return (R) life().call(Kind.CALL, message);
+        return (R) life().channel.call(Kind.CALL, message);
     }
 
     /**
@@ -157,7 +157,7 @@ public final class ChildProbe<C extends Child> {
      */
     @SuppressWarnings("unchecked") // the test knows the type of the answer
     public <R extends @Nullable Object> CompletableFuture<R> callAsync(Object message) {
-        return (CompletableFuture<R>) life().ask(Kind.CALL, message);
+        return (CompletableFuture<R>) life().channel.ask(Kind.CALL, message);
     }
 
     /**
@@ -166,7 +166,7 @@ public final class ChildProbe<C extends Child> {
      * @param message the message
      */
     public void cast(Object message) {
-        life().tell(Kind.CAST, message);
+        life().channel.tell(Kind.CAST, message);
     }
 
     /**
@@ -175,7 +175,7 @@ public final class ChildProbe<C extends Child> {
      * @param message the message
      */
     public void send(Object message) {
-        life().tell(Kind.SEND, message);
+        life().channel.tell(Kind.SEND, message);
     }
 
     /**
@@ -185,7 +185,7 @@ public final class ChildProbe<C extends Child> {
      * @param duration how much time passes
      */
     public void advance(Duration duration) {
-        life().advance(duration);
+        lone().advance(duration);
     }
 
     /**
@@ -207,9 +207,8 @@ public final class ChildProbe<C extends Child> {
      * @return the proxy
      */
     public <T> T messages(Class<T> api) {
-        ProbedLife receiver = life();
         lone().requireTransactional();
-        return lone().messages.to(receiver.name(), api, receiver::deliverMessages);
+        return lone().messages.to(life().name(), api, lone()::deliverMessages);
     }
 
     /**
@@ -259,7 +258,7 @@ public final class ChildProbe<C extends Child> {
      * @return empty when no restart is planned
      */
     public Optional<Duration> restartsIn() {
-        return life().restartsIn();
+        return lone().restartsIn();
     }
 
     /**
@@ -277,7 +276,7 @@ public final class ChildProbe<C extends Child> {
      * @return empty when no instance has stopped yet
      */
     public Optional<StopReason> stopReason() {
-        return Optional.ofNullable(life().stopReason());
+        return Optional.ofNullable(life().host.stopReason);
     }
 
     /**
@@ -287,7 +286,7 @@ public final class ChildProbe<C extends Child> {
      * @return empty when there was no failure
      */
     public Optional<Throwable> failure() {
-        return Optional.ofNullable(life().failure());
+        return Optional.ofNullable(life().host.failure);
     }
 
     /**

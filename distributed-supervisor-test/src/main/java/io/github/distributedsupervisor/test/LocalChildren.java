@@ -202,7 +202,8 @@ final class LocalChildren {
                 }
             }
         }
-        throw new AssertionError("the job '" + job.name() + "' is still being retried after a minute", job.failure());
+        throw new AssertionError(
+                "the job '" + job.name() + "' is still being retried after a minute", job.host.failure);
     }
 
     /** Stops the children as for a move, and returns all records. */

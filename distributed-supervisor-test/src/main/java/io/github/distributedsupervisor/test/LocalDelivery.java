@@ -122,7 +122,7 @@ record LocalDelivery(LocalChildren children, ChildTypes types, MessageRows rows,
             table().drop(first);
         } else if (life.takesMessages()) {
             children.restores.beforeTurn(life);
-            life.hint();
+            life.channel.hint();
             ChildFailure last = life.record().history().lastFailure();
             if (life.record().phase() == Phase.RESTARTING && last != null && FailedStarts.isOfStart(last)) {
                 throw new ChildUnavailableException("child '" + life.name() + "' cannot start: " + last.summary());

@@ -62,7 +62,7 @@ record LocalTarget(LocalNode node, String name, Duration timeout, boolean create
             return node.threads.get(() -> {
                 ProbedLife life = lifeFor(all);
                 node.children().restores.beforeTurn(life);
-                CompletableFuture<@Nullable Object> answer = life.ask(kind, message, declared, all);
+                CompletableFuture<@Nullable Object> answer = life.channel.ask(kind, message, declared, all);
                 for (long left = timeout.dividedBy(STEP);
                         left > 0 && !answer.isDone() && life.status() == ChildStatus.RESTARTING;
                         left--) {
@@ -116,7 +116,7 @@ record LocalTarget(LocalNode node, String name, Duration timeout, boolean create
         return node.threads.get(() -> {
             Optional<ProbedLife> found = receiver(context).filter(ProbedLife::takesMessages);
             found.ifPresent(node.children().restores::beforeTurn);
-            found.ifPresent(life -> node.threads.tell(() -> life.deliver(kind, message, context, reply -> {})));
+            found.ifPresent(life -> node.threads.tell(() -> life.channel.deliver(kind, message, context, reply -> {})));
             return found.isPresent();
         });
     }

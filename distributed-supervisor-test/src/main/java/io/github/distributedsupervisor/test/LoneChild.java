@@ -2,13 +2,18 @@ package io.github.distributedsupervisor.test;
 
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.ChildSpec;
+import io.github.distributedsupervisor.RestartBackOff;
 import io.github.distributedsupervisor.internal.calls.content.CallRules;
 import io.github.distributedsupervisor.internal.codec.DefaultCodec;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
+import io.github.distributedsupervisor.internal.host.HostedChild;
+import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.support.EventDispatcher;
 import io.github.distributedsupervisor.internal.turn.InstanceMaker;
 import io.github.distributedsupervisor.internal.turn.ReflectiveChildFactory;
+import io.github.distributedsupervisor.internal.turn.RestartDelay;
 import io.github.distributedsupervisor.internal.turn.classes.ChildClass;
 import io.github.distributedsupervisor.internal.turn.classes.ChildRules;
 import io.github.distributedsupervisor.internal.turn.transactions.Transaction;
@@ -18,20 +23,26 @@ import io.github.distributedsupervisor.test.internal.probe.TestThread;
 import io.github.distributedsupervisor.test.internal.transactions.CommitFaults;
 import io.github.distributedsupervisor.test.internal.transactions.TransactionsWithoutSql;
 import java.lang.reflect.Modifier;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Puts together the child of a {@link ChildProbe}. */
+/** Puts together the child of a {@link ChildProbe}, and lets its time pass. */
 final class LoneChild implements InstanceMaker {
+
+    /** Ends the deliveries to a child that always meets a conflict. */
+    private static final int MOST_HINTS = 100;
 
     final ProbedLife life;
     final ProbedMessages messages;
     private final ChildSpec spec;
     private final ChildFactory factory;
     private final DefaultCodec codec;
+    private final HandTime time = new HandTime();
     private final CommitFaults faults = new CommitFaults();
     private @Nullable Child child;
 
@@ -40,7 +51,6 @@ final class LoneChild implements InstanceMaker {
 
     LoneChild(ChildSpec spec, ChildFactory factory, Class<? extends Child> type) {
         Set<String> packages = Set.of(type.getPackageName());
-        HandTime time = new HandTime();
         this.spec = spec;
         this.factory = factory;
         this.codec = new DefaultCodec(type.getClassLoader(), packages);
@@ -69,6 +79,48 @@ final class LoneChild implements InstanceMaker {
                 new byte[0],
                 /* usual= */ null);
         this.life = new ProbedLife(world, ProbedLife.created(stored, null, time), any -> this, type, null);
+    }
+
+    /** The time of an expiry counts only after the child has gone to sleep. */
+    void advance(Duration duration) {
+        StoredSpec stored = life.record().spec();
+        Duration untilAsleep = Duration.ofMillis(stored.passivateMillis());
+        if (stored.notes().expireMillis() > 0 && untilAsleep.compareTo(duration) < 0) {
+            pass(untilAsleep);
+            pass(duration.minus(untilAsleep));
+        } else {
+            pass(duration);
+        }
+    }
+
+    private void pass(Duration duration) {
+        life.thread.runAll();
+        time.pass(duration, life.thread::runAll);
+        life.channel.repeat();
+        deliverMessages();
+        life.sweep();
+    }
+
+    /** Hints the child until it has no durable message that it may try now. */
+    void deliverMessages() {
+        for (int hints = 0; hints < MOST_HINTS && life.takesMessages() && hasDueMessage(); hints++) {
+            life.channel.hint();
+        }
+    }
+
+    private boolean hasDueMessage() {
+        return messages.table.heads("", 1).stream().anyMatch(head -> head.retryAt() <= time.epochMillis());
+    }
+
+    Optional<Duration> restartsIn() {
+        ChildRecord record = life.record();
+        long usual = RestartDelay.millis(
+                RestartBackOff.DEFAULT, life.name(), record.history().failures());
+        HostedChild hosted = life.host.find(life.name());
+        long delay = life.host.crash.counts() || hosted == null ? usual : hosted.pauseMillis();
+        return record.phase() == Phase.RESTARTING
+                ? Optional.of(Duration.ofMillis(record.changedAt() + delay - time.epochMillis()))
+                : Optional.empty();
     }
 
     void requireTransactional() {

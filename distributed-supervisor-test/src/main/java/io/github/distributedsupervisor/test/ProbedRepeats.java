@@ -4,6 +4,7 @@ import io.github.distributedsupervisor.internal.calls.content.CallNumber;
 import io.github.distributedsupervisor.internal.calls.content.Envelope;
 import io.github.distributedsupervisor.internal.calls.content.OnceMethod;
 import io.github.distributedsupervisor.internal.calls.content.Reply;
+import io.github.distributedsupervisor.internal.turn.OnceCall;
 import java.util.ArrayDeque;
 import java.util.Map;
 import java.util.NavigableSet;
@@ -22,6 +23,7 @@ final class ProbedRepeats {
     /** In the place of a timeout. */
     private static final int MOST_ATTEMPTS = 10;
 
+    private final ProbedWorld world;
     private final ProbedLife life;
     private final Map<String, OnceMethod> onceMethods;
     private final UUID sender = UUID.randomUUID();
@@ -29,13 +31,14 @@ final class ProbedRepeats {
     private final Queue<Runnable> due = new ArrayDeque<>();
     private long count;
 
-    ProbedRepeats(ProbedLife life, Class<?> type) {
+    ProbedRepeats(ProbedWorld world, ProbedLife life, Class<?> type) {
+        this.world = world;
         this.life = life;
         this.onceMethods = OnceMethod.allOf(type);
     }
 
     /** @param once null when the call has no receipt */
-    record Sent(
+    private record Sent(
             Envelope.Kind kind,
             Object message,
             Map<String, String> headers,
@@ -62,11 +65,28 @@ final class ProbedRepeats {
     /** Returns what a child that has ended keeps for the key of a new call; null for nothing. */
     @Nullable
     Reply receiptOf(Envelope.Kind kind, Object message, Map<String, String> headers) {
-        return life.receiptOf(new Sent(kind, message, headers, onceMethodOf(kind, message)));
+        return receiptOf(new Sent(kind, message, headers, onceMethodOf(kind, message)));
+    }
+
+    /** The reply that a call has got before the child ended; null when there is none. */
+    private @Nullable Reply receiptOf(Sent sent) {
+        byte[] remains = life.record().state();
+        OnceCall call = sent.once() == null
+                ? null
+                : OnceCall.of(
+                        sent.once(),
+                        CallNumber.in(sent.headers()),
+                        (Object[]) sent.message(),
+                        sent.headers(),
+                        world.calls(),
+                        world.codec());
+        return call == null || remains == null || life.record().live()
+                ? null
+                : call.replyFrom(remains, world.time().epochMillis());
     }
 
     private void attempt(Sent sent, int attempt, Consumer<Reply> replyTo) {
-        life.transmit(sent.kind(), sent.message(), sent.headers(), reply -> {
+        life.channel.transmit(sent.kind(), sent.message(), sent.headers(), reply -> {
             boolean again = reply instanceof Reply.Refused || (reply instanceof Reply.Lost && sent.once() != null);
             if (again && attempt < MOST_ATTEMPTS) {
                 due.add(() -> repeat(sent, attempt + 1, reply, replyTo));
@@ -77,7 +97,7 @@ final class ProbedRepeats {
     }
 
     private void repeat(Sent sent, int attempt, Reply last, Consumer<Reply> replyTo) {
-        Reply kept = life.receiptOf(sent);
+        Reply kept = receiptOf(sent);
         if (life.takesMessages() || (kept == null && life.revive())) {
             attempt(sent, attempt, replyTo);
         } else {
