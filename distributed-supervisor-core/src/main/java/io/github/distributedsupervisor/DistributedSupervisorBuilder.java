@@ -7,6 +7,7 @@ import io.github.distributedsupervisor.internal.calls.content.CallRules;
 import io.github.distributedsupervisor.internal.calls.content.DerivedContext;
 import io.github.distributedsupervisor.internal.calls.content.ExceptionClasses;
 import io.github.distributedsupervisor.internal.calls.content.OnceRules;
+import io.github.distributedsupervisor.internal.cluster.database.FailoverTime;
 import io.github.distributedsupervisor.internal.codec.DefaultCodec;
 import io.github.distributedsupervisor.internal.node.NodePlan;
 import io.github.distributedsupervisor.internal.node.SupervisorAssembly;
@@ -333,7 +334,7 @@ public final class DistributedSupervisorBuilder extends SupervisorTuning<Distrib
                 new ExceptionClasses(classLoader, messagePackages, exceptionForms),
                 messageCodec,
                 settings.sizeLimits(),
-                OnceRules.of(maxReceiptsSize, settings, database != null));
+                OnceRules.of(settings, database != null));
         DistributedSupervisor supervisor = SupervisorAssembly.assemble(new NodePlan(
                 hazelcast,
                 name,
@@ -366,10 +367,10 @@ public final class DistributedSupervisorBuilder extends SupervisorTuning<Distrib
             throw new IllegalArgumentException("supervisor '" + name + "' has min-nodes=" + own.quorum()
                     + ", but its database decides which nodes run children. Remove min-nodes");
         }
-        if (database.toleranceMillis() / 3 < own.lease().toMillis()) {
+        if (FailoverTime.isTooShort(database.toleranceMillis(), own.lease())) {
             throw new IllegalArgumentException("supervisor '" + name + "' has a lease of " + own.lease()
                     + ", so cluster.outage-tolerance must be at least "
-                    + own.lease().multipliedBy(3));
+                    + FailoverTime.shortestTolerance(own.lease()));
         }
         return own;
     }

@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor;
 
+import io.github.distributedsupervisor.internal.support.RestartDefaults;
 import java.time.Duration;
 import java.util.Objects;
 
@@ -22,8 +23,12 @@ public record RestartBackOff(Duration initial, double multiplier, Duration max, 
     private static final Duration LONGEST = Duration.ofDays(365);
 
     /** The default: one second, doubled up to five minutes, reset after a minute. */
-    public static final RestartBackOff DEFAULT =
-            new RestartBackOff(Duration.ofSeconds(1), 2, Duration.ofMinutes(5), 0, Duration.ofMinutes(1));
+    public static final RestartBackOff DEFAULT = new RestartBackOff(
+            Duration.ofSeconds(RestartDefaults.INITIAL_SECONDS),
+            RestartDefaults.MULTIPLIER,
+            Duration.ofMinutes(RestartDefaults.MAX_MINUTES),
+            RestartDefaults.JITTER,
+            Duration.ofMinutes(RestartDefaults.RESET_AFTER_MINUTES));
 
     /** Checks the ranges. */
     public RestartBackOff {

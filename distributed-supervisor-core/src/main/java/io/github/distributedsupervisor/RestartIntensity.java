@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor;
 
+import io.github.distributedsupervisor.internal.support.RestartDefaults;
 import java.time.Duration;
 import java.util.Objects;
 
@@ -24,7 +25,8 @@ public record RestartIntensity(int maxRestarts, Duration within) {
      * RestartBackOff}, a child that always fails at once then restarts for more than eight minutes. A child whose start takes
      * several seconds until it fails never restarts that often.
      */
-    public static final RestartIntensity DEFAULT = new RestartIntensity(10, Duration.ofMinutes(10));
+    public static final RestartIntensity DEFAULT =
+            new RestartIntensity(RestartDefaults.MAX_RESTARTS, Duration.ofMinutes(RestartDefaults.WITHIN_MINUTES));
 
     /** Checks the range. */
     public RestartIntensity {

@@ -7,134 +7,58 @@ import io.github.distributedsupervisor.operations.SupervisorOperations;
 import io.github.distributedsupervisor.spi.PlacementStrategy;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Consumer;
 
 /**
- * The settings of a supervisor for times, limits and placement. Each has a default. A setter throws an {@link
- * IllegalArgumentException} for a value that is out of range.
+ * The methods of the builder for times, limits and placement. Unless a method names a default, it is that of the
+ * starter's property. A method throws an {@link IllegalArgumentException} for a value that is out of range.
+ *
+ * <h2>Memory and threads</h2>
+ *
+ * <p>A message counts with its bytes, its context and 512 bytes more, until it is answered. An immutable message to a
+ * local child is not encoded: its size is estimated, and {@code max-message-size} does not apply.
+ *
+ * <p>Large states need more room than their size. In a heap of up to 2 GB, the G1 collector gives a state of 600 KB a
+ * whole megabyte. A node reads many records in portions of about 2 MB, but it estimates their size from the records
+ * before, so a portion can be several times as large.
+ *
+ * <p>{@code startChildren} has 256 to 1,024 starts under way, more while they are fast. Start slow children in a
+ * separate call, or they may wait for each other's threads and exceed {@code start-timeout}. A store that suddenly
+ * slows down can also fail some.
  *
  * @param <B> the type of the builder
  */
-abstract class SupervisorTuning<B extends SupervisorTuning<B>> extends SupervisorLimits<B> {
+abstract class SupervisorTuning<B extends SupervisorTuning<B>> {
 
-    private static final int FAILOVER_SLICE = 1_024;
-    private static final int DIRECT_NODES = 8;
-
-    /** How long a call waits for its answer when it has no timeout of its own. */
-    public static final Duration DEFAULT_CALL_TIMEOUT = Duration.ofSeconds(5);
-    /** How long a caller waits until a child is started or terminated. */
-    public static final Duration DEFAULT_START_TIMEOUT = Duration.ofSeconds(30);
-    /**
-     * How long a move waits until the child has handled its current message. After that, the move is tried again later.
-     */
-    public static final Duration DEFAULT_HANDOFF_TIMEOUT = Duration.ofSeconds(10);
-    /** How long {@link DistributedSupervisor#close} waits until the children have left the node. */
-    public static final Duration DEFAULT_DRAIN_TIMEOUT = Duration.ofSeconds(20);
-    /** How often the supervisor compares records, members and local children to repair differences. */
-    public static final Duration DEFAULT_SWEEP_INTERVAL = Duration.ofSeconds(2);
-    /** How long the members must be unchanged before children are moved to balance the nodes. */
-    public static final Duration DEFAULT_STABLE_AFTER = Duration.ofSeconds(1);
-    /** How many children each coordinating node moves at the same time to balance the nodes. */
-    public static final int DEFAULT_MAX_CONCURRENT_MOVES = 32;
-    /** How long a child that has moved stays on its node before it may be moved again to balance the nodes. */
-    public static final Duration DEFAULT_MIN_RESIDENCY = Duration.ofSeconds(10);
-    /**
-     * How many messages may wait for one child, and how many messages to it one node may send before they are answered.
-     */
-    public static final int DEFAULT_MAILBOX_CAPACITY = 10_000;
-    /** How many messages sent by this node may wait for an answer or acknowledgement. */
-    public static final int DEFAULT_MAX_IN_FLIGHT = 200_000;
-    /** How many bytes a message, an answer or the arguments of a child may have when sent to another node: 1 MiB. */
-    public static final int DEFAULT_MAX_MESSAGE_SIZE = 1 << 20;
-    /** How many bytes the state of a child may have: 4 MiB. */
-    public static final int DEFAULT_MAX_STATE_SIZE = 4 << 20;
-    /** How many children of a node may handle messages at the same time. */
-    public static final int DEFAULT_CHILD_THREADS = 256;
-    /** How many backups of each record other members keep. */
-    public static final int DEFAULT_BACKUP_COUNT = 2;
-
-    /** How long a node runs its children when it cannot reach the other nodes. */
-    public static final Duration DEFAULT_LEASE = Duration.ofSeconds(3);
-
-    /** How many events of children the cluster remembers. */
-    public static final int DEFAULT_HISTORY_SIZE = 50_000;
-
-    private static final Duration SHORTEST_LEASE = Duration.ofMillis(300);
-    private static final Duration NEVER = Duration.ofDays(36_500);
-    /** The empty history reserves at least four bytes for each event. It may take a quarter of the heap. */
-    private static final int HEAP_BYTES_FOR_EVENT = 16;
-
-    private Duration callTimeout = DEFAULT_CALL_TIMEOUT;
-    private Duration startTimeout = DEFAULT_START_TIMEOUT;
-    private Duration handoffTimeout = DEFAULT_HANDOFF_TIMEOUT;
-    private Duration drainTimeout = DEFAULT_DRAIN_TIMEOUT;
-    private Duration sweepInterval = DEFAULT_SWEEP_INTERVAL;
-    private Duration stableAfter = DEFAULT_STABLE_AFTER;
-    private int maxConcurrentMoves = DEFAULT_MAX_CONCURRENT_MOVES;
-    private Duration minResidency = DEFAULT_MIN_RESIDENCY;
-    private int mailboxCapacity = DEFAULT_MAILBOX_CAPACITY;
-    private int maxInFlight = DEFAULT_MAX_IN_FLIGHT;
-    private long messageMemory = Runtime.getRuntime().maxMemory() / 8;
-    private int maxMessageSize = DEFAULT_MAX_MESSAGE_SIZE;
-    private int maxStateSize = DEFAULT_MAX_STATE_SIZE;
-    private int childThreads = DEFAULT_CHILD_THREADS;
-    private boolean virtualThreads;
-    private int backupCount = DEFAULT_BACKUP_COUNT;
-    private @Nullable RestartIntensity restartIntensity;
-    private @Nullable RestartBackOff restartBackOff;
-    private Set<String> nodes = Set.of();
-    private PlacementStrategy placement = PlacementStrategy.partitionOwner();
-    private Quorum quorum = Quorum.majority();
-    private @Nullable Path lockDirectory;
-    private Duration lease = DEFAULT_LEASE;
-    private int historySize = DEFAULT_HISTORY_SIZE;
-    private boolean eventsSuppressed;
+    private Consumer<Settings.Draft> changes = draft -> {};
+    private Settings settings = Settings.DEFAULT;
 
     SupervisorTuning() {}
 
+    abstract B self();
+
     Settings settings() {
-        return new Settings(
-                callTimeout,
-                startTimeout,
-                handoffTimeout,
-                drainTimeout,
-                sweepInterval,
-                stableAfter,
-                maxConcurrentMoves,
-                minResidency,
-                mailboxCapacity,
-                maxInFlight,
-                messageMemory,
-                new SizeLimits(maxMessageSize, maxStateSize),
-                childThreads,
-                virtualThreads,
-                backupCount,
-                restartIntensity,
-                restartBackOff,
-                nodes,
-                placement,
-                quorum,
-                lockDirectory,
-                lease,
-                historySize,
-                FAILOVER_SLICE,
-                DIRECT_NODES,
-                eventsSuppressed,
-                maxStreams);
+        return settings;
+    }
+
+    /** Keeps a change only if the settings accept it. */
+    private B set(Consumer<Settings.Draft> change) {
+        Consumer<Settings.Draft> all = changes.andThen(change);
+        settings = Settings.of(all);
+        changes = all;
+        return self();
     }
 
     /**
      * Sets how long a call waits for its answer when it has no timeout of its own.
      *
-     * @param timeout positive
+     * @param timeout positive; by default 5 s
      * @return this
      */
     public B callTimeout(Duration timeout) {
-        callTimeout = Settings.positive("callTimeout", timeout);
-        return self();
+        return set(draft -> draft.callTimeout = timeout);
     }
 
     /**
@@ -144,8 +68,7 @@ abstract class SupervisorTuning<B extends SupervisorTuning<B>> extends Superviso
      * @return this
      */
     public B startTimeout(Duration timeout) {
-        startTimeout = Settings.positive("startTimeout", timeout);
-        return self();
+        return set(draft -> draft.startTimeout = timeout);
     }
 
     /**
@@ -156,8 +79,7 @@ abstract class SupervisorTuning<B extends SupervisorTuning<B>> extends Superviso
      * @return this
      */
     public B handoffTimeout(Duration timeout) {
-        handoffTimeout = Settings.positive("handoffTimeout", timeout);
-        return self();
+        return set(draft -> draft.handoffTimeout = timeout);
     }
 
     /**
@@ -167,8 +89,7 @@ abstract class SupervisorTuning<B extends SupervisorTuning<B>> extends Superviso
      * @return this
      */
     public B drainTimeout(Duration timeout) {
-        drainTimeout = Settings.positive("drainTimeout", timeout);
-        return self();
+        return set(draft -> draft.drainTimeout = timeout);
     }
 
     /**
@@ -180,11 +101,7 @@ abstract class SupervisorTuning<B extends SupervisorTuning<B>> extends Superviso
      * @return this
      */
     public B sweepInterval(Duration interval) {
-        if (Settings.positive("sweepInterval", interval).toMillis() == 0) {
-            throw new IllegalArgumentException("sweepInterval must be at least a millisecond, but is " + interval);
-        }
-        sweepInterval = interval;
-        return self();
+        return set(draft -> draft.sweepInterval = interval);
     }
 
     /**
@@ -195,12 +112,10 @@ abstract class SupervisorTuning<B extends SupervisorTuning<B>> extends Superviso
      * @return this
      */
     public B rebalance(Duration newStableAfter, int newMaxConcurrentMoves) {
-        if (newStableAfter.isNegative()) {
-            throw new IllegalArgumentException("stableAfter must not be negative, but is " + newStableAfter);
-        }
-        stableAfter = calculable(newStableAfter);
-        maxConcurrentMoves = Settings.positive("maxConcurrentMoves", newMaxConcurrentMoves);
-        return self();
+        return set(draft -> {
+            draft.stableAfter = newStableAfter;
+            draft.maxConcurrentMoves = newMaxConcurrentMoves;
+        });
     }
 
     /**
@@ -212,16 +127,7 @@ abstract class SupervisorTuning<B extends SupervisorTuning<B>> extends Superviso
      * @return this
      */
     public B minResidency(Duration residency) {
-        if (residency.isNegative()) {
-            throw new IllegalArgumentException("minResidency must not be negative, but is " + residency);
-        }
-        minResidency = calculable(residency);
-        return self();
-    }
-
-    /** Shortens a time that means "never", so that it can be added to other times. */
-    private static Duration calculable(Duration time) {
-        return time.compareTo(NEVER) > 0 ? NEVER : time;
+        return set(draft -> draft.minResidency = residency);
     }
 
     /**
@@ -231,8 +137,7 @@ abstract class SupervisorTuning<B extends SupervisorTuning<B>> extends Superviso
      * @return this
      */
     public B quorum(Quorum newQuorum) {
-        quorum = Objects.requireNonNull(newQuorum);
-        return self();
+        return set(draft -> draft.quorum = newQuorum);
     }
 
     /**
@@ -244,8 +149,7 @@ abstract class SupervisorTuning<B extends SupervisorTuning<B>> extends Superviso
      * @return this
      */
     public B lockDirectory(Path folder) {
-        lockDirectory = Objects.requireNonNull(folder);
-        return self();
+        return set(draft -> draft.lockDirectory = Objects.requireNonNull(folder));
     }
 
     /**
@@ -257,12 +161,7 @@ abstract class SupervisorTuning<B extends SupervisorTuning<B>> extends Superviso
      * @return this
      */
     public B lease(Duration newLease) {
-        if (newLease.compareTo(SHORTEST_LEASE) < 0) {
-            throw new IllegalArgumentException("lease must be at least " + SHORTEST_LEASE.toMillis() + " ms, but is "
-                    + newLease.toMillis() + " ms; write 3s for three seconds");
-        }
-        lease = Settings.positive("lease", newLease);
-        return self();
+        return set(draft -> draft.lease = newLease);
     }
 
     /**
@@ -274,16 +173,7 @@ abstract class SupervisorTuning<B extends SupervisorTuning<B>> extends Superviso
      * @return this
      */
     public B historySize(int events) {
-        if (events < 0) {
-            throw new IllegalArgumentException("historySize must not be negative, but is " + events);
-        }
-        long most = Runtime.getRuntime().maxMemory() / HEAP_BYTES_FOR_EVENT;
-        if (events > most) {
-            throw new IllegalArgumentException("historySize must be at most " + most
-                    + " with this heap, because room for" + " all events is reserved at once, but is " + events);
-        }
-        historySize = events;
-        return self();
+        return set(draft -> draft.historySize = events);
     }
 
     /**
@@ -294,9 +184,10 @@ abstract class SupervisorTuning<B extends SupervisorTuning<B>> extends Superviso
      * @return this
      */
     public B capacity(int newMailboxCapacity, int newMaxInFlight) {
-        mailboxCapacity = Settings.positive("mailboxCapacity", newMailboxCapacity);
-        maxInFlight = Settings.positive("maxInFlight", newMaxInFlight);
-        return self();
+        return set(draft -> {
+            draft.mailboxCapacity = newMailboxCapacity;
+            draft.maxInFlight = newMaxInFlight;
+        });
     }
 
     /**
@@ -309,11 +200,7 @@ abstract class SupervisorTuning<B extends SupervisorTuning<B>> extends Superviso
      * @return this
      */
     public B messageMemory(long bytes) {
-        if (bytes <= 0) {
-            throw new IllegalArgumentException("messageMemory must be positive, but is " + bytes);
-        }
-        messageMemory = bytes;
-        return self();
+        return set(draft -> draft.messageMemory = bytes);
     }
 
     /**
@@ -326,9 +213,30 @@ abstract class SupervisorTuning<B extends SupervisorTuning<B>> extends Superviso
      * @return this
      */
     public B sizeLimits(int newMaxMessageSize, int newMaxStateSize) {
-        maxMessageSize = Settings.positive("maxMessageSize", newMaxMessageSize);
-        maxStateSize = Settings.positive("maxStateSize", newMaxStateSize);
-        return self();
+        return set(draft -> draft.sizeLimits = new SizeLimits(newMaxMessageSize, newMaxStateSize));
+    }
+
+    /**
+     * Limits what one child remembers of calls with a {@link RequestKey}. Further such calls are refused until receipts
+     * expire. Open calls with {@link Once} have the same limit for themselves. A receipt counts with 35 bytes and its
+     * answer, and all of them are written with each state.
+     *
+     * @param bytes positive
+     * @return this
+     */
+    public B maxReceiptsSize(int bytes) {
+        return set(draft -> draft.maxReceiptsSize = bytes);
+    }
+
+    /**
+     * Limits how many streams the children of this node serve, and how many this node reads. Further subscriptions are
+     * refused.
+     *
+     * @param streams positive
+     * @return this
+     */
+    public B maxStreams(int streams) {
+        return set(draft -> draft.maxStreams = streams);
     }
 
     /**
@@ -340,8 +248,7 @@ abstract class SupervisorTuning<B extends SupervisorTuning<B>> extends Superviso
      * @return this
      */
     public B childThreads(int threads) {
-        childThreads = Settings.positive("childThreads", threads);
-        return self();
+        return set(draft -> draft.childThreads = threads);
     }
 
     /**
@@ -352,8 +259,7 @@ abstract class SupervisorTuning<B extends SupervisorTuning<B>> extends Superviso
      * @return this
      */
     public B virtualThreads(boolean virtual) {
-        virtualThreads = virtual;
-        return self();
+        return set(draft -> draft.virtualThreads = virtual);
     }
 
     /**
@@ -364,11 +270,7 @@ abstract class SupervisorTuning<B extends SupervisorTuning<B>> extends Superviso
      * @return this
      */
     public B backupCount(int backups) {
-        if (backups < 0 || backups > 6) {
-            throw new IllegalArgumentException("backupCount must be 0 to 6, but is " + backups);
-        }
-        backupCount = backups;
-        return self();
+        return set(draft -> draft.backupCount = backups);
     }
 
     /**
@@ -380,8 +282,7 @@ abstract class SupervisorTuning<B extends SupervisorTuning<B>> extends Superviso
      * @see ChildSpec#intensity(int, Duration)
      */
     public B restartIntensity(RestartIntensity intensity) {
-        restartIntensity = Objects.requireNonNull(intensity);
-        return self();
+        return set(draft -> draft.restartIntensity = Objects.requireNonNull(intensity));
     }
 
     /**
@@ -391,8 +292,7 @@ abstract class SupervisorTuning<B extends SupervisorTuning<B>> extends Superviso
      * @return this
      */
     public B restartBackOff(RestartBackOff backOff) {
-        restartBackOff = Objects.requireNonNull(backOff);
-        return self();
+        return set(draft -> draft.restartBackOff = Objects.requireNonNull(backOff));
     }
 
     /**
@@ -403,14 +303,8 @@ abstract class SupervisorTuning<B extends SupervisorTuning<B>> extends Superviso
      * @return this
      */
     public B nodes(String... namesOrAddresses) {
-        for (String node : namesOrAddresses) {
-            if (node.isBlank()) {
-                throw new IllegalArgumentException(
-                        "nodes must be names or addresses, but one of " + List.of(namesOrAddresses) + " is blank");
-            }
-        }
-        nodes = Set.of(namesOrAddresses);
-        return self();
+        Set<String> nodes = Set.of(namesOrAddresses);
+        return set(draft -> draft.nodes = nodes);
     }
 
     /**
@@ -420,13 +314,11 @@ abstract class SupervisorTuning<B extends SupervisorTuning<B>> extends Superviso
      * @return this
      */
     public B placement(PlacementStrategy strategy) {
-        placement = Objects.requireNonNull(strategy);
-        return self();
+        return set(draft -> draft.placement = strategy);
     }
 
     /** For tests: ignores the events of Hazelcast, so that only the periodic sweep repairs differences. */
     B suppressHazelcastEvents(boolean suppress) {
-        eventsSuppressed = suppress;
-        return self();
+        return set(draft -> draft.eventsSuppressed = suppress);
     }
 }

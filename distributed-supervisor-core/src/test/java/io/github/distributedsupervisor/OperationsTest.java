@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.distributedsupervisor.exception.ChildInvocationException;
 import io.github.distributedsupervisor.exception.NodeUnavailableException;
+import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.operations.ChildCounts;
 import io.github.distributedsupervisor.operations.ChildPage;
 import io.github.distributedsupervisor.operations.ChildQuery;
@@ -196,7 +197,7 @@ class OperationsTest {
                         .orElseThrow()
                         .mailbox();
                 assertThat(mailbox.size()).isEqualTo(2);
-                assertThat(mailbox.capacity()).isEqualTo(DistributedSupervisorBuilder.DEFAULT_MAILBOX_CAPACITY);
+                assertThat(mailbox.capacity()).isEqualTo(Settings.DEFAULT.mailboxCapacity());
                 assertThat(mailbox.oldest()).isPositive();
             });
         }

@@ -18,6 +18,8 @@ import io.github.distributedsupervisor.internal.delivery.ListenerType;
 import io.github.distributedsupervisor.internal.support.BackOff;
 import io.github.distributedsupervisor.internal.support.LaterAnswer;
 import io.github.distributedsupervisor.internal.support.LogText;
+import io.github.distributedsupervisor.internal.support.RestartDefaults;
+import io.github.distributedsupervisor.internal.support.Settings;
 import java.util.List;
 import java.util.Queue;
 import java.util.Set;
@@ -93,6 +95,8 @@ class ArchitectureTest {
                         .and(resideOutsideOfPackage(ROOT + ".internal.turn.*"))
                         .and(DescribedPredicate.not(JavaClass.Predicates.equivalentTo(LogText.class)))
                         .and(DescribedPredicate.not(JavaClass.Predicates.equivalentTo(BackOff.class)))
+                        .and(DescribedPredicate.not(JavaClass.Predicates.equivalentTo(Settings.class)))
+                        .and(DescribedPredicate.not(JavaClass.Predicates.equivalentTo(RestartDefaults.class)))
                         .and(DescribedPredicate.not(JavaClass.Predicates.equivalentTo(ListenerType.class)))
                         .and(DescribedPredicate.not(JavaClass.Predicates.equivalentTo(LaterAnswer.class)))
                         .and(DescribedPredicate.describe(

@@ -1,16 +1,12 @@
 package io.github.distributedsupervisor.test;
 
-import io.github.distributedsupervisor.DistributedSupervisorBuilder;
-import io.github.distributedsupervisor.Quorum;
 import io.github.distributedsupervisor.internal.host.HostParts;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.support.SharedSpace;
 import io.github.distributedsupervisor.internal.support.SizeLimits;
-import io.github.distributedsupervisor.spi.PlacementStrategy;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -18,34 +14,13 @@ import org.jspecify.annotations.Nullable;
 final class ProbedNode implements HostParts.Node {
 
     /** The defaults, without limits on sizes. */
-    static final Settings SETTINGS = new Settings(
-            DistributedSupervisorBuilder.DEFAULT_CALL_TIMEOUT,
-            DistributedSupervisorBuilder.DEFAULT_START_TIMEOUT,
-            DistributedSupervisorBuilder.DEFAULT_HANDOFF_TIMEOUT,
-            DistributedSupervisorBuilder.DEFAULT_DRAIN_TIMEOUT,
-            DistributedSupervisorBuilder.DEFAULT_SWEEP_INTERVAL,
-            DistributedSupervisorBuilder.DEFAULT_STABLE_AFTER,
-            DistributedSupervisorBuilder.DEFAULT_MAX_CONCURRENT_MOVES,
-            DistributedSupervisorBuilder.DEFAULT_MIN_RESIDENCY,
-            DistributedSupervisorBuilder.DEFAULT_MAILBOX_CAPACITY,
-            DistributedSupervisorBuilder.DEFAULT_MAX_IN_FLIGHT,
-            SharedSpace.ENDLESS.limit(),
-            SizeLimits.NONE,
-            /* childThreads= */ 1,
-            /* virtualThreads= */ false,
-            /* backupCount= */ 0,
-            /* restartIntensity= */ null,
-            /* restartBackOff= */ null,
-            Set.of(),
-            PlacementStrategy.partitionOwner(),
-            Quorum.majority(),
-            null,
-            DistributedSupervisorBuilder.DEFAULT_LEASE,
-            /* historySize= */ 0,
-            /* failoverSlice= */ 1,
-            /* directNodes= */ 1,
-            /* eventsSuppressed= */ false,
-            DistributedSupervisorBuilder.DEFAULT_MAX_STREAMS);
+    static final Settings SETTINGS = Settings.of(draft -> {
+        draft.messageMemory = SharedSpace.ENDLESS.limit();
+        draft.sizeLimits = SizeLimits.NONE;
+        draft.childThreads = 1;
+        draft.backupCount = 0;
+        draft.historySize = 0;
+    });
 
     @Override
     public CompletableFuture<@Nullable Void> confirmation() {

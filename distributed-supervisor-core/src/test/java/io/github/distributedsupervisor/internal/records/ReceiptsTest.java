@@ -2,8 +2,8 @@ package io.github.distributedsupervisor.internal.records;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.distributedsupervisor.DistributedSupervisorBuilder;
 import io.github.distributedsupervisor.internal.codec.SimpleValues;
+import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.turn.Receipts;
 import java.io.IOException;
 import java.util.HexFormat;
@@ -87,7 +87,7 @@ class ReceiptsTest {
             for (int i = 0; i < 2_300; i++) {
                 end(Receipts.Id.ofKey(new UUID(minute, i)), 0, (minute + 10) * 60_000L, number);
             }
-            assertThat(receipts.bytes()).isLessThan(DistributedSupervisorBuilder.DEFAULT_MAX_RECEIPTS_SIZE);
+            assertThat(receipts.bytes()).isLessThan(Settings.DEFAULT.maxReceiptsSize());
         }
     }
 }

@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.internal.simulation;
 
-import io.github.distributedsupervisor.DistributedSupervisorBuilder;
 import io.github.distributedsupervisor.NodeMonitoring;
 import io.github.distributedsupervisor.Quorum;
 import io.github.distributedsupervisor.RestartBackOff;
@@ -68,34 +67,28 @@ final class SimulatedNode {
             SimulatedClients.OFTEN);
 
     private static Settings settings(Duration lease, boolean asIfLarge) {
-        return new Settings(
-                Duration.ofSeconds(5),
-                Duration.ofSeconds(5),
-                Duration.ofSeconds(1),
-                DRAIN,
-                Duration.ofMillis(Simulation.SWEEP),
-                Duration.ofMillis(Simulation.STABLE_AFTER),
-                Simulation.MAX_MOVES,
-                Duration.ZERO,
-                100,
-                100,
-                1_000_000,
-                SizeLimits.NONE,
-                1,
-                false,
-                2,
-                SimulatedClients.OFTEN,
-                RestartBackOff.DEFAULT,
-                Set.of(),
-                PlacementStrategy.partitionOwner(),
-                Quorum.majority(),
-                null,
-                lease,
-                0,
-                asIfLarge ? 1 : 1_024,
-                asIfLarge ? 1 : 8,
-                false,
-                DistributedSupervisorBuilder.DEFAULT_MAX_STREAMS);
+        return Settings.of(draft -> {
+            draft.startTimeout = Duration.ofSeconds(5);
+            draft.handoffTimeout = Duration.ofSeconds(1);
+            draft.drainTimeout = DRAIN;
+            draft.sweepInterval = Duration.ofMillis(Simulation.SWEEP);
+            draft.stableAfter = Duration.ofMillis(Simulation.STABLE_AFTER);
+            draft.maxConcurrentMoves = Simulation.MAX_MOVES;
+            draft.minResidency = Duration.ZERO;
+            draft.mailboxCapacity = 100;
+            draft.maxInFlight = 100;
+            draft.messageMemory = 1_000_000;
+            draft.sizeLimits = SizeLimits.NONE;
+            draft.childThreads = 1;
+            draft.restartIntensity = SimulatedClients.OFTEN;
+            draft.restartBackOff = RestartBackOff.DEFAULT;
+            draft.lease = lease;
+            draft.historySize = 0;
+            if (asIfLarge) {
+                draft.failoverSlice = 1;
+                draft.directNodes = 1;
+            }
+        });
     }
 
     /** A node of 0.6.0 has one tolerance for all its children, and neither makes a promise about it nor knows one. */

@@ -19,14 +19,18 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.annotation.AnnotatedBeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.autoconfigure.AutoConfigurationPackage;
+import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
+import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.security.core.context.SecurityContextHolder;
 import org.springframework.security.core.context.SecurityContextHolderStrategy;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.StringUtils;
 import org.springframework.util.function.SingletonSupplier;
 
-/** Applies the properties {@code answers} and those of the caller's context to the builders of the supervisors. */
+/** Tells the builders of the supervisors what calls may carry: classes, exceptions and the caller's context. */
 final class CallSettings {
 
     private static final String AUTHENTICATION = "org.springframework.security.core.Authentication";
@@ -46,6 +50,7 @@ final class CallSettings {
     }
 
     void apply(DistributedSupervisorBuilder builder, SupervisorProperties properties) {
+        applicationPackages().stream().filter(StringUtils::hasText).forEach(builder::messagePackage);
         namesIn(properties.answers()).forEach(name -> builder.answers(exceptionOf(name)));
         Set<String> listed = contextsIn(properties.propagate());
         Set<String> excepted = contextsIn(properties.propagateExcept());
@@ -74,6 +79,23 @@ final class CallSettings {
                 builder.propagate(new CarriedContext(propagator, needed ? Travel.ALWAYS : Travel.IF_POSSIBLE, role));
             }
         });
+    }
+
+    private List<String> applicationPackages() {
+        List<String> packages = new ArrayList<>();
+        if (AutoConfigurationPackages.has(beanFactory)) {
+            packages.addAll(AutoConfigurationPackages.get(beanFactory));
+        }
+        // A module test of Spring Modulith narrows those packages to its module, which also uses the values of others.
+        for (String name : beanFactory.getBeanDefinitionNames()) {
+            if (beanFactory.getBeanDefinition(name) instanceof AnnotatedBeanDefinition bean
+                    && bean.getFactoryMethodMetadata() == null
+                    && bean.getMetadata().isAnnotated(SpringBootApplication.class.getName())
+                    && !bean.getMetadata().hasAnnotation(AutoConfigurationPackage.class.getName())) {
+                packages.add(ClassUtils.getPackageName(bean.getMetadata().getClassName()));
+            }
+        }
+        return packages;
     }
 
     /** Those that the application has, and those that it names. An accessor with the key 'locale' replaces the library's. */

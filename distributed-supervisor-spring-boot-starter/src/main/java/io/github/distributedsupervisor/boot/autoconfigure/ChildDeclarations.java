@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.IntPredicate;
 import org.springframework.util.StringUtils;
 
 /** The children that beans and properties declare. All are checked before the first one starts. */
@@ -54,17 +53,12 @@ final class ChildDeclarations {
         }
     }
 
-    /** Adds children whose shutdown is their own only if it differs from the default. */
-    ChildDeclarations properties(List<DeclaredChild> children) {
-        return properties(children, index -> false);
-    }
-
     /** Adds the children that properties declare. */
-    ChildDeclarations properties(List<DeclaredChild> children, IntPredicate setsShutdown) {
+    ChildDeclarations properties(List<DeclaredChild> children) {
         for (int i = 0; i < children.size(); i++) {
             String origin = "distributed-supervisor.children[" + i + "]";
             try {
-                add(origin, spec(children.get(i), setsShutdown.test(i)));
+                add(origin, spec(children.get(i)));
             } catch (IllegalArgumentException e) {
                 throw new InvalidSupervisorSetupException(
                         origin + " is not valid: " + e.getMessage() + ".", "Correct the property.", e);
@@ -73,7 +67,7 @@ final class ChildDeclarations {
         return this;
     }
 
-    private ChildSpec spec(DeclaredChild child, boolean setsShutdown) {
+    private ChildSpec spec(DeclaredChild child) {
         if (!StringUtils.hasText(child.name()) || !StringUtils.hasText(child.type())) {
             throw new IllegalArgumentException("a child needs a name and a type");
         }
@@ -83,7 +77,7 @@ final class ChildDeclarations {
                 .name(child.name())
                 .args(types.convert(child.type(), child.args()).toArray())
                 .restart(child.restart());
-        if (setsShutdown || !child.shutdownTimeout().equals(Shutdown.DEFAULT_TIMEOUT)) {
+        if (child.shutdownTimeout() != null) {
             spec = spec.shutdown(Shutdown.timeout(child.shutdownTimeout()));
         }
         if (child.passivateAfter() != null) {

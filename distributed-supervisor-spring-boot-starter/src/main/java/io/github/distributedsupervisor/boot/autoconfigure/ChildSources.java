@@ -5,11 +5,8 @@ import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.boot.internal.children.ChildTypes;
 import java.util.Collection;
 import java.util.Map;
-import java.util.function.IntPredicate;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
-import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
-import org.springframework.util.StringUtils;
 
 /** Collects the children that beans, properties and jobs declare for a supervisor. */
 final class ChildSources {
@@ -38,21 +35,11 @@ final class ChildSources {
         SpecPlaceholders.check(specs, environment);
         ChildDeclarations declarations = new ChildDeclarations(ChildTypes.find(beanFactory)).beans(specs);
         if (application.first().supervisors().containsKey(bean)) {
-            return declarations.properties(
-                    FurtherSupervisors.childrenOf(bean, environment),
-                    setsShutdown("distributed-supervisor.supervisors." + bean));
+            return declarations.properties(FurtherSupervisors.childrenOf(bean, environment));
         }
-        declarations.properties(application.first().children(), setsShutdown("distributed-supervisor"));
+        declarations.properties(application.first().children());
         application.oncePerCluster().ifAvailable(once -> declarations.oncePerCluster(once.specs()));
         return declarations;
-    }
-
-    /** Tells for the index of a declared child whether its shutdown-timeout is set, which its bound value does not show. */
-    private IntPredicate setsShutdown(String prefix) {
-        return index -> Binder.get(environment)
-                .bind(prefix + ".children[" + index + "].shutdown-timeout", String.class)
-                .map(StringUtils::hasText)
-                .orElseGet(() -> false);
     }
 
     private boolean isJobOfOtherTier(String job) {

@@ -30,7 +30,7 @@ final class ImplausibleValues implements BindHandler {
     private static final Pattern AMOUNT = Pattern.compile("\\+?([1-9][0-9]*)([a-zA-Z]*)");
     private static final Pattern YAML_WORD = Pattern.compile("[^\\s,\\]}&*!][^\\s,\\]}]*");
     private static final String WITHOUT_DEFAULT = "60s";
-    private static final String USUAL_CALL_TIMEOUT = "5s";
+    private static final String USUAL_TIMEOUT = "5s";
     private static final DataSize SMALL = DataSize.ofKilobytes(1);
 
     private final Environment environment;
@@ -71,10 +71,10 @@ final class ImplausibleValues implements BindHandler {
         return result;
     }
 
-    /** The default of the call timeout outlasts a failover, so the values that people choose are much shorter. */
+    /** The defaults of two timeouts outlast a failover or a drain, so the values that people choose are much shorter. */
     private static String usual(ConfigurationPropertyName name, Bindable<?> target) {
-        if (name.getLastElement(ConfigurationPropertyName.Form.UNIFORM).equals("calltimeout")) {
-            return USUAL_CALL_TIMEOUT;
+        if (name.getLastElement(ConfigurationPropertyName.Form.UNIFORM).matches("(call|shutdown)timeout")) {
+            return USUAL_TIMEOUT;
         }
         DefaultValue declared = target.getAnnotation(DefaultValue.class);
         return declared == null ? WITHOUT_DEFAULT : declared.value()[0];

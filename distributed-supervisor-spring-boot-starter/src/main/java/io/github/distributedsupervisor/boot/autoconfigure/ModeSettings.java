@@ -10,6 +10,7 @@ import io.github.distributedsupervisor.boot.internal.setup.PropertyNames;
 import io.github.distributedsupervisor.boot.internal.setup.SetUp;
 import io.github.distributedsupervisor.boot.internal.setup.SetUpRules;
 import io.github.distributedsupervisor.boot.internal.setup.SupervisorProperties;
+import io.github.distributedsupervisor.internal.cluster.database.FailoverTime;
 import java.time.Duration;
 import org.springframework.boot.context.properties.bind.BindHandler;
 import org.springframework.core.env.Environment;
@@ -18,7 +19,6 @@ import org.springframework.core.env.Environment;
 final class ModeSettings {
 
     private static final String PREFIX = PropertyNames.PREFIX + ".";
-    private static final int LEASES = 3;
     /** The column has 255 characters, also for the name with its suffix. */
     private static final int LONGEST_NAME = 200;
 
@@ -81,18 +81,14 @@ final class ModeSettings {
                     "Remove " + PREFIX + prefix + "min-nodes.");
         }
         String tolerance = properties.cluster().outageTolerance();
-        if (Duration.ofMillis(OutageTolerance.millis(tolerance) / LEASES).compareTo(lease) < 0) {
+        if (FailoverTime.isTooShort(OutageTolerance.millis(tolerance), lease)) {
+            long seconds = FailoverTime.shortestTolerance(lease).plusMillis(999).toSeconds();
             throw new InvalidSupervisorSetupException(
                     PREFIX + "cluster.outage-tolerance is '" + tolerance + "', which is less than three times " + PREFIX
                             + prefix + "lease. A standby could replace nodes that are healthy.",
-                    "Set the tolerance, with its unit, to at least " + (lease.toSeconds() * LEASES + roundedUp(lease))
+                    "Set the tolerance, with its unit, to at least " + seconds
                             + "s or to 'forever', or shorten the lease.");
         }
-    }
-
-    /** The seconds that the fractions of three leases add. */
-    private static long roundedUp(Duration lease) {
-        return ((long) lease.toMillisPart() * LEASES + 999) / 1_000;
     }
 
     /** Refuses a supervisor that would run its children whatever the database says. */

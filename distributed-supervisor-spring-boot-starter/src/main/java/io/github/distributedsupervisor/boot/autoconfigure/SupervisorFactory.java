@@ -10,6 +10,7 @@ import io.github.distributedsupervisor.boot.internal.children.ChildTypes;
 import io.github.distributedsupervisor.boot.internal.jdbc.JdbcClusterDatabase;
 import io.github.distributedsupervisor.boot.internal.jdbc.LockDirectory;
 import io.github.distributedsupervisor.boot.internal.listeners.DurableListeners;
+import io.github.distributedsupervisor.boot.internal.setup.GivenProperties;
 import io.github.distributedsupervisor.boot.internal.setup.InvalidSupervisorSetupException;
 import io.github.distributedsupervisor.boot.internal.setup.OutageTolerance;
 import io.github.distributedsupervisor.boot.internal.setup.SetUp;
@@ -21,6 +22,7 @@ import io.github.distributedsupervisor.internal.records.rows.DatabaseOfBuilder;
 import io.github.distributedsupervisor.internal.turn.transactions.DatabaseOfTest;
 import io.github.distributedsupervisor.internal.turn.transactions.SupervisorOfTest;
 import io.github.distributedsupervisor.spi.MessageCodec;
+import io.github.distributedsupervisor.spi.PlacementStrategy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +30,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.thread.Threading;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.core.annotation.AnnotationAwareOrderComparator;
 import org.springframework.core.env.Environment;
@@ -130,13 +133,15 @@ class SupervisorFactory {
             SupervisorProperties properties,
             Supplier<@Nullable JdbcClusterDatabase> stores) {
         try {
-            new BuilderSettings(beanFactory, environment).apply(builder.name(name), properties);
+            properties.applyTo(builder.name(name), property -> new GivenProperties(environment).has(name, property));
         } catch (IllegalArgumentException e) {
             throw new InvalidSupervisorSetupException(
                     "The configuration of the supervisor '" + name + "' is not valid: " + e.getMessage(),
                     "Correct the properties that begin with 'distributed-supervisor.'.",
                     e);
         }
+        builder.virtualThreads(Threading.VIRTUAL.isActive(environment));
+        beanFactory.getBeanProvider(PlacementStrategy.class).ifUnique(builder::placement);
         String locks = first.cluster().lockDirectory();
         if (locks != null && ofTest == null && !setUp.isDatabase()) {
             builder.lockDirectory(LockDirectory.configured(locks));

@@ -1,8 +1,8 @@
 package io.github.distributedsupervisor.boot.once;
 
 import io.github.distributedsupervisor.DistributedSupervisor;
-import io.github.distributedsupervisor.DistributedSupervisorBuilder;
 import io.github.distributedsupervisor.boot.internal.brokers.ListenerOwner;
+import io.github.distributedsupervisor.internal.support.Settings;
 import java.time.Duration;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -48,7 +48,7 @@ class OncePerClusterAutoConfiguration {
                 beanFactory,
                 Binder.get(environment)
                         .bind("distributed-supervisor.drain-timeout", Duration.class)
-                        .orElseGet(() -> DistributedSupervisorBuilder.DEFAULT_DRAIN_TIMEOUT));
+                        .orElseGet(Settings.DEFAULT::drainTimeout));
     }
 
     /** Replaces the lifecycle processor of Spring Boot and uses the same settings. */

@@ -10,6 +10,7 @@ import io.github.distributedsupervisor.Quorum;
 import io.github.distributedsupervisor.RestartBackOff;
 import io.github.distributedsupervisor.RestartIntensity;
 import io.github.distributedsupervisor.boot.internal.setup.SupervisorProperties;
+import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.turn.transactions.MessagePolicy;
 import java.time.Duration;
 import java.util.List;
@@ -33,26 +34,28 @@ class SupervisorPropertiesTest {
         SupervisorProperties properties = bind(Map.of());
 
         assertThat(properties.name()).isEqualTo(DistributedSupervisorBuilder.DEFAULT_NAME);
-        assertThat(properties.messages().maxAttempts()).isEqualTo(MessagePolicy.ATTEMPTS_FOR_A_DAY);
-        assertThat(properties.startTimeout()).isEqualTo(DistributedSupervisorBuilder.DEFAULT_START_TIMEOUT);
-        assertThat(properties.handoffTimeout()).isEqualTo(DistributedSupervisorBuilder.DEFAULT_HANDOFF_TIMEOUT);
-        assertThat(properties.drainTimeout()).isEqualTo(DistributedSupervisorBuilder.DEFAULT_DRAIN_TIMEOUT);
-        assertThat(properties.sweepInterval()).isEqualTo(DistributedSupervisorBuilder.DEFAULT_SWEEP_INTERVAL);
+        assertThat(properties.messages().policies().usual()).isEqualTo(MessagePolicy.USUAL);
+        assertThat(properties.maxReceiptsSize().toBytes()).isEqualTo(Settings.DEFAULT.maxReceiptsSize());
+        assertThat(properties.streams().maxOpen()).isEqualTo(Settings.DEFAULT.maxStreams());
+        assertThat(properties.startTimeout()).isEqualTo(Settings.DEFAULT.startTimeout());
+        assertThat(properties.handoffTimeout()).isEqualTo(Settings.DEFAULT.handoffTimeout());
+        assertThat(properties.drainTimeout()).isEqualTo(Settings.DEFAULT.drainTimeout());
+        assertThat(properties.sweepInterval()).isEqualTo(Settings.DEFAULT.sweepInterval());
         assertThat(Quorum.parse(properties.minNodes())).isEqualTo(Quorum.majority());
-        assertThat(properties.lease()).isEqualTo(DistributedSupervisorBuilder.DEFAULT_LEASE);
-        assertThat(properties.rebalance().stableAfter()).isEqualTo(DistributedSupervisorBuilder.DEFAULT_STABLE_AFTER);
+        assertThat(properties.lease()).isEqualTo(Settings.DEFAULT.lease());
+        assertThat(properties.rebalance().stableAfter()).isEqualTo(Settings.DEFAULT.stableAfter());
         assertThat(properties.rebalance().maxConcurrentMoves())
-                .isEqualTo(DistributedSupervisorBuilder.DEFAULT_MAX_CONCURRENT_MOVES);
-        assertThat(properties.rebalance().minResidency()).isEqualTo(DistributedSupervisorBuilder.DEFAULT_MIN_RESIDENCY);
-        assertThat(properties.mailbox().capacity()).isEqualTo(DistributedSupervisorBuilder.DEFAULT_MAILBOX_CAPACITY);
-        assertThat(properties.mailbox().maxInFlight()).isEqualTo(DistributedSupervisorBuilder.DEFAULT_MAX_IN_FLIGHT);
+                .isEqualTo(Settings.DEFAULT.maxConcurrentMoves());
+        assertThat(properties.rebalance().minResidency()).isEqualTo(Settings.DEFAULT.minResidency());
+        assertThat(properties.mailbox().capacity()).isEqualTo(Settings.DEFAULT.mailboxCapacity());
+        assertThat(properties.mailbox().maxInFlight()).isEqualTo(Settings.DEFAULT.maxInFlight());
         assertThat(properties.maxMessageSize().toBytes())
-                .isEqualTo(DistributedSupervisorBuilder.DEFAULT_MAX_MESSAGE_SIZE);
-        assertThat(properties.maxStateSize().toBytes()).isEqualTo(DistributedSupervisorBuilder.DEFAULT_MAX_STATE_SIZE);
-        assertThat(properties.childThreads()).isEqualTo(DistributedSupervisorBuilder.DEFAULT_CHILD_THREADS);
+                .isEqualTo(Settings.DEFAULT.sizeLimits().message());
+        assertThat(properties.maxStateSize().toBytes()).isEqualTo(Settings.DEFAULT.sizeLimits().state());
+        assertThat(properties.childThreads()).isEqualTo(Settings.DEFAULT.childThreads());
         assertThat(properties.nodeMonitoring()).isEqualTo(NodeMonitoring.EVERY_NODE);
-        assertThat(properties.backupCount()).isEqualTo(DistributedSupervisorBuilder.DEFAULT_BACKUP_COUNT);
-        assertThat(properties.historySize()).isEqualTo(DistributedSupervisorBuilder.DEFAULT_HISTORY_SIZE);
+        assertThat(properties.backupCount()).isEqualTo(Settings.DEFAULT.backupCount());
+        assertThat(properties.historySize()).isEqualTo(Settings.DEFAULT.historySize());
         assertThat(properties.restart().intensity()).isEqualTo(RestartIntensity.DEFAULT);
         assertThat(properties.restart().backoff().toBackOff()).isEqualTo(RestartBackOff.DEFAULT);
     }
@@ -85,7 +88,7 @@ class SupervisorPropertiesTest {
         ChildSpec defaults = ChildSpec.of("b").name("a");
 
         assertThat(child.restart()).isEqualTo(defaults.restart());
-        assertThat(child.shutdownTimeout()).isEqualTo(defaults.shutdown().timeout());
+        assertThat(child.shutdownTimeout()).isNull();
         assertThat(child.args()).isEmpty();
     }
 

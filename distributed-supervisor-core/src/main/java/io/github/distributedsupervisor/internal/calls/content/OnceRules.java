@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record OnceRules(int maxBytes, @Nullable String whyUnsafe) {
 
-    public static OnceRules of(int maxBytes, Settings settings, boolean stored) {
-        return new OnceRules(maxBytes, unsafeIn(settings, stored));
+    public static OnceRules of(Settings settings, boolean stored) {
+        return new OnceRules(settings.maxReceiptsSize(), unsafeIn(settings, stored));
     }
 
     private static @Nullable String unsafeIn(Settings settings, boolean stored) {

@@ -9,11 +9,18 @@ public final class FailoverTime {
     /** For the change of the list of nodes, and the start of the child. */
     private static final Duration START = Duration.ofSeconds(4);
 
+    private static final int LEASES = 3;
+
     private FailoverTime() {}
 
     /** The lowest outage tolerance. With less, a standby could replace nodes that are healthy. */
     public static Duration shortestTolerance(Duration lease) {
-        return lease.multipliedBy(3);
+        return lease.multipliedBy(LEASES);
+    }
+
+    /** Whether a tolerance is below the {@linkplain #shortestTolerance lowest}. Both values may be very large. */
+    public static boolean isTooShort(long toleranceMillis, Duration lease) {
+        return Duration.ofMillis(toleranceMillis / LEASES).compareTo(lease) < 0;
     }
 
     /** The slowest case is a silent machine: the others notice it after the heartbeat timeout, and then wait for its lease. */

@@ -20,9 +20,18 @@ public record MessagePolicy(
     /** With the usual delays, these attempts take more than a day. */
     public static final int ATTEMPTS_FOR_A_DAY = 400;
 
-    /** The defaults. */
-    public static final MessagePolicy USUAL =
-            new MessagePolicy(32, ATTEMPTS_FOR_A_DAY, Duration.ofSeconds(1), Duration.ofMinutes(5), Duration.ofDays(7));
+    public static final int CONCURRENCY = 32;
+    public static final int INITIAL_DELAY_SECONDS = 1;
+    public static final int MAX_DELAY_MINUTES = 5;
+    public static final int RETRY_LATER_DAYS = 7;
+
+    /** The defaults. The starter names their numbers in the annotations of its properties. */
+    public static final MessagePolicy USUAL = new MessagePolicy(
+            CONCURRENCY,
+            ATTEMPTS_FOR_A_DAY,
+            Duration.ofSeconds(INITIAL_DELAY_SECONDS),
+            Duration.ofMinutes(MAX_DELAY_MINUTES),
+            Duration.ofDays(RETRY_LATER_DAYS));
 
     /** What the properties of one type change. */
     public record Overrides(

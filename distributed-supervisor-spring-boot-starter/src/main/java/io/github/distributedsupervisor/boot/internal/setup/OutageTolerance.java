@@ -1,13 +1,12 @@
 package io.github.distributedsupervisor.boot.internal.setup;
 
 import io.github.distributedsupervisor.internal.records.Group;
+import io.github.distributedsupervisor.internal.support.Settings;
 import java.time.Duration;
 import org.springframework.boot.convert.DurationStyle;
 
 /** Reads the value of {@code cluster.outage-tolerance}. */
 public final class OutageTolerance {
-
-    private static final Duration LONGEST = Duration.ofDays(365);
 
     private OutageTolerance() {}
 
@@ -22,7 +21,7 @@ public final class OutageTolerance {
         } catch (IllegalArgumentException notADuration) {
             duration = Duration.ZERO; // Spring Boot shows only the innermost message
         }
-        if (duration.isNegative() || duration.isZero() || duration.compareTo(LONGEST) > 0) {
+        if (duration.isNegative() || duration.isZero() || duration.compareTo(Settings.LONGEST) > 0) {
             throw new IllegalArgumentException("outage-tolerance must be 'forever' or a positive time of at most 365d,"
                     + " such as 2m, but is '" + text + "'");
         }

@@ -1,17 +1,21 @@
 package io.github.distributedsupervisor.boot.internal.setup;
 
+import io.github.distributedsupervisor.DistributedSupervisorBuilder;
 import io.github.distributedsupervisor.NodeMonitoring;
 import io.github.distributedsupervisor.Quorum;
 import io.github.distributedsupervisor.Restart;
 import io.github.distributedsupervisor.RestartBackOff;
 import io.github.distributedsupervisor.RestartIntensity;
 import io.github.distributedsupervisor.internal.cluster.database.FailoverTime;
+import io.github.distributedsupervisor.internal.support.RestartDefaults;
+import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.turn.transactions.MessagePolicies;
 import io.github.distributedsupervisor.internal.turn.transactions.MessagePolicy;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
@@ -21,10 +25,11 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.boot.context.properties.bind.Name;
 import org.springframework.core.env.Environment;
+import org.springframework.util.StringUtils;
 import org.springframework.util.unit.DataSize;
 
 /**
- * The properties under {@code distributed-supervisor}. The core checks the values and defines the defaults.
+ * The properties under {@code distributed-supervisor}. The core's {@link Settings} have the defaults and the checks.
  *
  * @param enabled Whether to create a supervisor.
  * @param name Name of the supervisor. Supervisors with the same name on the members of a cluster work together.
@@ -84,26 +89,26 @@ import org.springframework.util.unit.DataSize;
 @ConfigurationProperties("distributed-supervisor")
 public record SupervisorProperties(
         @DefaultValue("true") boolean enabled,
-        @DefaultValue("default") String name,
+        @DefaultValue(DistributedSupervisorBuilder.DEFAULT_NAME) String name,
         @Nullable String nodeName,
         @DefaultValue("node") ProcessRole role,
         @Nullable Duration callTimeout,
-        @DefaultValue("30s") Duration startTimeout,
-        @DefaultValue("10s") Duration handoffTimeout,
-        @DefaultValue("20s") Duration drainTimeout,
-        @DefaultValue("2s") Duration sweepInterval,
+        @DefaultValue(Settings.START_TIMEOUT_SECONDS + "s") Duration startTimeout,
+        @DefaultValue(Settings.HANDOFF_TIMEOUT_SECONDS + "s") Duration handoffTimeout,
+        @DefaultValue(Settings.DRAIN_TIMEOUT_SECONDS + "s") Duration drainTimeout,
+        @DefaultValue(Settings.SWEEP_INTERVAL_SECONDS + "s") Duration sweepInterval,
         @DefaultValue("majority") String minNodes,
-        @DefaultValue("3s") Duration lease,
+        @DefaultValue(Settings.LEASE_SECONDS + "s") Duration lease,
         @DefaultValue Rebalance rebalance,
         @DefaultValue Mailbox mailbox,
-        @DefaultValue("1MB") DataSize maxMessageSize,
-        @DefaultValue("4MB") DataSize maxStateSize,
-        @DefaultValue("1MB") DataSize maxReceiptsSize,
+        @DefaultValue(Settings.MAX_MESSAGE_MEGABYTES + "MB") DataSize maxMessageSize,
+        @DefaultValue(Settings.MAX_STATE_MEGABYTES + "MB") DataSize maxStateSize,
+        @DefaultValue(Settings.MAX_RECEIPTS_MEGABYTES + "MB") DataSize maxReceiptsSize,
         @DefaultValue Streams streams,
         @DefaultValue Messages messages,
-        @DefaultValue("256") int childThreads,
-        @DefaultValue("2") int backupCount,
-        @DefaultValue("50000") int historySize,
+        @DefaultValue(Settings.CHILD_THREADS + "") int childThreads,
+        @DefaultValue(Settings.BACKUP_COUNT + "") int backupCount,
+        @DefaultValue(Settings.HISTORY_SIZE + "") int historySize,
         @DefaultValue Restarts restart,
         @DefaultValue List<String> nodes,
         @DefaultValue("every-node") NodeMonitoring nodeMonitoring,
@@ -132,6 +137,48 @@ public record SupervisorProperties(
 
     public Duration callTimeoutOrDefault() {
         return callTimeout != null ? callTimeout : FailoverTime.callTimeout(cluster.heartbeatTimeout(), lease);
+    }
+
+    /**
+     * Gives a builder the values of these properties.
+     *
+     * @param isSet whether the application has set the property with this name, which is without the prefix
+     */
+    public void applyTo(DistributedSupervisorBuilder builder, Predicate<String> isSet) {
+        builder.nodeName(StringUtils.hasText(nodeName) ? nodeName : null)
+                .callTimeout(callTimeoutOrDefault())
+                .startTimeout(startTimeout)
+                .handoffTimeout(handoffTimeout)
+                .drainTimeout(drainTimeout)
+                .sweepInterval(sweepInterval)
+                .quorum(Quorum.parse(minNodes))
+                .lease(lease)
+                .rebalance(rebalance.stableAfter(), rebalance.maxConcurrentMoves())
+                .minResidency(rebalance.minResidency())
+                .capacity(mailbox.capacity(), mailbox.maxInFlight())
+                .sizeLimits(bytes(maxMessageSize), bytes(maxStateSize))
+                .maxReceiptsSize(bytes(maxReceiptsSize))
+                .maxStreams(streams.maxOpen())
+                .childThreads(childThreads)
+                .backupCount(backupCount)
+                .historySize(historySize)
+                .nodes(nodes.toArray(String[]::new))
+                .nodeMonitoring(nodeMonitoring);
+        if (isSet.test("restart.max-restarts") || isSet.test("restart.within")) {
+            builder.restartIntensity(restart.intensity());
+        }
+        if (PropertyNames.partsOf(Backoff.class).keySet().stream()
+                .anyMatch(part -> isSet.test("restart.backoff." + part))) {
+            builder.restartBackOff(restart.backoff().toBackOff());
+        }
+        if (mailbox.maxMemory() != null) {
+            builder.messageMemory(mailbox.maxMemory().toBytes());
+        }
+        messagePackages.stream().filter(StringUtils::hasText).forEach(builder::messagePackage);
+    }
+
+    private static int bytes(DataSize size) {
+        return (int) Math.max(-1, Math.min(Integer.MAX_VALUE, size.toBytes())); // the core refuses values below 1
     }
 
     /** Binds the properties as for their bean, and lets a handler see each of them. */
@@ -174,7 +221,7 @@ public record SupervisorProperties(
      * @param maxOpen Maximum number of streams that the children of this node serve, and of streams that this node
      *     reads. Further subscriptions are refused.
      */
-    public record Streams(@DefaultValue("20000") int maxOpen) {}
+    public record Streams(@DefaultValue(Settings.MAX_STREAMS + "") int maxOpen) {}
 
     /**
      * Delivery of durable messages.
@@ -188,11 +235,11 @@ public record SupervisorProperties(
      * @param types Settings that differ for one type of receivers, or one durable listener.
      */
     public record Messages(
-            @DefaultValue("400") int maxAttempts,
-            @DefaultValue("1s") Duration initialDelay,
-            @DefaultValue("5m") Duration maxDelay,
-            @DefaultValue("7d") Duration retryLaterLimit,
-            @DefaultValue("32") int concurrency,
+            @DefaultValue(MessagePolicy.ATTEMPTS_FOR_A_DAY + "") int maxAttempts,
+            @DefaultValue(MessagePolicy.INITIAL_DELAY_SECONDS + "s") Duration initialDelay,
+            @DefaultValue(MessagePolicy.MAX_DELAY_MINUTES + "m") Duration maxDelay,
+            @DefaultValue(MessagePolicy.RETRY_LATER_DAYS + "d") Duration retryLaterLimit,
+            @DefaultValue(MessagePolicy.CONCURRENCY + "") int concurrency,
             @DefaultValue Map<String, MessageType> types) {
 
         public Messages {
@@ -293,9 +340,9 @@ public record SupervisorProperties(
      *     nodes.
      */
     public record Rebalance(
-            @DefaultValue("1s") Duration stableAfter,
-            @DefaultValue("32") int maxConcurrentMoves,
-            @DefaultValue("10s") Duration minResidency) {}
+            @DefaultValue(Settings.STABLE_AFTER_SECONDS + "s") Duration stableAfter,
+            @DefaultValue(Settings.MAX_CONCURRENT_MOVES + "") int maxConcurrentMoves,
+            @DefaultValue(Settings.MIN_RESIDENCY_SECONDS + "s") Duration minResidency) {}
 
     /**
      * Limits for messages that wait.
@@ -307,8 +354,8 @@ public record SupervisorProperties(
      *     heap. The same limit applies again to the messages that this node is sending.
      */
     public record Mailbox(
-            @DefaultValue("10000") int capacity,
-            @DefaultValue("200000") int maxInFlight,
+            @DefaultValue(Settings.MAILBOX_CAPACITY + "") int capacity,
+            @DefaultValue(Settings.MAX_IN_FLIGHT + "") int maxInFlight,
             @Nullable DataSize maxMemory) {}
 
     /**
@@ -320,8 +367,8 @@ public record SupervisorProperties(
      * @param backoff Delays before restarts.
      */
     public record Restarts(
-            @DefaultValue("10") int maxRestarts,
-            @DefaultValue("10m") Duration within,
+            @DefaultValue(RestartDefaults.MAX_RESTARTS + "") int maxRestarts,
+            @DefaultValue(RestartDefaults.WITHIN_MINUTES + "m") Duration within,
             @DefaultValue Backoff backoff) {
 
         public Restarts {
@@ -344,11 +391,11 @@ public record SupervisorProperties(
      * @param resetAfter Time that a child must run until its delays start again from the beginning.
      */
     public record Backoff(
-            @DefaultValue("1s") Duration initial,
-            @DefaultValue("2") double multiplier,
-            @DefaultValue("5m") Duration max,
-            @DefaultValue("0") double jitter,
-            @DefaultValue("1m") Duration resetAfter) {
+            @DefaultValue(RestartDefaults.INITIAL_SECONDS + "s") Duration initial,
+            @DefaultValue(RestartDefaults.MULTIPLIER + "") double multiplier,
+            @DefaultValue(RestartDefaults.MAX_MINUTES + "m") Duration max,
+            @DefaultValue(RestartDefaults.JITTER + "") double jitter,
+            @DefaultValue(RestartDefaults.RESET_AFTER_MINUTES + "m") Duration resetAfter) {
 
         public Backoff {
             new RestartBackOff(initial, multiplier, max, jitter, resetAfter); // checks the values, as in Restarts
@@ -378,7 +425,7 @@ public record SupervisorProperties(
             @Nullable String type,
             @DefaultValue List<String> args,
             @DefaultValue("permanent") Restart restart,
-            @DefaultValue("5s") Duration shutdownTimeout,
+            @Nullable Duration shutdownTimeout,
             @Nullable Duration passivateAfter,
             @Nullable String preferredNode,
             @Nullable String requiredNode) {

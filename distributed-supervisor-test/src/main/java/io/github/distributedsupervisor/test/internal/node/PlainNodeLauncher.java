@@ -6,6 +6,7 @@ import com.hazelcast.core.HazelcastInstance;
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.DistributedSupervisorBuilder;
+import io.github.distributedsupervisor.internal.support.Settings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -51,7 +52,7 @@ public final class PlainNodeLauncher implements NodeLauncher {
             childTypes.forEach(builder::childType);
             Duration tolerance = setup.outageTolerance();
             if (tolerance != null) {
-                builder.callTimeout(NodeSetup.callTimeout(DistributedSupervisorBuilder.DEFAULT_LEASE));
+                builder.callTimeout(NodeSetup.callTimeout(Duration.ofSeconds(Settings.LEASE_SECONDS)));
             }
             setup.configurer().supervisor(builder, setup.index());
             if (tolerance != null) {
