@@ -34,7 +34,7 @@ final class WaitsAndQueues {
             "EventDelivery", // a minute for a place
             "ParallelReader", // in onStop, whose limit interrupts the methods and then abandons the child
             "TransactionQueue", // a place for the transaction after a method: 2 s
-            "TransactionOfTurn", // a change of the host, before the row is written: 2 s
+            "RowCommit", // a change of the host, before the row is written: 2 s
             "SplitMerge", // children to stop before a merge: 5 s
             "StoreReader"); //  up to 100 records: 10 s, then each half of them
 

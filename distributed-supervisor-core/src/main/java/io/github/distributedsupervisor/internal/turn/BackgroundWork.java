@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -32,6 +33,7 @@ public final class BackgroundWork {
     private final TurnEnds ends;
     private final Reminders reminders;
     private final ProcessServices services;
+    private final BooleanSupplier durableMessageWaits;
     /** Created on first use, because most children have no such work. Its content is guarded by this object. */
     private volatile @Nullable Open open;
 
@@ -69,7 +71,9 @@ public final class BackgroundWork {
         Set<Unsaved> unsaved = new HashSet<>();
     }
 
-    BackgroundWork(InstanceParts parts, Turns turns, TurnEnds ends, Reminders reminders) {
+    BackgroundWork(
+            InstanceParts parts, Turns turns, TurnEnds ends, Reminders reminders, BooleanSupplier durableMessageWaits) {
+        this.durableMessageWaits = durableMessageWaits;
         this.child = parts.child();
         this.ending = parts.ending();
         this.thread = parts.thread();
@@ -128,7 +132,7 @@ public final class BackgroundWork {
                 && !activities.isEmpty()
                 && child.isTransactional()
                 && !ending.isRequested()
-                && !turns.anyOpen()) {
+                && !turns.open.any()) {
             turns.take(Work.of(all));
         } else {
             all.run();
@@ -359,7 +363,7 @@ public final class BackgroundWork {
 
     /** The number of the step that the child's thread is in; 0 when it runs none. */
     public int runningStep() {
-        return thread.runs() && !turns.anyOpen() ? thread.step() : 0;
+        return thread.runs() && !turns.open.any() ? thread.step() : 0;
     }
 
     /** A number that differs for each message, timer and handler. On the child's thread. */
@@ -368,8 +372,7 @@ public final class BackgroundWork {
     }
 
     public boolean messageWaits() {
-        OrderedReader inbox = turns.transactions().inbox();
-        return mailbox.hasNext() || (inbox != null && inbox.isActive());
+        return mailbox.hasNext() || durableMessageWaits.getAsBoolean();
     }
 
     public boolean isDurable() {

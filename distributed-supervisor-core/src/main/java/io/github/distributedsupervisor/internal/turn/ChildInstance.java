@@ -13,9 +13,12 @@ import io.github.distributedsupervisor.internal.calls.content.MessageContent;
 import io.github.distributedsupervisor.internal.calls.content.Reply;
 import io.github.distributedsupervisor.internal.support.CurrentChild;
 import io.github.distributedsupervisor.internal.support.LogText;
+import io.github.distributedsupervisor.internal.turn.classes.ChildClass;
 import io.github.distributedsupervisor.internal.turn.transactions.HookedFactory;
+import io.github.distributedsupervisor.internal.turn.transactions.MessageTable;
 import io.github.distributedsupervisor.internal.turn.transactions.NotCommittedException;
 import io.github.distributedsupervisor.internal.turn.transactions.StoredMessage;
+import io.github.distributedsupervisor.internal.turn.transactions.Transactions;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -37,7 +40,7 @@ final class ChildInstance {
     final Turns turns;
     final BackgroundWork background;
     final TurnEnds ends;
-    final FailedCommits commits;
+    private final FailedCommits commits;
     private final InstanceParts parts;
     private final ChildObject child;
     private final Ending ending;
@@ -50,11 +53,17 @@ final class ChildInstance {
     private final ProcessContext context;
     private volatile boolean needsCapture;
 
+    /** Null unless the child can receive durable messages. */
+    private volatile @Nullable OrderedReader inbox;
+
     /** Whether it has got a message or a run. */
     private boolean used;
 
     /** See {@link RunningChild#answerOfStart}. */
     volatile Reply.@Nullable Failed answerOfStart;
+
+    /** Null unless it is a listener that has started. */
+    volatile QueueOwner.@Nullable Attempts attempts;
 
     ChildInstance(InstanceParts parts, ChildTimers timers, Invoker invoker) {
         this.parts = parts;
@@ -65,7 +74,7 @@ final class ChildInstance {
         this.commits = new FailedCommits(parts, state);
         this.ends = new TurnEnds(parts, commits);
         this.turns = new Turns(parts, state, reminders, ends);
-        this.background = new BackgroundWork(parts, turns, ends, reminders);
+        this.background = new BackgroundWork(parts, turns, ends, reminders, this::hasDurableMessages);
         this.once = new OnceCalls(parts, state, reminders);
         this.tenant = new EntityOwner(parts);
         this.messages = new CallHandling(parts, background, ends, once, invoker, tenant);
@@ -79,18 +88,30 @@ final class ChildInstance {
     Throwable create(byte @Nullable [] saved) {
         return starting(() -> child.beginWith(tenant.contextsOfStart()), () -> {
             state.makeChild();
-            CommitPolicy.Durable durable = new CommitPolicy.Durable(parts.owner());
-            if (child.isDurable()) {
-                turns.commitBy(
-                        durable,
-                        child.isTransactional() ? new TransactionalCommits(parts, durable) : TurnTransactions.NONE);
+            if (child.isDurable() && child.isTransactional()) {
+                beTransactional();
             }
             readingLatest(() -> state.continueFrom(saved));
             if (child.isDurable() && saved != null && parts.owner().startsFromStore()) {
-                durable.beginsWith(state.asRestored(saved));
+                turns.commits.beginWith(state.asRestored(saved));
             }
             parts.owner().answersAfterWrites(child.failsOverFast());
         });
+    }
+
+    /** Throws an exception when the child may not start. */
+    private void beTransactional() {
+        Class<?> type = child.type();
+        String why = ChildClass.whyNotAtomic(type);
+        if (why != null) {
+            throw new IllegalStateException(why + ". Remove reentrant = true." + ChildClass.adviceIfImplied(type));
+        }
+        Transactions transactions = parts.owner().owner().transactions();
+        MessageTable table = transactions.messages();
+        OrderedReader reader = table == null ? null : new OrderedReader(parts, table);
+        transactions.check(child.get(), type);
+        inbox = reader;
+        parts.owner().use(transactions);
     }
 
     /** Runs {@code onStart} of the created child. Returns the exception, or null on success. */
@@ -114,7 +135,7 @@ final class ChildInstance {
         } catch (Throwable e) {
             ending.reportIfFatal(e);
             if (e instanceof NotCommittedException) {
-                ending.end(e, ends.ofTransientStart());
+                ending.end(e, InstanceEnd.of(TurnRules.Instance.NEW_AFTER_PAUSE, InstanceEnd.Warning.NONE));
             }
             child.dispose();
             return e;
@@ -125,9 +146,8 @@ final class ChildInstance {
     }
 
     private void readingLatest(StartStep step) throws Exception {
-        Runnable endOfReads = turns.transactions() instanceof TransactionalCommits transactional
-                ? transactional.readLatest()
-                : () -> {};
+        Transactions transactions = parts.owner().transactions();
+        Runnable endOfReads = transactions == null ? () -> {} : transactions.readLatest(child.name);
         try {
             step.run();
         } finally {
@@ -137,8 +157,9 @@ final class ChildInstance {
 
     private void callOnStart() throws Exception {
         attach();
-        if (turns.transactions() instanceof TransactionalCommits transactional) {
-            startTransactional(transactional);
+        Transactions transactions = parts.owner().transactions();
+        if (transactions != null) {
+            startTransactional(transactions);
         } else {
             context.callOnStart();
         }
@@ -152,15 +173,15 @@ final class ChildInstance {
     }
 
     /** Such a child loads its rows here. So an exception can be an answer, or come from an outage. */
-    private void startTransactional(TransactionalCommits commits) throws Exception {
-        commits.watch(ON_START);
+    private void startTransactional(Transactions transactions) throws Exception {
+        Runnable endOfWatch = transactions.watch(child.name, child.type(), ON_START);
         try {
             context.callOnStart();
         } catch (Exception e) {
-            boolean listed = ends.isListed(e);
-            boolean setBack = commits.isTransient(e, listed, false);
+            boolean listed = ends.rules().isListed(e);
+            boolean setBack = ends.isTransient(e, listed, false);
             if (setBack) {
-                parts.owner().setBack(commits.explain(TurnRules.End.TRANSIENT_FAILURE, e));
+                parts.owner().setBack(ends.explain(TurnRules.End.TRANSIENT_FAILURE, e, TransactionOutcome.NONE));
             }
             if (e instanceof RetryLaterException || setBack) {
                 throw new NotCommittedException("it cannot start now: " + LogText.explain(e), e);
@@ -174,7 +195,7 @@ final class ChildInstance {
             }
             throw e;
         } finally {
-            commits.end();
+            endOfWatch.run();
         }
     }
 
@@ -182,7 +203,7 @@ final class ChildInstance {
         if (child.get() instanceof QueueOwner queue) {
             queue.attach(parts.services(), parts.owner().owner(), parts.thread().executor());
         }
-        once.begin(child.classOf(child.get()));
+        once.begin(child.type());
         if (child.maker.factory() instanceof HookedFactory factory) {
             factory.reportTransactions(child.get(), commits::begin);
             factory.attach(child.get(), new TaskMailbox(child.name, parts.mailbox(), parts.services()));
@@ -197,7 +218,6 @@ final class ChildInstance {
     }
 
     void handle(Delivery delivery, long nowNanos) {
-        OrderedReader inbox = turns.transactions().inbox();
         if (inbox != null && delivery.envelope().headers().containsKey(MessageContent.HINT)) {
             inbox.hinted(delivery);
         } else if (child.get() instanceof QueueOwner queue) {
@@ -210,7 +230,7 @@ final class ChildInstance {
             }
             used = true;
             turns.take(work);
-            if (inbox != null && turns.anyOpen()) {
+            if (inbox != null && turns.open.any()) {
                 inbox.stop(); // a long poll must not hold a place
             }
         }
@@ -219,12 +239,15 @@ final class ChildInstance {
     /** Frees what others wait for, although a thread may still run the child's code. Can be called on any thread. */
     void abandon() {
         background.abandon();
-        turns.transactions().abandon();
+        turns.queue.withdraw();
+        if (inbox != null) {
+            inbox.freePlaces();
+        }
     }
 
     /** Handles the next durable message. Returns false when there is none, or the mailbox has its turn. */
     boolean receive() {
-        OrderedReader inbox = turns.transactions().inbox();
+        OrderedReader inbox = this.inbox;
         StoredMessage next = inbox == null ? null : inbox.next();
         if (inbox != null && inbox.wasCreatedForNothing() && endIfUnused(inbox)) {
             return true;
@@ -262,13 +285,11 @@ final class ChildInstance {
 
     /** Can be called on any thread. */
     boolean hasDurableMessages() {
-        OrderedReader inbox = turns.transactions().inbox();
         return inbox != null && inbox.isActive();
     }
 
     /** Can be called on any thread. */
     boolean awaitsDurableMessages() {
-        OrderedReader inbox = turns.transactions().inbox();
         return inbox != null && inbox.keepsAwake();
     }
 
@@ -291,17 +312,17 @@ final class ChildInstance {
         boolean mayWait = parts.services().permit().getAsBoolean();
         if (ending.terminates()) {
             background.stop(StopReason.TERMINATED); // its last elements wait for the commit, like its last answers
-            CompletableFuture<Checkpoint> commit = turns.commitTermination();
+            CompletableFuture<Checkpoint> commit = turns.commits.commitTermination();
             if (mayWait) {
                 await("the end", commit);
             }
-            turns.giveUpCommits("the end of the child was not confirmed");
+            turns.commits.giveUp("the end of the child was not confirmed");
         }
         if (!ending.kind().isRollback()) {
             parts.mailbox().forgetKept();
         }
         ChildChange before = ending.crashed() ? commits.stateBefore() : null;
-        if (before != null && mayWait && !await("the state", turns.saveAhead(before))) {
+        if (before != null && mayWait && !await("the state", turns.commits.saveAhead(before))) {
             LOG.warn("child '{}' may continue from its last checkpoint after a failed commit", child.name);
         }
         stop(ending.reason(), true);
@@ -315,11 +336,15 @@ final class ChildInstance {
             commitReminders();
         }
         // the row of a transactional child has all that counts
-        byte[] captured = capture && !child.isTransactional() && (maySave(reason) || turns.stateStandsAlone())
-                ? state.capture()
-                : null;
+        byte[] captured =
+                capture && !child.isTransactional() && (maySave(reason) || stateStandsAlone()) ? state.capture() : null;
         stop(reason, callOnStop);
         return captured;
+    }
+
+    /** Whether a state that is captured now could be saved alone, without the reminders and runs of its turns being lost. */
+    private boolean stateStandsAlone() {
+        return !reminders.anyUncommitted() && turns.commits.haveSavedRuns();
     }
 
     /** False when another instance may run. */
@@ -332,7 +357,6 @@ final class ChildInstance {
         background.stop(reason);
         reminders.take(); // they belong to a state that is not saved
         context.afterLastTurn();
-        OrderedReader inbox = turns.transactions().inbox();
         if (inbox != null) {
             inbox.stop();
         }
@@ -340,9 +364,9 @@ final class ChildInstance {
             state.callOnStop(reason);
         }
         if (maySave(reason)) { // the answers leave before the record says that the child has ended
-            await("the state", turns.settled());
+            await("the state", turns.commits.settled());
         }
-        turns.giveUpCommits("the child has stopped");
+        turns.commits.giveUp("the child has stopped");
         child.dispose();
     }
 
@@ -359,7 +383,7 @@ final class ChildInstance {
     /** Ends all waits for saves, because this instance may have been replaced. Can be called on any thread. */
     void giveUpSaves() {
         String why = "this instance may have been replaced";
-        turns.giveUpCommits(why);
+        turns.commits.giveUp(why);
         waits.giveUp(why);
     }
 

@@ -111,6 +111,11 @@ final class ChildObject {
         return child == null;
     }
 
+    /** See {@link #classOf}. */
+    Class<?> type() {
+        return classOf(get());
+    }
+
     /** The class that has the annotations of a child, which may be behind a proxy. */
     Class<?> classOf(Child target) {
         ChildFactory factory = maker.factory();

@@ -2,26 +2,22 @@ package io.github.distributedsupervisor.internal.turn;
 
 import io.github.distributedsupervisor.Shutdown;
 import io.github.distributedsupervisor.StopReason;
-import io.github.distributedsupervisor.exception.SupervisorException;
 import io.github.distributedsupervisor.internal.calls.content.Reply;
+import io.github.distributedsupervisor.internal.turn.TransactionQueue.Waiting;
 import io.github.distributedsupervisor.internal.turn.classes.ChildClass;
 import io.github.distributedsupervisor.internal.turn.transactions.DurableListener;
 import io.github.distributedsupervisor.spi.ChildFactory;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs one incarnation of a child on this node, through its {@link Stage}s. Orders of the supervisor (start, stop) come
- * first, then timers that are due, then background steps and messages in turn.
+ * Runs one incarnation of a child on this node, and chooses its next step. Orders of the supervisor come first, then timers
+ * that are due, then background steps and messages in turn. {@link ProcessStart} and {@link ProcessEnd} carry out its start and its end.
  */
 public final class ChildProcess implements RunningChild, ChildThread.Steps {
 
@@ -29,20 +25,6 @@ public final class ChildProcess implements RunningChild, ChildThread.Steps {
     private static final int STEPS_IN_A_ROW = 64;
 
     private static final int CAPTURE_WAITS = -1;
-
-    /** An answer that is open for longer, such as that to a long poll, no longer keeps other messages out of a stop. */
-    private static final Duration SHORT_ANSWER = Duration.ofSeconds(2);
-
-    private enum Stage {
-        /** {@code onStart} has not returned, or the host has not recorded that. */
-        STARTING,
-        /** Takes turns. */
-        OPEN,
-        /** {@code onStop} is about to run, or runs. */
-        STOPPING,
-        /** Has ended for its host. A thread may still run code that has ignored its interruption. */
-        OVER
-    }
 
     private final String name;
     private volatile long incarnation;
@@ -59,29 +41,8 @@ public final class ChildProcess implements RunningChild, ChildThread.Steps {
 
     private final ChildInstance instance;
     private final Turns turns;
-    private final StopLimits limits;
-    private final AtomicReference<Stage> stage = new AtomicReference<>(Stage.STARTING);
-    private volatile Shutdown shutdown = Shutdown.infinity();
-
-    /** The next step of the start, until it runs. */
-    private volatile @Nullable Runnable start;
-
-    private volatile boolean stopIsOrdered;
-
-    private final LimitedMethod starting;
-    private final AtomicBoolean startLimited = new AtomicBoolean();
-
-    /** The stops that wait for open turns. Used only by the thread that runs the child. */
-    private List<StopOrder> postponedStops = List.of();
-
-    private volatile @Nullable StopOrder canBeGivenUp;
-    private volatile @Nullable StopReason ownEnd;
-
-    /** Null unless it is a listener that has started. */
-    private volatile QueueOwner.@Nullable Attempts attempts;
-
-    /** Whether it was over before it got its thread, so that the next instance may run. Used only by that thread. */
-    private boolean late;
+    private final ProcessStart start;
+    final ProcessEnd end;
 
     /** The step of the last {@link #captureIfChanged}, or {@link #CAPTURE_WAITS}. */
     private volatile int capturedStep;
@@ -114,82 +75,30 @@ public final class ChildProcess implements RunningChild, ChildThread.Steps {
         this.ending = new Ending(name, services.fatal());
         this.child = new ChildObject(name, maker, ending);
         this.timers = new ChildTimers(services.timer(), thread::wake);
-        this.instance =
-                new ChildInstance(new InstanceParts(child, ending, owner, thread, mailbox, services), timers, invoker);
+        InstanceParts parts = new InstanceParts(child, ending, owner, thread, mailbox, services);
+        this.instance = new ChildInstance(parts, timers, invoker);
         this.turns = instance.turns;
-        this.limits = new StopLimits(services.timer(), thread.slot, ending);
-        this.starting = new LimitedMethod(limits);
+        this.end = new ProcessEnd(parts, instance, timers);
+        this.start = new ProcessStart(parts, instance, end);
     }
-
-    // ---- starting
 
     @Override
     public void start(byte @Nullable [] state, Shutdown newShutdown, ProcessOwner newOwner) {
-        shutdown = newShutdown;
+        end.shutdown = newShutdown;
         owner.connect(newOwner);
         mailbox.setConsumer(thread::wake);
-        Runnable order = () -> create(state);
-        start = order;
-        thread.order(order);
+        start.order(state);
         newOwner.busy(this);
-    }
-
-    /** Leaves {@code onStart} to a step of its own, because the lease can end during this one. */
-    private void create(byte @Nullable [] state) {
-        if (isOver() || starting.isOver()) {
-            return; // abandoned before it began
-        }
-        Throwable failure = instance.create(state);
-        if (failure == null) {
-            Runnable next = this::callOnStart;
-            start = next;
-            thread.orders().addFirst(next);
-        } else {
-            endStart(failure);
-        }
-    }
-
-    private void callOnStart() {
-        if (isOver() || starting.isOver()) {
-            child.dispose();
-            return;
-        }
-        if (ending.wasInterrupted()) {
-            Thread.currentThread().interrupt(); // the end of the last step has cleared it
-        }
-        endStart(instance.start());
-    }
-
-    private void endStart(@Nullable Throwable failure) {
-        if (!starting.end() || isOver()) {
-            Thread.interrupted(); // the interruption was for onStart, not for onStop
-            instance.stop(StopReason.SUPERSEDED, failure == null);
-        } else if (failure == null) {
-            attempts = child.get() instanceof QueueOwner queue ? queue.attempts() : null;
-            owner.owner().started(this);
-        } else {
-            finish();
-            owner.owner().failedToStart(this, failure);
-        }
     }
 
     @Override
     public void limitStart() {
-        if (owner.isConnected() && !starting.isOver() && startLimited.compareAndSet(false, true)) {
-            starting.limit(shutdown, () -> {
-                finish();
-                thread.wake(); // a start that waits for the lease disposes of its object
-                owner.owner().abandoned(this);
-                owner.owner()
-                        .failedToStart(
-                                this, new SupervisorException("onStart did not return and ignored its interruption"));
-            });
-        }
+        start.limit();
     }
 
     @Override
     public void open() {
-        stage.compareAndSet(Stage.STARTING, Stage.OPEN);
+        end.open();
         thread.wake();
     }
 
@@ -197,15 +106,15 @@ public final class ChildProcess implements RunningChild, ChildThread.Steps {
 
     @Override
     public void runSteps(boolean watched) {
-        late = isOver();
+        end.threadBegins();
         if (watched && owner.isConnected()) { // a process can be woken before its start
             owner.owner().busy(this);
         }
         LogContext log = new LogContext(services.name(), name, incarnation);
-        for (int i = 0; (i < STEPS_IN_A_ROW || isOver()) && step(log); i++) {
+        for (int i = 0; (i < STEPS_IN_A_ROW || end.isOver()) && step(log); i++) {
             Thread.interrupted();
         }
-        turns.transactions().rest();
+        turns.queue.release();
     }
 
     /** Runs one order or turn. Returns false when there is nothing to do. */
@@ -223,46 +132,45 @@ public final class ChildProcess implements RunningChild, ChildThread.Steps {
         boolean permitted = services.permit().getAsBoolean(); // read only once, because it can change during this step
         Runnable order = thread.orders().peek();
         if (order != null) {
-            if (waitsForLease(order, permitted)) {
+            if (start.waitsForLease(order, permitted)) {
                 return false;
             }
             thread.orders().poll();
             obey(order, permitted);
-            return endIfRequested();
+            return end.ifRequested();
         }
-        if (!isOpen()) {
+        if (!end.isOpen()) {
             return false;
         }
         if (mustWait()) {
             return permitted && workForAnswer();
         }
         if (ending.isRequested()) {
-            return endIfRequested();
+            return end.ifRequested();
         }
         // without the permit, this process may have been paused, and the child may now run on another node
-        return permitted && (!turns.transactions().waits() || turns.overtake()) && takeTurn() && endIfRequested();
+        return permitted
+                && (!turns.queue.waits() || (canOvertake() && turns.queue.giveWay()))
+                && takeTurn()
+                && end.ifRequested();
     }
 
     private void obey(Runnable order, boolean permitted) {
         if (!mustWait()) {
             thread.countStep();
         }
-        boolean starts = order.equals(start);
-        start = starts ? null : start;
-        if (starts && !permitted) {
-            finish(); // a stop arrived before the start could go on
-        }
+        start.before(order, permitted);
         order.run();
-        continueStops();
+        end.continueStops();
     }
 
     /** Returns false when there is none. */
     private boolean takeTurn() {
         thread.countStep();
-        if (turns.waiting() == Turns.Waiting.DURABLE_MESSAGE && instance.receive()) {
+        if (turns.queue.waiting() == Waiting.DURABLE_MESSAGE && instance.receive()) {
             return true;
         }
-        boolean messageFirst = turns.waiting() == Turns.Waiting.MESSAGE && mailbox.hasNext();
+        boolean messageFirst = turns.queue.waiting() == Waiting.MESSAGE && mailbox.hasNext();
         boolean othersFirst = timerRanLast;
         timerRanLast = false;
         if (!messageFirst && !othersFirst && timers.anyDue()) {
@@ -276,7 +184,7 @@ public final class ChildProcess implements RunningChild, ChildThread.Steps {
         if (!messageFirst && (instance.background.runNext(false) || instance.receive())) {
             return true;
         }
-        Delivery delivery = turns.holdTooMuch() ? null : mailbox.poll();
+        Delivery delivery = turns.commits.held.areTooLarge() ? null : mailbox.poll();
         if (delivery != null) {
             long now = services.time().nanos();
             if (delivery.isExpired(now)) { // the caller has stopped waiting, or is about to
@@ -292,20 +200,20 @@ public final class ChildProcess implements RunningChild, ChildThread.Steps {
     private boolean workForAnswer() {
         boolean ran = instance.background.runNext(holdsOtherWork());
         if (ran && ending.crashed()) {
-            turns.cutShort();
-            continueStops();
-            return endIfRequested();
+            turns.open.cutShort();
+            end.continueStops();
+            return end.ifRequested();
         }
         return ran;
     }
 
     @Override
     public boolean anyLeft() {
-        boolean waiting = isOpen()
-                && (!turns.transactions().waits() || turns.canOvertake())
+        boolean waiting = end.isOpen()
+                && (!turns.queue.waits() || canOvertake())
                 && (mustWait()
                         ? instance.background.hasNext(holdsOtherWork())
-                        : (mailbox.hasNext() && !turns.holdTooMuch())
+                        : (mailbox.hasNext() && !turns.commits.held.areTooLarge())
                                 || timers.anyDue()
                                 || instance.hasDurableMessages()
                                 || instance.background.hasNext(false));
@@ -314,17 +222,17 @@ public final class ChildProcess implements RunningChild, ChildThread.Steps {
             return false; // without asking for the permit, which reads two clocks
         }
         boolean permitted = services.permit().getAsBoolean();
-        return (waiting && permitted) || (order != null && !waitsForLease(order, permitted));
+        return (waiting && permitted) || (order != null && !start.waitsForLease(order, permitted));
     }
 
-    /** Whether an order is a step of the start, nothing has ended the start, and this node may not run children now. */
-    private boolean waitsForLease(Runnable order, boolean permitted) {
-        return order.equals(start) && !permitted && !stopIsOrdered && !isOver();
+    /** Whether a call is next, although a message or run waits for a connection. */
+    private boolean canOvertake() {
+        return turns.queue.canGiveWay() && mailbox.hasNext() && !turns.commits.held.areTooLarge();
     }
 
     /** Whether messages and timers must wait until the open turns are complete. */
     private boolean mustWait() {
-        return turns.anyOpen() && (!isReentrant() || ending.isRequested());
+        return turns.open.any() && (!isReentrant() || ending.isRequested());
     }
 
     /** A reentrant child that waits to end may need any of its work for its open answers. */
@@ -340,7 +248,7 @@ public final class ChildProcess implements RunningChild, ChildThread.Steps {
     @Override
     public void mergeState(byte[] other, byte @Nullable [] common) {
         thread.order(() -> {
-            if (isOpen()) {
+            if (end.isOpen()) {
                 instance.mergeState(other, common);
             }
         });
@@ -353,7 +261,7 @@ public final class ChildProcess implements RunningChild, ChildThread.Steps {
         }
         capturedStep = CAPTURE_WAITS;
         thread.order(() -> {
-            boolean betweenMessages = isOpen() && !mustWait() && !ending.isRequested();
+            boolean betweenMessages = end.isOpen() && !mustWait() && !ending.isRequested();
             capturedStep = betweenMessages ? thread.step() : 0;
             if (betweenMessages) {
                 instance.state.captureAhead(keep);
@@ -362,191 +270,20 @@ public final class ChildProcess implements RunningChild, ChildThread.Steps {
         thread.wakeOnReserve();
     }
 
-    // ---- ending by itself
-
-    /** Ends the child if it has asked for that or has crashed. Returns whether there may be more to do. */
-    private boolean endIfRequested() {
-        if (isOver()) {
-            return !thread.orders().isEmpty();
-        }
-        if (turns.anyOpen() && !(isReentrant() && ending.crashed())) {
-            if (ending.isRequested()) {
-                turns.limitOpenTurns();
-            }
-            return !thread.orders().isEmpty();
-        }
-        if (ending.isRequested() && isOpen()) {
-            beginStop();
-            if (!ending.crashed()) {
-                ownEnd = StopReason.NORMAL;
-            } else if (ending.kind().counts() && !ending.wasInterrupted()) { // else a stop has probably caused it
-                ownEnd = StopReason.CRASHED;
-            }
-            endByItself();
-        }
-        return true;
-    }
-
-    private void endByItself() {
-        LimitedMethod stopping = new LimitedMethod(limits);
-        // onStop runs anyway when a child stops by itself
-        boolean brutal = shutdown.mode() == Shutdown.Mode.BRUTAL_KILL;
-        stopping.limit(brutal ? Shutdown.timeout(StopLimits.BRUTAL_TIMEOUT) : shutdown, () -> {
-            finish();
-            owner.owner().abandoned(this);
-            owner.owner().ended(this, ending.reason(), ending.failure());
-        });
-        instance.end();
-        if (stopping.end()) {
-            finish();
-            owner.owner().ended(this, ending.reason(), ending.failure());
-        }
-    }
-
-    // ---- stopping by order
-
     @Override
     public CompletableFuture<Stopped> stop(
-            StopReason reason, boolean capture, Shutdown stopLimits, @Nullable Duration giveUpAfter) {
-        StopOrder stop = new StopOrder(reason, capture, stopLimits);
-        stopIsOrdered = true;
-        Runnable order = () -> {
-            thread.order(() -> stop(stop));
-            thread.wakeOnReserve();
-        };
-        if (attempts != null && giveUpAfter != null) {
-            Runnable resume = attempts.holdWhenIdle(order);
-            stop.cancelWhenDone(List.of(resume::run));
-        } else {
-            order.run();
-        }
-        if (giveUpAfter != null) {
-            canBeGivenUp = stop;
-            stop.cancelWhenDone(List.of(limits.after(giveUpAfter, () -> giveUp(stop))));
-        } else {
-            limit(stop);
-        }
-        return stop.result;
-    }
-
-    private void stop(StopOrder stop) {
-        if (!isOver() && turns.anyOpen()) {
-            postpone(stop);
-            return;
-        }
-        endIfRequested(); // the child may have asked for its end before this stop
-        if (isOver()) {
-            if (!stop.result.isDone()) { // a stop that was given up must leave the mailbox to the next instance
-                mailbox.stopBegins();
-            }
-            disposeOfAbandoned(stop);
-            stop.end(Stopped.End.DONE, null);
-        } else if (stop.decide()) {
-            mailbox.stopBegins();
-            limit(stop);
-            beginStop();
-            byte[] state = instance.captureAndStop(stop.reason, stop.capture, stop.callsOnStop());
-            finish();
-            stop.end(Stopped.End.DONE, state);
-        }
-    }
-
-    /**
-     * Lets a stop wait for the open turns. A reentrant child handles messages meanwhile. New ones first wait for a moment,
-     * so that short answers can end without being followed by others.
-     */
-    private void postpone(StopOrder stop) {
-        postponedStops = Stream.concat(postponedStops.stream(), Stream.of(stop))
-                .filter(each -> !each.result.isDone())
-                .toList();
-        if (isReentrant() && stop.postpone()) {
-            mailbox.pause();
-            stop.cancelWhenDone(List.of(limits.after(SHORT_ANSWER.minus(turns.ageOfOldestOpen()), mailbox::endPause)));
-        }
-    }
-
-    private void continueStops() {
-        List<StopOrder> stops = postponedStops;
-        if (!stops.isEmpty() && !turns.anyOpen()) {
-            postponedStops = List.of();
-            stops.forEach(this::stop);
-        }
-    }
-
-    /** Stops a child that was abandoned and whose method has returned since. Does nothing for any other child. */
-    private void disposeOfAbandoned(StopOrder stop) {
-        if (child.isDisposed()) {
-            return;
-        }
-        if (ending.terminates() && child.isDurable()) {
-            ending.takeBack(); // its tombstone would lack the receipt
-        }
-        if (ending.isRequested() && !ending.crashed()) {
-            ownEnd = StopReason.NORMAL; // it has finished its work after all
-        }
-        instance.stop(stop.reason, stop.callsOnStop() && !late);
-    }
-
-    /** When the time is over, the child is interrupted. After twice the time, it is abandoned. */
-    private void limit(StopOrder stop) {
-        stop.cancelWhenDone(
-                limits.start(stop.shutdown, stop.unlessDone(this::hurry), stop.unlessDone(() -> abandon(stop))));
+            StopReason reason, boolean capture, Shutdown limits, @Nullable Duration giveUpAfter) {
+        return end.order(new StopOrder(reason, capture, limits), giveUpAfter);
     }
 
     @Override
     public void hurry() {
-        if (attempts != null) {
-            attempts.interrupt();
-        }
-        limits.interrupt();
-        thread.order(turns::cutShort);
-        thread.wakeOnReserve();
-    }
-
-    /** Ends a child whose thread does not return. */
-    private void abandon(StopOrder stop) {
-        // the child may already have stopped by itself and been abandoned
-        Stopped.End end = isOver() ? Stopped.End.DONE : Stopped.End.ABANDONED;
-        mailbox.stopBegins();
-        finish();
-        stop.end(end, null);
+        end.hurry();
     }
 
     @Override
     public boolean giveUpStop() {
-        StopOrder stop = canBeGivenUp;
-        return stop != null && giveUp(stop);
-    }
-
-    /** Returns false when the stop has begun or was given up before. */
-    private boolean giveUp(StopOrder stop) {
-        boolean now = stop.decide();
-        if (now) {
-            stop.end(isOver() ? Stopped.End.DONE : Stopped.End.GIVEN_UP, null);
-        }
-        return now;
-    }
-
-    private void beginStop() {
-        stage.updateAndGet(current -> current == Stage.OVER ? current : Stage.STOPPING);
-        turns.transactions().rest();
-        turns.cutShort();
-        timers.close();
-    }
-
-    void finish() {
-        stage.set(Stage.OVER);
-        ending.hear(Ending.Heard.OWN_THREAD);
-        timers.close();
-        instance.abandon();
-    }
-
-    private boolean isOpen() {
-        return stage.get() == Stage.OPEN;
-    }
-
-    private boolean isOver() {
-        return stage.get() == Stage.OVER;
+        return end.giveUp();
     }
 
     // ---- what the host asks and tells, on any thread
@@ -570,7 +307,7 @@ public final class ChildProcess implements RunningChild, ChildThread.Steps {
     @Override
     public void follow(Set<String> answers, Shutdown newShutdown) {
         instance.ends.follow(answers);
-        shutdown = newShutdown;
+        end.shutdown = newShutdown;
     }
 
     @Override
@@ -585,28 +322,28 @@ public final class ChildProcess implements RunningChild, ChildThread.Steps {
 
     @Override
     public @Nullable StopReason ownEnd() {
-        return ending.terminates() ? StopReason.TERMINATED : ownEnd;
+        return ending.terminates() ? StopReason.TERMINATED : end.ownEnd;
     }
 
     @Override
     public int currentStep() {
         int step = thread.slot.watch() || mustWait() ? thread.step() : 0;
-        return attempts != null ? attempts.oldest() : step;
+        return instance.attempts != null ? instance.attempts.oldest() : step;
     }
 
     @Override
     public StackTraceElement[] currentStack() {
-        return attempts != null ? attempts.stackOfOldest() : thread.slot.stack();
+        return instance.attempts != null ? instance.attempts.stackOfOldest() : thread.slot.stack();
     }
 
     @Override
     public Runnable interruptionOfCurrent() {
-        return attempts != null ? attempts.interruptionOfCurrent() : () -> {};
+        return instance.attempts != null ? instance.attempts.interruptionOfCurrent() : () -> {};
     }
 
     @Override
     public Map<String, Long> recall(String publisher) {
-        return attempts != null ? attempts.recall(publisher) : Map.of();
+        return instance.attempts != null ? instance.attempts.recall(publisher) : Map.of();
     }
 
     @Override
@@ -639,7 +376,7 @@ public final class ChildProcess implements RunningChild, ChildThread.Steps {
 
     @Override
     public boolean isTransactional() {
-        return turns.areTransactional();
+        return owner.transactions() != null;
     }
 
     @Override
@@ -659,17 +396,17 @@ public final class ChildProcess implements RunningChild, ChildThread.Steps {
 
     @Override
     public boolean isSaving() {
-        return turns.isCommitting();
+        return turns.commits.areUnderWay();
     }
 
     @Override
     public boolean awaitsAnswer() {
-        return turns.anyOpen();
+        return turns.open.any();
     }
 
     @Override
     public boolean delaysStop() {
-        return thread.runs() || turns.anyOpen() || (attempts != null && attempts.any());
+        return thread.runs() || turns.open.any() || (instance.attempts != null && instance.attempts.any());
     }
 
     @Override

@@ -10,7 +10,7 @@ import org.slf4j.Logger;
 
 /**
  * Lets the state of a child follow the transactions of its methods. A commit fails after the method has changed the state,
- * so its exception cannot be an answer after which the instance goes on. A transactional child has {@link TransactionalCommits} instead.
+ * so its exception cannot be an answer after which the instance goes on. A transactional child has {@link TransactionDriver} instead.
  * Used on the child's thread only, except where noted.
  */
 final class FailedCommits {

@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.internal.turn;
 
 import io.github.distributedsupervisor.ChildContext.Checkpoint;
+import io.github.distributedsupervisor.internal.turn.transactions.Transactions;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -11,6 +12,7 @@ final class OwnerLink {
 
     private final RunningChild process;
     private volatile @Nullable ProcessOwner owner;
+    private volatile @Nullable Transactions transactions;
 
     OwnerLink(RunningChild process) {
         this.process = process;
@@ -27,6 +29,20 @@ final class OwnerLink {
 
     ProcessOwner owner() {
         return Objects.requireNonNull(owner);
+    }
+
+    void use(Transactions checked) {
+        transactions = checked;
+    }
+
+    /** Null unless the child is transactional, and it is known that it may start as such. */
+    @Nullable
+    Transactions transactions() {
+        return transactions;
+    }
+
+    RunningChild process() {
+        return process;
     }
 
     long incarnation() {

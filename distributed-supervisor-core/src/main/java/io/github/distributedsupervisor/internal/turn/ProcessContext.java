@@ -230,7 +230,7 @@ final class ProcessContext implements ChildContext, JobContext {
         boolean withTurn = transactional || parts.child().isDurable();
         ChildChange atOnce = reminders.plan(reminder, due, withTurn && !stopping);
         if (!atOnce.isEmpty()) {
-            waits.confirmed("reminder '" + reminder + "'", turns.saveAhead(atOnce));
+            waits.confirmed("reminder '" + reminder + "'", turns.commits.saveAhead(atOnce));
         }
     }
 

@@ -117,7 +117,7 @@ final class RunHandling {
 
         /** Keeps the run for a version that can handle it, such as the one before a rollback. */
         private void requireHandler() throws NoSuchMethodException {
-            Class<?> type = parts.child().classOf(parts.child().get());
+            Class<?> type = parts.child().type();
             if (type.getMethod(ON_SCHEDULE.getName(), Due.class).getDeclaringClass() == Child.class) {
                 String problem = type.getName() + " does not handle the schedule or reminder '" + due.name()
                         + "', which therefore waits. Override onSchedule, with an empty method to drop it";

@@ -1,8 +1,10 @@
 package io.github.distributedsupervisor.internal.turn;
 
 import io.github.distributedsupervisor.internal.support.LogText;
+import io.github.distributedsupervisor.internal.turn.TurnRules.WorkKind;
 import io.github.distributedsupervisor.internal.turn.transactions.Gate;
 import io.github.distributedsupervisor.internal.turn.transactions.Gate.Ticket;
+import io.github.distributedsupervisor.internal.turn.transactions.MessageTable;
 import io.github.distributedsupervisor.internal.turn.transactions.Shares.Group;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,6 +40,15 @@ final class TransactionQueue {
     /** The request of each group that a call has overtaken. Its work asks with that ticket again, and so keeps its place. */
     private final List<Request> overtaken = new ArrayList<>();
 
+    private Waiting waiting = Waiting.NOTHING;
+
+    /** The kind of work that waits for its transaction. A timer must not come first, or it would lose its place. */
+    enum Waiting {
+        NOTHING,
+        MESSAGE,
+        DURABLE_MESSAGE
+    }
+
     private enum Place {
         OVERTAKABLE,
         /** No call may overtake it. */
@@ -55,8 +66,37 @@ final class TransactionQueue {
         return waits;
     }
 
-    /** @param needed null for a turn without a transaction */
-    boolean passes(@Nullable Gate needed, Group group) {
+    Waiting waiting() {
+        return waiting;
+    }
+
+    /**
+     * Whether a turn may begin now. Otherwise its work is put back, and the child is woken when it may.
+     *
+     * @param needed null for a turn without a transaction
+     */
+    boolean admits(Work work, @Nullable Gate needed) {
+        if (passes(needed, groupOf(work))) {
+            waiting = Waiting.NOTHING;
+            return true;
+        }
+        work.putBack();
+        waiting = work.kind() == WorkKind.MESSAGE
+                ? Waiting.DURABLE_MESSAGE
+                : work.delivery() != null ? Waiting.MESSAGE : Waiting.NOTHING;
+        return false;
+    }
+
+    /** Gives the messages and the runs of each type their own groups, so that no call queues behind their retries. */
+    private Group groupOf(Work work) {
+        return switch (work.kind()) {
+            case MESSAGE -> Group.ofTurns(MessageTable.typeOf(parts.name()));
+            case RUN -> Group.ofTurns("~runs of " + parts.child().maker.type());
+            default -> Group.CALLS;
+        };
+    }
+
+    private boolean passes(@Nullable Gate needed, Group group) {
         if (held != null && !held.serves(needed, group)) {
             release();
         }
@@ -116,17 +156,18 @@ final class TransactionQueue {
 
     /** Whether a message or run waits for a connection, and would let a call go first. Can be called on any thread. */
     boolean canGiveWay() {
-        Request waiting = overtakable();
-        return waiting != null && !waiting.ticket().isGranted();
+        Request asked = overtakable();
+        return asked != null && !asked.ticket().isGranted();
     }
 
-    /** Ends such a wait. Returns false if there is none. */
+    /** Ends such a wait, so that the child can take a call. Returns false if there is none. */
     boolean giveWay() {
-        Request waiting = overtakable();
-        if (waiting == null || !waiting.ticket().withdraw()) {
+        Request asked = overtakable();
+        if (asked == null || !asked.ticket().withdraw()) {
             return false;
         }
-        overtaken.add(new Request(waiting.ticket(), waiting.place(), waiting.overtakes() + 1));
+        overtaken.add(new Request(asked.ticket(), asked.place(), asked.overtakes() + 1));
+        waiting = Waiting.MESSAGE;
         request = null;
         waits = false;
         return true;
@@ -137,6 +178,7 @@ final class TransactionQueue {
      * wait for this thread.
      */
     void awaitToFinish(Gate needed) {
+        release(); // a receipt or advice may have kept the method from its own transaction
         held = needed.ticket(Group.FINISHING);
         try {
             if (!held.await(FINISH_MILLIS)) {
@@ -164,9 +206,9 @@ final class TransactionQueue {
 
     /** Ends the wait of an instance that is over, because the gate may outlive its node. Can be called on any thread. */
     void withdraw() {
-        Request waiting = request;
-        if (waiting != null) {
-            waiting.ticket().withdraw();
+        Request asked = request;
+        if (asked != null) {
+            asked.ticket().withdraw();
         }
     }
 

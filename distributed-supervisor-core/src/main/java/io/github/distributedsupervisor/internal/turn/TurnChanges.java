@@ -53,6 +53,21 @@ final class TurnChanges {
         return change;
     }
 
+    /** The same for a transaction, which also commits the end of a child that terminates itself. */
+    ChildChange collectWithEnd() {
+        try {
+            ChildChange change = collect(true);
+            return parts.ending().terminates() ? change.then(termination()) : change;
+        } catch (RuntimeException | Error e) {
+            parts.ending().crash(e);
+            throw e;
+        }
+    }
+
+    ChildChange termination() {
+        return ChildChange.ofTermination(state.onlyReceipts());
+    }
+
     /** Lets the copy of the state go. */
     void end() {
         before = null;
@@ -93,7 +108,7 @@ final class TurnChanges {
      * change.
      */
     private boolean mayHaveChangedCache() {
-        Class<?> type = parts.child().classOf(parts.child().get());
+        Class<?> type = parts.child().type();
         if (!ChildClass.of(type).entity()) {
             return false;
         }

@@ -3,16 +3,22 @@ package io.github.distributedsupervisor.internal.turn;
 import io.github.distributedsupervisor.exception.RetryLaterException;
 import io.github.distributedsupervisor.exception.SupervisorException;
 import io.github.distributedsupervisor.internal.support.FatalError;
+import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.turn.ExceptionRules.Subject;
 import io.github.distributedsupervisor.internal.turn.InstanceEnd.Warning;
-import io.github.distributedsupervisor.internal.turn.TransactionOfTurn.Result;
+import io.github.distributedsupervisor.internal.turn.TransactionOutcome.Stage;
 import io.github.distributedsupervisor.internal.turn.TurnRules.ChildKind;
 import io.github.distributedsupervisor.internal.turn.TurnRules.End;
 import io.github.distributedsupervisor.internal.turn.TurnRules.Instance;
 import io.github.distributedsupervisor.internal.turn.TurnRules.WorkKind;
+import io.github.distributedsupervisor.internal.turn.transactions.DatabaseExceptions;
 import io.github.distributedsupervisor.internal.turn.transactions.Job;
+import io.github.distributedsupervisor.internal.turn.transactions.NotCommittedException;
 import io.github.distributedsupervisor.internal.turn.transactions.Obstacle;
+import io.github.distributedsupervisor.internal.turn.transactions.Transactions;
+import io.github.distributedsupervisor.internal.turn.transactions.Transactions.Boundary;
 import io.github.distributedsupervisor.internal.turn.transactions.TypeKind;
+import io.github.distributedsupervisor.internal.turn.transactions.UnknownCommitException;
 import io.github.distributedsupervisor.internal.turn.transactions.WorkInterruptedException;
 import io.github.distributedsupervisor.spi.ChildFactory;
 import java.lang.reflect.Method;
@@ -45,28 +51,27 @@ final class TurnEnds {
     /**
      * @param thrown null when the code has returned
      * @param transaction what has become of the turn's own transaction so far
+     * @param boundary null when the turn has none
      * @param ranAlone false when other turns may have changed the instance while this one was open
      */
     EndOfTurn of(
             Work work,
             @Nullable Object result,
             @Nullable Throwable thrown,
-            Result transaction,
-            TurnTransactions transactions,
+            TransactionOutcome transaction,
+            @Nullable Boundary boundary,
             boolean ranAlone) {
-        Throwable separateSql = transactions.refusedSql(); // the method may have caught it
-        Throwable failure = separateSql != null ? separateSql : thrown != null ? thrown : hiddenFailureOf(work);
+        Throwable failure = thrown != null ? thrown : hiddenFailureOf(work);
         WorkKind kind = work.kind();
         boolean refused = failure != null
                 && kind != WorkKind.RUN
                 && kind != WorkKind.TIMER
                 && !child.isDisposed()
                 && child.isRefusal(child.get(), failure);
-        End end =
-                failure == null ? ofResult(transaction) : ofFailure(work, failure, refused, transaction, transactions);
+        End end = failure == null ? ofResult(transaction) : ofFailure(work, failure, refused, transaction, boundary);
         String why = switch (end) {
             case TRANSIENT_FAILURE, NO_TRANSACTION, UNKNOWN_COMMIT ->
-                transactions.explain(end, Objects.requireNonNull(failure));
+                explain(end, Objects.requireNonNull(failure), transaction);
             case INTERRUPTION -> "was stopped during the call";
             case ABNORMAL_STOP -> "has crashed";
             default -> "";
@@ -74,7 +79,7 @@ final class TurnEnds {
         // changes that may belong to other turns stay, like those of a plain child
         ChildKind ofChild = end == End.RETRY_LATER && !ranAlone ? ChildKind.PLAIN : child.kind();
         // a state that cannot be captured for the commit ends the instance too, but the child has not asked for that
-        boolean askedForCrash = ending.crashed() && transaction != Result.COMMIT_FAILED;
+        boolean askedForCrash = ending.crashed() && transaction.stage() != Stage.COMMIT_FAILED;
         return new EndOfTurn(
                 end,
                 failure != null && !askedForCrash && rules().containsFailures()
@@ -84,12 +89,12 @@ final class TurnEnds {
                 end == End.ABNORMAL_STOP ? ending.failure() : failure,
                 refused,
                 why,
-                failure == null ? Obstacle.NONE : ownObstacleOf(failure, transactions));
+                failure == null ? Obstacle.NONE : ownObstacleOf(failure, transaction));
     }
 
     /** A stop, an outage or a pause of this node can cause any failure. The application may also ask for a retry. */
-    private Obstacle ownObstacleOf(Throwable failure, TurnTransactions transactions) {
-        Obstacle obstacle = transactions.obstacleOf(failure);
+    private Obstacle ownObstacleOf(Throwable failure, TransactionOutcome transaction) {
+        Obstacle obstacle = transaction.obstacleOf(failure);
         boolean own = obstacle != Obstacle.NONE
                 && !(failure instanceof RetryLaterException)
                 && !ending.wasInterrupted()
@@ -134,29 +139,32 @@ final class TurnEnds {
         return new EndOfTurn(End.CRASH, outcome, null, failure, false, "", Obstacle.NONE);
     }
 
-    private End ofResult(Result transaction) {
+    private End ofResult(TransactionOutcome transaction) {
         return ending.crashed() && child.isDurable() ? End.ABNORMAL_STOP : orRollback(End.RESULT, transaction);
     }
 
-    private static End orRollback(End end, Result transaction) {
-        return transaction == Result.ROLLED_BACK
+    private static End orRollback(End end, TransactionOutcome transaction) {
+        return transaction.stage() == Stage.ROLLED_BACK
                 ? End.ROLLBACK
-                : transaction == Result.COMMIT_FAILED ? End.REFUSED_COMMIT : end;
+                : transaction.stage() == Stage.COMMIT_FAILED ? End.REFUSED_COMMIT : end;
     }
 
     private End ofFailure(
-            Work work, Throwable failure, boolean refused, Result transaction, TurnTransactions transactions) {
+            Work work, Throwable failure, boolean refused, TransactionOutcome transaction, @Nullable Boundary boundary) {
         WorkKind kind = work.kind();
         ExceptionRules rules = rules();
-        boolean open = transaction == Result.OPEN;
+        boolean open = transaction.stage() == Stage.OPEN;
         boolean commitsAnyway = open || commits.hasCommitted();
         // as in a bean, an exception in noRollbackFor commits
         boolean springCommits = rules.containsFailures()
-                && (commits.hasCommitted() || (open && !kind.isStored() && transactions.commitsDespite(failure)));
+                && (commits.hasCommitted()
+                        || (open && !kind.isStored() && boundary != null && boundary.commitsDespite(failure)));
+        // a stop can cause any exception
+        boolean stopped = (boundary != null || kind == WorkKind.MESSAGE) && ending.wasInterrupted();
         boolean isJob = rules.subject() == Subject.JOB;
-        boolean obstructed = kind == WorkKind.RUN && transactions.obstacleOf(failure) != Obstacle.NONE;
+        boolean obstructed = kind == WorkKind.RUN && transaction.obstacleOf(failure) != Obstacle.NONE;
         // only a job follows Spring's rules for a commit then
-        boolean givesUp = obstructed && (isJob || !open) && work.endsAt(ownObstacleOf(failure, transactions));
+        boolean givesUp = obstructed && (isJob || !open) && work.endsAt(ownObstacleOf(failure, transaction));
         Job.Decision ofJob = givesUp ? null : work.decisionOn(failure);
         boolean accepted = refused
                 || givesUp
@@ -164,10 +172,11 @@ final class TurnEnds {
                 || (failure instanceof Exception && (springCommits || commits.cameAfterCommit(failure)));
         End end = rules.classify(
                 failure,
-                new ExceptionRules.Attempt(kind, work.method(), transaction != Result.NOT_BEGUN, accepted, ofJob),
+                new ExceptionRules.Attempt(kind, work.method(), transaction.stage() != Stage.NOT_BEGUN, accepted, ofJob),
                 // inside the transaction, each conflict rolls back, even if a business exception wraps it
                 (isExpected, chosen) -> !givesUp
-                        && (transactions.isTransient(failure, isExpected, chosen && !open)
+                        && (isTransient(failure, isExpected, chosen && !open)
+                                || (!(failure instanceof Error) && (stopped || transaction.meetsSetback(failure)))
                                 || (obstructed && (isJob || !isExpected))));
         boolean expected = end == End.BUSINESS_EXCEPTION || end == End.RETRY_LATER;
         FailedCommits.Loss loss = commits.lossBy(failure);
@@ -180,10 +189,10 @@ final class TurnEnds {
         if (ending.crashed() || loss == FailedCommits.Loss.INSTANCE || failure instanceof Error) {
             return expected ? End.ABNORMAL_STOP_WITH_ANSWER : End.CRASH;
         }
-        if (transaction == Result.COMMIT_FAILED && end == End.RETRY_LATER) {
+        if (transaction.stage() == Stage.COMMIT_FAILED && end == End.RETRY_LATER) {
             return end;
         }
-        if (transaction == Result.COMMIT_FAILED || loss == FailedCommits.Loss.TURN) {
+        if (transaction.stage() == Stage.COMMIT_FAILED || loss == FailedCommits.Loss.TURN) {
             return expected ? End.REFUSED_COMMIT : End.FAILED_COMMIT;
         }
         if (kind == WorkKind.RUN && ending.wasInterrupted() && (expected || rules.containsFailures())) {
@@ -195,6 +204,42 @@ final class TurnEnds {
         return failure instanceof InterruptedException && open
                 ? End.ROLLBACK
                 : orRollback(commitsAnyway ? End.COMMITTING_EXCEPTION : end, transaction);
+    }
+
+    /**
+     * Whether an exception of a transactional child is a conflict or an outage.
+     *
+     * @param chosen whether the application has chosen it as the result, so that its cause does not matter
+     */
+    boolean isTransient(Throwable failure, boolean expected, boolean chosen) {
+        Transactions transactions = parts.owner().transactions();
+        if (transactions == null) {
+            return false;
+        }
+        boolean ofDatabase = DatabaseExceptions.isOne(failure);
+        boolean byCause = switch (transactions.causeOf(failure)) {
+            case CHILD -> false;
+            case CONTENTION -> !expected || (ofDatabase && !chosen);
+            case DATABASE, READ_ONLY -> ofDatabase || !chosen;
+        };
+        return !(failure instanceof Error) && (byCause || failure instanceof NotCommittedException);
+    }
+
+    /** Describes a transient failure, in a sentence that begins with the child. */
+    String explain(End end, Throwable failure, TransactionOutcome transaction) {
+        if (parts.owner().transactions() == null) {
+            return LogText.explain(failure);
+        }
+        boolean own = failure instanceof NotCommittedException || failure instanceof UnknownCommitException;
+        String cause = own ? failure.getMessage() : LogText.explain(failure);
+        return switch (end) {
+            case NO_TRANSACTION ->
+                "has executed nothing, because " + (own ? "" : "it cannot begin a transaction: ") + cause;
+            case UNKNOWN_COMMIT -> "does not know whether its turn has committed, and continues from its row: " + cause;
+            default ->
+                "has saved nothing of its turn: " + cause
+                        + (ending.wasInterrupted() ? "" : transaction.explain(failure));
+        };
     }
 
     /** Reports a failure that is no crash. A conflict is left to the caller that hears of it. */
@@ -222,16 +267,6 @@ final class TurnEnds {
             case MESSAGE -> "a durable message";
             default -> method == null ? "a turn" : "its method " + method.getName();
         };
-    }
-
-    /** For a start that has met a conflict or an outage. */
-    InstanceEnd ofTransientStart() {
-        return InstanceEnd.of(Instance.NEW_AFTER_PAUSE, Warning.NONE);
-    }
-
-    /** See {@link ExceptionRules#isListed}. */
-    boolean isListed(Throwable failure) {
-        return rules().isListed(failure);
     }
 
     /** See {@link ExceptionRules#keepsItsClass}. Can be called on any thread. */

@@ -2,20 +2,20 @@ package io.github.distributedsupervisor.internal.turn;
 
 import io.github.distributedsupervisor.ChildContext.Checkpoint;
 import io.github.distributedsupervisor.internal.support.CurrentChild;
-import io.github.distributedsupervisor.internal.turn.TransactionOfTurn.Result;
+import io.github.distributedsupervisor.internal.turn.TransactionOutcome.Stage;
 import io.github.distributedsupervisor.internal.turn.TurnRules.End;
 import io.github.distributedsupervisor.internal.turn.TurnRules.Instance;
 import io.github.distributedsupervisor.internal.turn.TurnRules.Saved;
-import io.github.distributedsupervisor.internal.turn.TurnRules.WorkKind;
 import io.github.distributedsupervisor.internal.turn.classes.TransactionAnnotation;
+import io.github.distributedsupervisor.internal.turn.transactions.NotCommittedException;
 import io.github.distributedsupervisor.internal.turn.transactions.SeparateSqlException;
+import io.github.distributedsupervisor.internal.turn.transactions.Transaction;
+import io.github.distributedsupervisor.internal.turn.transactions.Transactions;
+import io.github.distributedsupervisor.internal.turn.transactions.Transactions.Boundary;
 import java.lang.reflect.Method;
-import java.time.Duration;
-import java.util.Collections;
-import java.util.IdentityHashMap;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -25,89 +25,61 @@ import org.jspecify.annotations.Nullable;
 /**
  * Takes the turns of one instance. A turn is one message, timer, run, merge or background step, and {@link #take} shows
  * it from top to bottom: admit it, run it, and carry out what {@link TurnRules} says about its end. Only a transaction blocks.
- * Used on the child's thread only, except where noted.
+ * Used on the child's thread only.
  */
 final class Turns {
 
-    /** The time that a reentrant child which wants to end gets for its other open answers, such as those to long polls. */
-    private static final Duration OTHER_ANSWERS = Duration.ofSeconds(1);
-
     final TurnChanges changes;
+    final Commits commits;
+    final OpenTurns open;
+    final TransactionQueue queue;
 
+    private final InstanceParts parts;
     private final TurnEnds ends;
     private final ChildObject child;
     private final Ending ending;
-    private final InstanceState state;
     private final Reminders reminders;
-    private final ChildThread thread;
-    private final Mailbox mailbox;
-    private final ProcessServices services;
-    private final HeldAnswers held;
-    private volatile CommitPolicy policy;
-    private volatile TurnTransactions transactions = TurnTransactions.NONE;
 
-    /** The turns that wait for a stage. Created on first use, because most children answer at once. */
-    private Set<Work> open = Set.of();
-
-    private volatile boolean anyOpen;
-
-    /** The open turn that has asked for the end of the instance, if one has. */
-    private @Nullable Work asker;
+    /** Inserts the durable messages that were sent without a transaction. They stay while their turn is open. */
+    private final List<Runnable> sent = new ArrayList<>(0);
 
     /** The turn whose code is running; null between turns. */
     private @Nullable Work running;
 
-    private boolean openTurnsAreLimited;
-    private Waiting waiting = Waiting.NOTHING;
+    /** The transaction of the current turn, around its method or after it; null when it has none. */
+    private @Nullable Boundary boundary;
 
-    /** The commit of the termination, for which the last answers wait; null until one does. */
-    private @Nullable CompletableFuture<Checkpoint> termination;
-
-    /** The last commit that has changed reminders, or ended a run. */
-    private CompletableFuture<Checkpoint> lastWithRuns = CommitPolicy.NOTHING_TO_SAVE;
-
-    /** The kind of work that waits for its transaction. A timer must not come first, or it would lose its place. */
-    enum Waiting {
-        NOTHING,
-        MESSAGE,
-        DURABLE_MESSAGE
-    }
+    /** Null unless SQL is reported that a transactional child commits by itself. */
+    private @Nullable Runnable endOfWatch;
 
     Turns(InstanceParts parts, InstanceState state, Reminders reminders, TurnEnds ends) {
+        this.parts = parts;
         this.ends = ends;
-        this.changes = new TurnChanges(parts, state, reminders);
         this.child = parts.child();
         this.ending = parts.ending();
-        this.thread = parts.thread();
-        this.mailbox = parts.mailbox();
-        this.services = parts.services();
-        this.state = state;
         this.reminders = reminders;
-        this.held = new HeldAnswers(mailbox, services.timer(), services.time(), thread::wake);
-        this.policy = new CommitPolicy.Plain(parts.owner());
+        this.changes = new TurnChanges(parts, state, reminders);
+        this.commits = new Commits(parts, changes);
+        this.open = new OpenTurns(parts);
+        this.queue = new TransactionQueue(parts);
     }
-
-    /** Called before the first turn, when the class of the child is known. */
-    void commitBy(CommitPolicy newPolicy, TurnTransactions newTransactions) {
-        policy = newPolicy;
-        transactions = newTransactions;
-    }
-
-    // ---- one turn
 
     void take(Work work) {
-        if (!transactions.mayBegin(work)) {
-            work.putBack();
-            waiting = work.durableMessage() != null
-                    ? Waiting.DURABLE_MESSAGE
-                    : work.delivery() != null ? Waiting.MESSAGE : Waiting.NOTHING;
-            return;
+        Transactions transactions = parts.owner().transactions();
+        if (transactions != null) {
+            Method method = work.method();
+            boundary = method == null ? null : transactions.boundaryOf(child.get(), child.type(), method);
+            if (!queue.admits(work, boundary == null ? null : boundary.gate())) {
+                boundary = null;
+                return;
+            }
         }
-        waiting = Waiting.NOTHING;
-        CurrentChild current = enter(work);
+        Delivery delivery = work.delivery();
+        CurrentChild current = CurrentChild.enter(
+                child.name, delivery == null ? List.of() : delivery.envelope().callers());
         try {
             switch (work.admit()) {
-                case RUN -> run(work);
+                case RUN -> run(work, transactions);
                 case ANSWERED -> save(work);
                 case SKIPPED -> {}
             }
@@ -118,41 +90,32 @@ final class Turns {
         }
     }
 
-    /** Whether a call is next, although a message or run waits for a connection. Can be called on any thread. */
-    boolean canOvertake() {
-        return transactions.canGiveWay() && mailbox.hasNext() && !holdTooMuch();
-    }
-
-    /** Ends the wait of that message or run. Returns false if the wait goes on. */
-    boolean overtake() {
-        if (!canOvertake() || !transactions.giveWay()) {
-            return false;
-        }
-        waiting = Waiting.MESSAGE;
-        return true;
-    }
-
-    private CurrentChild enter(Work work) {
-        Delivery delivery = work.delivery();
-        return CurrentChild.enter(
-                child.name, delivery == null ? List.of() : delivery.envelope().callers());
-    }
-
     private void leave() {
         running = null;
-        transactions.end();
-        if (!anyOpen) {
+        boundary = null;
+        if (endOfWatch != null) {
+            endOfWatch.run();
+            endOfWatch = null;
+        }
+        if (parts.owner().transactions() != null) {
+            CurrentChild.collect(null);
+            queue.release();
+        }
+        if (!open.any()) {
             changes.end();
         }
     }
 
-    private void run(Work work) {
+    private void run(Work work, @Nullable Transactions transactions) {
         running = work;
         changes.begin(work);
-        TransactionOfTurn transaction = transactions.ofMethod(work);
-        if (transaction != null) {
-            runIn(transaction, work);
-            return;
+        if (transactions != null) {
+            CurrentChild.collect(sent);
+            if (boundary != null) {
+                runIn(boundary, work);
+                return;
+            }
+            endOfWatch = transactions.watch(child.name, child.type(), work.method());
         }
         Object result = null;
         Throwable failure = null;
@@ -166,19 +129,106 @@ final class Turns {
         } catch (Throwable e) {
             failure = e;
         }
-        conclude(work, result, failure, Result.NONE);
+        conclude(work, result, failure, TransactionOutcome.NONE);
     }
 
-    private EndOfTurn endOf(Work work, @Nullable Object result, @Nullable Throwable failure, Result transaction) {
-        return ends.of(work, result, failure, transaction, transactions, failure == null || changes.ranAlone());
+    /** Finishes a turn when its stage is complete. Until then the next one waits, unless the child is reentrant. */
+    private void keepOpen(Work work, CompletableFuture<?> stage) {
+        open.add(work);
+        if (child.traits().reentrant() && !stage.isDone() && reminders.anyUncommitted()) {
+            // the stage may wait for one of these reminders, which must be written to run
+            conclude(Work.of(() -> {}), null, null, TransactionOutcome.NONE);
+        }
+        Executor next = stage.isDone() ? Runnable::run : parts.thread()::order;
+        var unused = stage.whenCompleteAsync(
+                (result, failure) -> next.execute(() -> resume(work, result, failure)), Runnable::run);
     }
 
-    private void conclude(Work work, @Nullable Object result, @Nullable Throwable failure, Result transaction) {
-        EndOfTurn turn = endOf(work, result, failure != null ? failure : changeWhileReadOnly(work), transaction);
+    private void resume(Work work, @Nullable Object result, @Nullable Throwable failure) {
+        if (open.close(work)) {
+            Throwable cause = failure instanceof CompletionException ? failure.getCause() : null;
+            conclude(work, result, cause != null ? cause : failure, TransactionOutcome.NONE);
+            leave();
+        }
+    }
+
+    // ---- a method with a transaction
+
+    private void runIn(Boundary ofMethod, Work work) {
+        String outage = parts.owner().owner().outage();
+        TransactionOutcome outcome = outage == null
+                ? new TransactionDriver(child.name, ofMethod, new OfMethod(work, ofMethod)).call(child.get(), work::run)
+                : TransactionOutcome.notBegun(new NotCommittedException("the database does not answer: " + outage));
+        if (outcome.stage() == Stage.COMMITTED) {
+            boolean otherReceipt = afterAdvice(work, outcome);
+            ofMethod.changesResultLater().compareAndSet(false, otherReceipt);
+            finish(work, commits.afterTransaction(otherReceipt));
+            return;
+        }
+        if (outcome.stage() == Stage.SKIPPED) {
+            work.begins(false);
+        }
+        conclude(work, outcome.result(), outcome.failureOfTurn(work.kind().hasCaller()), outcome);
+    }
+
+    /** The same rules decide inside the transaction whether it commits. */
+    private final class OfMethod extends RowCommit {
+        private final Work work;
+        private final Boundary ofMethod;
+        private @Nullable EndOfTurn turn;
+
+        OfMethod(Work work, Boundary ofMethod) {
+            super(parts, changes, commits, work.durableMessage());
+            this.work = work;
+            this.ofMethod = ofMethod;
+        }
+
+        @Override
+        public Transaction begun(Transaction transaction) {
+            work.begins(true);
+            return super.begun(transaction);
+        }
+
+        @Override
+        public boolean mayCommit(TransactionOutcome soFar) {
+            turn = endOf(work, soFar.result(), soFar.failure(), soFar);
+            return turn.savesAll();
+        }
+
+        @Override
+        ChildChange collect() {
+            work.ended(Objects.requireNonNull(turn));
+            if (ofMethod.changesResultLater().get()) {
+                work.withholdResult();
+            }
+            return super.collect();
+        }
+    }
+
+    private boolean afterAdvice(Work work, TransactionOutcome outcome) {
+        ending.reportIfFatal(outcome.failure());
+        try {
+            return work.afterCommit(outcome.result(), outcome.failure());
+        } catch (Throwable e) { // a codec of the application can throw anything
+            return work.afterCommit(null, e);
+        }
+    }
+
+    // ---- the end of a turn that no transaction has committed
+
+    private EndOfTurn endOf(Work work, @Nullable Object result, @Nullable Throwable thrown, TransactionOutcome outcome) {
+        Transactions watching = endOfWatch == null ? null : parts.owner().transactions();
+        Throwable separateSql = watching == null ? null : watching.refusedSql(); // the method may have caught it
+        Throwable failure = separateSql != null ? separateSql : thrown;
+        return ends.of(work, result, failure, outcome, boundary, thrown == null || changes.ranAlone());
+    }
+
+    private void conclude(Work work, @Nullable Object result, @Nullable Throwable failure, TransactionOutcome outcome) {
+        EndOfTurn turn = endOf(work, result, failure != null ? failure : changeWhileReadOnly(work), outcome);
         try {
             work.ended(turn);
         } catch (Throwable e) { // a codec of the application can throw anything
-            turn = endOf(work, null, e, transaction);
+            turn = endOf(work, null, e, outcome);
             work.ended(turn);
         }
         carryOut(work, turn);
@@ -186,25 +236,20 @@ final class Turns {
 
     /** Refuses the changes of a read-only method of an entity, because JPA discards its part of them silently. */
     private @Nullable Throwable changeWhileReadOnly(Work work) {
-        String mistake = "has changed the entity although it is @Transactional(readOnly = true)";
-        String remedy = "Give that method a @Transactional without readOnly, or its changes of JPA entities are lost";
-        if (changesWhileReadOnly(work)) {
-            return new SeparateSqlException("the entity '" + child.name + "' has saved nothing, because its method "
-                    + Objects.requireNonNull(work.method()).getName() + " " + mistake + ". " + remedy);
+        Method method = child.traits().entity() && boundary == null ? work.method() : null;
+        if (method == null || !isReadOnly(method) || !(ending.terminates() || changes.ofState())) {
+            return null;
         }
-        return null;
+        return new SeparateSqlException("the entity '" + child.name + "' has saved nothing, because its method "
+                + method.getName() + " has changed the entity although it is @Transactional(readOnly = true). Give"
+                + " that method a @Transactional without readOnly, or its changes of JPA entities are lost");
     }
 
-    private boolean changesWhileReadOnly(Work work) {
-        return child.traits().entity() && isReadOnly(work) && (ending.terminates() || changes.ofState());
-    }
-
-    private boolean isReadOnly(Work work) {
-        if (child.isTransactional()) {
-            return transactions.isReadOnly(work);
-        }
-        Method method = work.method();
-        return method != null && TransactionAnnotation.isReadOnly(child.classOf(child.get()), method);
+    private boolean isReadOnly(Method method) {
+        Transactions transactions = parts.owner().transactions();
+        return transactions != null
+                ? transactions.isReadOnly(child.type(), method)
+                : TransactionAnnotation.isReadOnly(child.type(), method);
     }
 
     private void carryOut(Work work, EndOfTurn turn) {
@@ -212,345 +257,87 @@ final class Turns {
             save(work);
             return;
         }
-        transactions.dropSent();
+        sent.clear();
         ends.warnOf(work, turn);
         Instance instance = turn.outcome().instance();
         if (instance != Instance.CONTINUES && (instance != Instance.NEW_IF_CHANGED || changes.any())) {
             ends.endInstance(work, turn);
         } else if (turn.end() == End.RETRY_LATER || turn.outcome().caller() == TurnRules.Caller.EXCEPTION) {
-            commitAndRelease(work); // the state is as before, but a checkpoint may have saved another one
+            commitAndFinish(work); // the state is as before, but a checkpoint may have saved another one
             return;
         }
         if (turn.outcome().saved() == Saved.ANSWER) {
-            release(work, commit(changes.answerAlone(), work.showsState()));
+            finish(work, commits.commit(changes.answerAlone(), work.showsState()));
         } else if (child.failsOverFast() && work.showsState() && turn.why().isEmpty()) {
-            release(work, commit(ChildChange.NONE, true)); // its exception can come from an outdated state
+            finish(work, commits.commit(ChildChange.NONE, true)); // its exception can come from an outdated state
         } else {
             work.notSaved(Objects.requireNonNull(turn.failure()));
+            if (turn.end() == End.NO_TRANSACTION && !work.kind().hasCaller()) {
+                queue.pause();
+            }
+            work.finished();
         }
-        if (turn.end() == End.NO_TRANSACTION && !work.kind().hasCaller()) {
-            transactions.pause();
-        }
-        work.finished();
     }
 
     private void save(Work work) {
-        TransactionOfTurn transaction = anyOpen ? null : transactions.afterMethod();
-        if (transaction != null) {
-            Throwable failure = transaction.commitAfterMethod(transactions::insertSent, this::collectAll);
-            if (failure == null) {
-                committed(work, false);
-            } else {
-                conclude(work, null, failure, Result.COMMIT_FAILED);
-            }
-        } else if (work.commits() || (child.isTransactional() && !anyOpen)) { // a rollback must find no earlier change
-            commitAndRelease(work);
+        Transactions transactions = open.any() ? null : parts.owner().transactions();
+        if (transactions != null && (work.durableMessage() != null || !sent.isEmpty())) {
+            commitWithMessages(work, transactions.afterMethod());
+        } else if (work.commits() || transactions != null) { // a rollback must find no earlier change
+            commitAndFinish(work);
         } else {
             work.finished();
         }
     }
 
-    private void commitAndRelease(Work work) {
+    /** A short transaction follows a method without one that has received or sent durable messages. */
+    private void commitWithMessages(Work work, Boundary after) {
+        boundary = after;
+        queue.awaitToFinish(after.gate());
+        RowCommit row = new RowCommit(parts, changes, commits, work.durableMessage());
+        TransactionOutcome outcome = new TransactionDriver(child.name, after, row).commit(() -> {
+            sent.forEach(Runnable::run);
+            sent.clear();
+        });
+        if (outcome.failure() == null) {
+            finish(work, commits.afterTransaction(false));
+        } else {
+            conclude(work, null, outcome.failure(), outcome);
+        }
+    }
+
+    private void commitAndFinish(Work work) {
         CompletableFuture<Checkpoint> commit;
         try {
-            commit = commitChanges(work.showsState());
+            commit = commits.commitChanges(work.showsState());
         } catch (Throwable e) {
             EndOfTurn crash = ends.ofFailedCapture(work, e);
             work.ended(crash);
             carryOut(work, crash);
             return;
         }
-        release(work, commit);
-        work.finished();
+        finish(work, commit);
     }
 
-    /** A child that terminates itself commits its last turns together with its end. */
-    private CompletableFuture<Checkpoint> commitChanges(boolean showsState) {
-        return ending.terminates() ? termination() : commit(changes.collect(policy.savesState()), showsState);
-    }
-
-    private void release(Work work, CompletableFuture<Checkpoint> commit) {
+    private void finish(Work work, CompletableFuture<Checkpoint> commit) {
         HeldAnswers.Answer answer = work.answer();
         if (answer != null) {
-            held.releaseAfter(commit, answer);
+            commits.held.releaseAfter(commit, answer);
         }
-    }
-
-    /**
-     * With {@code fastFailover}, another node may have taken the child although this one has its lease. Only a write that begins
-     * after the turn shows that it has not.
-     *
-     * @param showsState whether somebody relies on the state when the commit is confirmed
-     */
-    private CompletableFuture<Checkpoint> commit(ChildChange change, boolean showsState) {
-        CompletableFuture<Checkpoint> commit =
-                showsState && child.failsOverFast() ? policy.commitAnew(change) : policy.commit(change);
-        if (change.changesRuns()) {
-            lastWithRuns = commit;
-        }
-        return commit;
-    }
-
-    // ---- a turn in a transaction
-
-    private void runIn(TransactionOfTurn transaction, Work work) {
-        Object result = null;
-        Throwable thrown = null;
-        try {
-            result = transaction.call(work::run, new OfMethod(work, transaction));
-        } catch (Throwable e) {
-            thrown = e;
-        }
-        if (transaction.result() == Result.COMMITTED) {
-            boolean otherReceipt = afterAdvice(work, result, thrown);
-            transaction.changesResultLater().compareAndSet(false, otherReceipt);
-            committed(work, otherReceipt);
-            return;
-        }
-        if (transaction.result() == Result.NONE) {
-            work.begins(false);
-        }
-        conclude(work, result, transaction.failure(thrown, work.kind().hasCaller()), transaction.result());
-    }
-
-    /** The same rules decide inside the transaction whether it commits. */
-    private final class OfMethod implements TransactionOfTurn.Turn {
-        private final Work work;
-        private final TransactionOfTurn transaction;
-        private @Nullable EndOfTurn turn;
-
-        OfMethod(Work work, TransactionOfTurn transaction) {
-            this.work = work;
-            this.transaction = transaction;
-        }
-
-        @Override
-        public void begins() {
-            work.begins(true);
-        }
-
-        @Override
-        public boolean mayCommit(@Nullable Object value, @Nullable Throwable failure) {
-            turn = endOf(work, value, failure, Result.OPEN);
-            return turn.savesAll();
-        }
-
-        @Override
-        public ChildChange collect() {
-            work.ended(Objects.requireNonNull(turn));
-            if (transaction.changesResultLater().get()) {
-                work.withholdResult();
-            }
-            return collectAll();
-        }
-    }
-
-    private boolean afterAdvice(Work work, @Nullable Object result, @Nullable Throwable thrown) {
-        ending.reportIfFatal(thrown);
-        try {
-            return work.afterCommit(result, thrown);
-        } catch (Throwable e) { // a codec of the application can throw anything
-            return work.afterCommit(null, e);
-        }
-    }
-
-    /** Saves what callbacks and advice have changed after the commit, which is usually nothing. */
-    private void committed(Work work, boolean otherReceipt) {
-        CompletableFuture<Checkpoint> commit = policy.last();
-        if (ending.isTerminationDecided()) {
-            commit = otherReceipt ? commit(ChildChange.ofTermination(state.onlyReceipts()), false) : commit;
-            termination = commit;
-        } else if (!ending.crashed()) {
-            try {
-                commit = commitChanges(false);
-            } catch (Throwable e) {
-                ending.crash(e);
-            }
-        }
-        release(work, commit);
         work.finished();
     }
-
-    private ChildChange collectAll() {
-        try {
-            ChildChange change = changes.collect(true);
-            return ending.terminates() ? change.then(ChildChange.ofTermination(state.onlyReceipts())) : change;
-        } catch (RuntimeException | Error e) {
-            ending.crash(e);
-            throw e;
-        }
-    }
-
-    /** Can be called on any thread. */
-    TurnTransactions transactions() {
-        return transactions;
-    }
-
-    Waiting waiting() {
-        return waiting;
-    }
-
-    /** From when it is known that the child may start as such. Can be called on any thread. */
-    boolean areTransactional() {
-        return transactions instanceof TransactionalCommits;
-    }
-
-    // ---- commits outside the end of a turn
 
     /** Commits the state and all else that the child has changed so far. */
     CompletableFuture<Checkpoint> checkpoint() {
-        if (transactions.endsInTransaction()) {
+        if (boundary != null || !sent.isEmpty() || (running != null && running.durableMessage() != null)) {
             throw new IllegalStateException(
                     "child '" + child.name + "' must not call checkpoint() from a method that has"
                             + " @Transactional or a durable message. Its turn commits as a whole when the method ends");
         }
-        if (running != null && changesWhileReadOnly(running)) {
+        if (running != null && changeWhileReadOnly(running) != null) {
             throw new IllegalStateException("the entity '" + child.name + "' must not save a change with checkpoint()"
                     + " in a method that is @Transactional(readOnly = true)");
         }
-        return commit(changes.collect(true), true);
-    }
-
-    CompletableFuture<Checkpoint> saveAhead(ChildChange change) {
-        return policy.saveAhead(change);
-    }
-
-    private CompletableFuture<Checkpoint> termination() {
-        termination = termination == null ? new CompletableFuture<>() : termination;
-        return termination;
-    }
-
-    /**
-     * Commits the end for good, with the receipts that the tombstone will keep. The last answers wait for that. Otherwise
-     * the child could come back after the loss of its node, although its caller was told that it has ended.
-     */
-    CompletableFuture<Checkpoint> commitTermination() {
-        if (ending.isTerminationDecided()) {
-            return termination(); // a transaction has committed it
-        }
-        ending.decideTermination();
-        CompletableFuture<Checkpoint> awaited = termination();
-        var unused = commit(reminders.take().then(ChildChange.ofTermination(state.onlyReceipts())), true)
-                .whenCompleteAsync(
-                        (where, failure) -> {
-                            if (failure == null) {
-                                awaited.complete(where);
-                            } else {
-                                awaited.completeExceptionally(failure);
-                            }
-                        },
-                        Runnable::run);
-        return awaited;
-    }
-
-    /** Completes when the answers have left that wait for the commits so far. */
-    CompletableFuture<@Nullable Void> settled() {
-        CompletableFuture<@Nullable Void> settled = new CompletableFuture<>();
-        if (termination != null && !ending.terminates()) {
-            termination.completeExceptionally(new IllegalStateException("the child has crashed before its end"));
-        }
-        held.releaseAfter(policy.last(), failure -> settled.complete(null));
-        return settled;
-    }
-
-    /** Tells all who wait for a commit that it may be lost. Can be called on any thread. */
-    void giveUpCommits(String why) {
-        Throwable failure = new IllegalStateException(why);
-        policy.last().completeExceptionally(failure);
-        held.giveUp(failure);
-    }
-
-    /** Whether a state that is captured now could be saved alone, without the reminders and runs of its turns being lost. */
-    boolean stateStandsAlone() {
-        return !reminders.anyUncommitted() && lastWithRuns.isDone() && !lastWithRuns.isCompletedExceptionally();
-    }
-
-    /** Can be called on any thread. */
-    boolean isCommitting() {
-        return !policy.last().isDone();
-    }
-
-    /** Whether the answers that wait for commits have used up the memory for messages. Can be called on any thread. */
-    boolean holdTooMuch() {
-        return held.areTooLarge();
-    }
-
-    // ---- open turns
-
-    /** Finishes a turn when its stage is complete. Until then the next one waits, unless the child is reentrant. */
-    private void keepOpen(Work work, CompletableFuture<?> stage) {
-        if (open.isEmpty()) {
-            open = Collections.newSetFromMap(new IdentityHashMap<>());
-        }
-        open.add(work);
-        anyOpen = true;
-        asker = ending.isRequested() ? work : asker; // no turn begins after that request
-        mailbox.retain(Objects.requireNonNull(work.delivery()));
-        if (child.traits().reentrant() && !stage.isDone() && reminders.anyUncommitted()) {
-            conclude(
-                    Work.of(() -> {}),
-                    null,
-                    null,
-                    Result.NONE); // the stage may wait for one of these reminders, which must be written to run
-        }
-        Executor next = stage.isDone() ? Runnable::run : thread::order;
-        var unused = stage.whenCompleteAsync(
-                (result, failure) -> next.execute(() -> resume(work, result, failure)), Runnable::run);
-    }
-
-    private void resume(Work work, @Nullable Object result, @Nullable Throwable failure) {
-        if (!open.contains(work)) {
-            return; // the child has stopped, and the caller was told
-        }
-        close(work);
-        boolean wrapped = failure instanceof CompletionException && failure.getCause() != null;
-        conclude(work, result, failure != null && wrapped ? failure.getCause() : failure, Result.NONE);
-        leave();
-    }
-
-    private void close(Work work) {
-        open.remove(work);
-        anyOpen = !open.isEmpty();
-        mailbox.release(Objects.requireNonNull(work.delivery()));
-    }
-
-    /**
-     * Called while the instance wants to end, but has open turns. The one that has asked for the end may finish. After it,
-     * the others have the same limit, whichever way the end was asked for.
-     */
-    void limitOpenTurns() {
-        if (!openTurnsAreLimited && child.traits().reentrant() && (asker == null || !open.contains(asker))) {
-            openTurnsAreLimited = true;
-            Runnable cut = () -> thread.order(this::cutShort);
-            services.timer().after(OTHER_ANSWERS, cut, cut);
-        }
-    }
-
-    /** Ends all open turns without their answers, because the instance stops. */
-    void cutShort() {
-        List<Work> unfinished = List.copyOf(open);
-        boolean halfDone = ending.terminates()
-                ? anyOpen && !openTurnsAreLimited
-                : unfinished.stream().anyMatch(work -> work.kind() == WorkKind.ONCE_CALL);
-        if (halfDone && policy.savesState()) {
-            ending.takeBack();
-        }
-        for (Work work : unfinished) {
-            close(work);
-            work.cutShort();
-        }
-    }
-
-    /** Can be called on any thread. */
-    boolean anyOpen() {
-        return anyOpen;
-    }
-
-    Duration ageOfOldestOpen() {
-        long now = services.time().nanos();
-        return Duration.ofNanos(open.stream()
-                .mapToLong(work -> now - Objects.requireNonNull(work.delivery()).arrivedAtNanos())
-                .max()
-                .orElse(0));
+        return commits.commit(changes.collect(true), true);
     }
 }

@@ -363,7 +363,7 @@ class ChildProcessTest {
     void finishedProcessNeverBegins() throws Exception {
         permit = () -> false;
         process.start(null, SHUTDOWN, owner);
-        process.finish();
+        process.end.finish();
 
         assertThatItDoesNothingWhenItMay();
     }

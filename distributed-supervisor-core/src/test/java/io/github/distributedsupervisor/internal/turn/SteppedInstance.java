@@ -57,7 +57,7 @@ public final class SteppedInstance implements ChildThread.Steps {
     }
 
     public boolean hasMessage() {
-        return !instance.turns.transactions().waits() && (timers.anyDue() || mailbox.hasNext() || hasDurableMessages());
+        return !instance.turns.queue.waits() && (timers.anyDue() || mailbox.hasNext() || hasDurableMessages());
     }
 
     public boolean hasDurableMessages() {
@@ -119,7 +119,7 @@ public final class SteppedInstance implements ChildThread.Steps {
     }
 
     public boolean isTransactional() {
-        return instance.turns.areTransactional();
+        return owner.transactions() != null;
     }
 
     public InstanceEnd instanceEnd() {
@@ -127,7 +127,7 @@ public final class SteppedInstance implements ChildThread.Steps {
     }
 
     public boolean isSaving() {
-        return instance.turns.isCommitting();
+        return instance.turns.commits.areUnderWay();
     }
 
     public void giveUpSaves() {
@@ -137,23 +137,23 @@ public final class SteppedInstance implements ChildThread.Steps {
     /** Like {@link ChildInstance#end}. */
     public void end(Runnable then) {
         if (!ending.terminates()) {
-            after(instance.turns.settled(), instance::end, then);
+            after(instance.turns.commits.settled(), instance::end, then);
             return;
         }
-        CompletableFuture<Checkpoint> commit = instance.turns.commitTermination();
+        CompletableFuture<Checkpoint> commit = instance.turns.commits.commitTermination();
         Runnable stop = () -> {
-            instance.turns.giveUpCommits("the end of the child was not confirmed");
+            instance.turns.commits.giveUp("the end of the child was not confirmed");
             instance.stop(StopReason.TERMINATED, true);
         };
-        after(services.permit().getAsBoolean() ? commit : CommitPolicy.NOTHING_TO_SAVE, stop, then);
+        after(services.permit().getAsBoolean() ? commit : Commits.NOTHING_TO_SAVE, stop, then);
     }
 
     /** Like {@link ChildInstance#captureAndStop}. */
     public void stop(StopReason reason, boolean capture, Consumer<byte @Nullable []> then) {
         after(
                 reason != StopReason.FENCED && reason != StopReason.SUPERSEDED
-                        ? instance.turns.settled()
-                        : CommitPolicy.NOTHING_TO_SAVE,
+                        ? instance.turns.commits.settled()
+                        : Commits.NOTHING_TO_SAVE,
                 () -> then.accept(instance.captureAndStop(reason, capture, true)),
                 () -> {});
     }

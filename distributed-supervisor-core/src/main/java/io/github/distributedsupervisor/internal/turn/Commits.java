@@ -1,0 +1,183 @@
+package io.github.distributedsupervisor.internal.turn;
+
+import io.github.distributedsupervisor.ChildContext.Checkpoint;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides what one instance saves, and lets its answers wait for that. A plain child saves only what it asks for, and the ends of
+ * its runs. A durable one saves each turn that has changed something, and a turn that has only read waits for the changes that it
+ * has seen. Used on the child's thread only, except where noted.
+ */
+final class Commits {
+
+    /** For an answer that need not wait. */
+    static final CompletableFuture<Checkpoint> NOTHING_TO_SAVE =
+            CompletableFuture.completedFuture(Checkpoint.IN_CLUSTER);
+
+    final HeldAnswers held;
+
+    private final InstanceParts parts;
+    private final Ending ending;
+    private final TurnChanges changes;
+
+    /** Has the state that was committed last. Only an instance that has woken knows that its first state is confirmed. */
+    private ChildChange committed = ChildChange.NONE;
+
+    /** The last commit that answers wait for. It completes when the earlier ones are confirmed too. */
+    private volatile CompletableFuture<Checkpoint> last = NOTHING_TO_SAVE;
+
+    /** The last commit that has changed reminders, or ended a run. */
+    private CompletableFuture<Checkpoint> lastWithRuns = NOTHING_TO_SAVE;
+
+    /** The last save of a durable child ahead of a turn, if no commit has followed it. */
+    private @Nullable CompletableFuture<Checkpoint> ahead;
+
+    /** The commit of the termination, for which the last answers wait; null until one does. */
+    private @Nullable CompletableFuture<Checkpoint> termination;
+
+    Commits(InstanceParts parts, TurnChanges changes) {
+        this.parts = parts;
+        this.ending = parts.ending();
+        this.changes = changes;
+        ProcessServices services = parts.services();
+        this.held = new HeldAnswers(parts.mailbox(), services.timer(), services.time(), parts.thread()::wake);
+    }
+
+    /** Notes a state that the store has before the first turn, so that a turn which only reads it saves nothing. */
+    void beginWith(ChildChange stored) {
+        committed = stored;
+        last = CompletableFuture.completedFuture(Checkpoint.STORED);
+    }
+
+    /** Commits what the turns have changed. A child that terminates itself commits its last turns together with its end. */
+    CompletableFuture<Checkpoint> commitChanges(boolean showsState) {
+        return ending.terminates()
+                ? termination()
+                : commit(changes.collect(parts.child().isDurable()), showsState);
+    }
+
+    /**
+     * With {@code fastFailover}, another node may have taken the child although this one has its lease. Only a write that begins
+     * after the turn shows that it has not.
+     *
+     * @param showsState whether somebody relies on the state when the commit is confirmed
+     */
+    CompletableFuture<Checkpoint> commit(ChildChange change, boolean showsState) {
+        CompletableFuture<Checkpoint> commit = parts.child().isDurable()
+                ? commitDurable(change, showsState && parts.child().failsOverFast())
+                : commitPlain(change);
+        if (change.changesRuns()) {
+            lastWithRuns = commit;
+        }
+        return commit;
+    }
+
+    private CompletableFuture<Checkpoint> commitPlain(ChildChange change) {
+        if (change.terminates() || change.state() != null) {
+            return saveAhead(change);
+        }
+        return change.isEmpty() ? NOTHING_TO_SAVE : parts.owner().save(change, Confirmation.NONE);
+    }
+
+    private CompletableFuture<Checkpoint> commitDurable(ChildChange change, boolean mustWrite) {
+        boolean sameState = !change.terminates() && change.hasStateOf(committed) && !last.isCompletedExceptionally();
+        if (sameState && !mustWrite && !change.changesRuns() && (ahead == null || isStored(ahead))) {
+            return last;
+        }
+        CompletableFuture<Checkpoint> earlier = last;
+        committedElsewhere(
+                change, parts.owner().save(sameState ? change.withoutState() : change, Confirmation.DURABLE));
+        if (!earlier.isDone()) { // a record has all earlier changes
+            var unused = last.thenAcceptAsync(earlier::complete, Runnable::run);
+        }
+        return last;
+    }
+
+    private static boolean isStored(CompletableFuture<Checkpoint> save) {
+        return !save.isCompletedExceptionally() && save.getNow(null) == Checkpoint.STORED;
+    }
+
+    /** Notes a change that the host or a transaction saves, after all earlier ones. */
+    void committedElsewhere(ChildChange change, CompletableFuture<Checkpoint> done) {
+        committed = change;
+        ahead = null;
+        last = done;
+    }
+
+    /** Saves what callbacks and advice have changed after the commit of a transaction, which is usually nothing. */
+    CompletableFuture<Checkpoint> afterTransaction(boolean otherReceipt) {
+        if (ending.isTerminationDecided()) {
+            termination = otherReceipt ? commit(changes.termination(), false) : last;
+            return termination;
+        }
+        try {
+            return ending.crashed() ? last : commitChanges(false);
+        } catch (Throwable e) {
+            ending.crash(e);
+            return last;
+        }
+    }
+
+    /** Saves a change ahead of its turn. It stays, whatever becomes of the turn. */
+    CompletableFuture<Checkpoint> saveAhead(ChildChange change) {
+        CompletableFuture<Checkpoint> save = parts.owner().save(change, Confirmation.CLUSTER);
+        ahead = parts.child().isDurable() ? save : null;
+        return save;
+    }
+
+    private CompletableFuture<Checkpoint> termination() {
+        termination = termination == null ? new CompletableFuture<>() : termination;
+        return termination;
+    }
+
+    /**
+     * Commits the end for good, with the receipts that the tombstone will keep. The last answers wait for that. Otherwise
+     * the child could come back after the loss of its node, although its caller was told that it has ended.
+     */
+    CompletableFuture<Checkpoint> commitTermination() {
+        if (ending.isTerminationDecided()) {
+            return termination(); // a transaction has committed it
+        }
+        ending.decideTermination();
+        CompletableFuture<Checkpoint> awaited = termination();
+        var unused = commit(changes.collect(false).then(changes.termination()), true)
+                .whenCompleteAsync(
+                        (where, failure) -> {
+                            if (failure == null) {
+                                awaited.complete(where);
+                            } else {
+                                awaited.completeExceptionally(failure);
+                            }
+                        },
+                        Runnable::run);
+        return awaited;
+    }
+
+    /** Completes when the answers have left that wait for the commits so far. */
+    CompletableFuture<@Nullable Void> settled() {
+        CompletableFuture<@Nullable Void> settled = new CompletableFuture<>();
+        if (termination != null && !ending.terminates()) {
+            termination.completeExceptionally(new IllegalStateException("the child has crashed before its end"));
+        }
+        held.releaseAfter(last, failure -> settled.complete(null));
+        return settled;
+    }
+
+    /** Tells all who wait for a commit that it may be lost. Can be called on any thread. */
+    void giveUp(String why) {
+        Throwable failure = new IllegalStateException(why);
+        last.completeExceptionally(failure);
+        held.giveUp(failure);
+    }
+
+    /** Whether the reminders and the ends of runs that were committed are saved. */
+    boolean haveSavedRuns() {
+        return lastWithRuns.isDone() && !lastWithRuns.isCompletedExceptionally();
+    }
+
+    /** Can be called on any thread. */
+    boolean areUnderWay() {
+        return !last.isDone();
+    }
+}
