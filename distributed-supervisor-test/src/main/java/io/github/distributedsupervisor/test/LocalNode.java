@@ -1,11 +1,8 @@
 package io.github.distributedsupervisor.test;
 
 import io.github.distributedsupervisor.DistributedSupervisor;
-import io.github.distributedsupervisor.EntityName;
 import io.github.distributedsupervisor.internal.calls.CallerTransactions;
 import io.github.distributedsupervisor.internal.calls.content.CallerContexts;
-import io.github.distributedsupervisor.internal.calls.content.MessageContent;
-import io.github.distributedsupervisor.internal.delivery.SendingNode;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
 import io.github.distributedsupervisor.internal.host.FailureReports;
 import io.github.distributedsupervisor.internal.host.HostedChild;
@@ -15,7 +12,6 @@ import io.github.distributedsupervisor.internal.support.EventDispatcher;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.support.Time;
-import io.github.distributedsupervisor.internal.turn.Observing;
 import io.github.distributedsupervisor.internal.turn.transactions.MessagePolicies;
 import io.github.distributedsupervisor.internal.turn.transactions.MessageTable;
 import io.github.distributedsupervisor.internal.turn.transactions.ThreadTransaction;
@@ -25,12 +21,7 @@ import io.github.distributedsupervisor.test.internal.probe.CallingThreads;
 import io.github.distributedsupervisor.test.internal.probe.HandTime;
 import io.github.distributedsupervisor.test.internal.transactions.MemoryMessages;
 import io.github.distributedsupervisor.test.internal.transactions.MessageRows;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.time.Duration;
 import java.time.Instant;
-import java.util.Arrays;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -38,7 +29,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Stands for the node of a supervisor without a cluster. It outlasts the tests, and each test gets new children, messages and time. */
-final class LocalNode implements SendingNode {
+final class LocalNode implements LocalSending {
 
     final CallingThreads threads;
     final NodePlan plan;
@@ -162,27 +153,15 @@ final class LocalNode implements SendingNode {
         }
     }
 
-    private void ended(ChildRecord child) {
-        if (child.transactional()) {
-            delivery().ended(child);
+    private void note(MessageTable.NewMessage message) {
+        if (types.listenerOf(MessageTable.typeOf(message.receiver())) == null) {
+            sent.add(describe(message));
         }
     }
 
-    private void note(MessageTable.NewMessage message) {
-        String type = MessageTable.typeOf(message.receiver());
-        if (types.listenerOf(type) != null) {
-            return;
-        }
-        try {
-            MessageContent content = MessageContent.of(message.content());
-            sent.add(new SentMessage(
-                    type,
-                    EntityName.idOf(message.receiver()),
-                    content.signature().replaceFirst("\\(.*", ""),
-                    Collections.unmodifiableList(Arrays.asList(content.decode(plan.codec()))),
-                    Duration.ofMillis(Math.max(0, message.dueSince() - time().epochMillis()))));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+    private void ended(ChildRecord child) {
+        if (child.transactional()) {
+            delivery().ended(child);
         }
     }
 
@@ -194,11 +173,6 @@ final class LocalNode implements SendingNode {
     @Override
     public CallerContexts contexts() {
         return plan.calls().contexts();
-    }
-
-    @Override
-    public @Nullable Observing observing() {
-        return null;
     }
 
     @Override
@@ -219,24 +193,5 @@ final class LocalNode implements SendingNode {
     @Override
     public @Nullable HostedChild find(String child) {
         return children().find(child).map(life -> life.host.find(child)).orElse(null);
-    }
-
-    /** The interface stands for a type that the slice lacks. */
-    @Override
-    public String typeWith(Class<?> api, String method) {
-        boolean known = types.known().stream()
-                .flatMap(type -> types.classOf(type).stream())
-                .anyMatch(api::isAssignableFrom);
-        return known ? types.typeWith(api, method) : api.getSimpleName();
-    }
-
-    @Override
-    public boolean isKnownElsewhere(String type) {
-        return true;
-    }
-
-    @Override
-    public Runnable sending(MessageTable.NewMessage message, boolean creates) {
-        return () -> {};
     }
 }

@@ -54,16 +54,17 @@ final class LoneChild implements InstanceMaker {
         this.spec = spec;
         this.factory = factory;
         this.codec = new DefaultCodec(type.getClassLoader(), packages);
-        this.messages = new ProbedMessages(codec, time, type);
+        CallRules calls = CallRules.plain(type.getClassLoader(), packages, codec);
+        this.messages = new ProbedMessages(codec, calls.contexts(), time, type, this::life);
         ProbedWorld world = new ProbedWorld(
                 "",
                 time,
                 TestThread::new,
                 codec,
-                CallRules.plain(type.getClassLoader(), packages, codec),
+                calls,
                 ProbedNode.SETTINGS,
                 TransactionsWithoutSql::new,
-                messages.table,
+                messages.inbox,
                 new EventDispatcher(List.of(), Thread::new),
                 messages::supervisor,
                 null,
@@ -79,6 +80,10 @@ final class LoneChild implements InstanceMaker {
                 new byte[0],
                 /* usual= */ null);
         this.life = new ProbedLife(world, ProbedLife.created(stored, null, time), any -> this, type, null);
+    }
+
+    private ProbedLife life() {
+        return life;
     }
 
     /** The time of an expiry counts only after the child has gone to sleep. */
@@ -109,7 +114,7 @@ final class LoneChild implements InstanceMaker {
     }
 
     private boolean hasDueMessage() {
-        return messages.table.heads("", 1).stream().anyMatch(head -> head.retryAt() <= time.epochMillis());
+        return messages.inbox.heads("", 1).stream().anyMatch(head -> head.retryAt() <= time.epochMillis());
     }
 
     Optional<Duration> restartsIn() {

@@ -298,7 +298,8 @@ public record MessageSender(SendingNode parts, Duration delay) implements Durabl
 
     private byte[] encode(String receiver, Method method, @Nullable Object[] arguments, boolean isEvent) {
         String type = MessageTable.typeOf(receiver);
-        List<Class<?>> ownClasses = new ArrayList<>(List.of(method.getDeclaringClass()));
+        List<Class<?>> ownClasses = new ArrayList<>(parts.ownClasses());
+        ownClasses.add(method.getDeclaringClass());
         if (isEvent) {
             Optional.ofNullable(parts.types().listenerOf(type)).ifPresent(here -> ownClasses.add(here.beanClass()));
             ownClasses.add(Objects.requireNonNull(arguments[0]).getClass());

@@ -7,6 +7,7 @@ import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.turn.Observing;
 import io.github.distributedsupervisor.internal.turn.transactions.MessageTable;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** What a {@link MessageSender} needs from its node, or from a supervisor of the test kit. */
@@ -32,6 +33,11 @@ public interface SendingNode {
 
     default String typeWith(Class<?> api, String method) {
         return types().typeWith(api, method);
+    }
+
+    /** Classes of the application, in addition to those of the receiver. See {@code DurableCodec.encodeDurable}. */
+    default List<Class<?>> ownClasses() {
+        return List.of();
     }
 
     boolean isKnownElsewhere(String type);

@@ -1,0 +1,56 @@
+package io.github.distributedsupervisor.test;
+
+import io.github.distributedsupervisor.EntityName;
+import io.github.distributedsupervisor.internal.calls.content.MessageContent;
+import io.github.distributedsupervisor.internal.delivery.SendingNode;
+import io.github.distributedsupervisor.internal.turn.Observing;
+import io.github.distributedsupervisor.internal.turn.transactions.MessageTable;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Collections;
+import org.jspecify.annotations.Nullable;
+
+/** Lets the sender of a real node check and encode durable messages without a cluster. They wait for the test. */
+interface LocalSending extends SendingNode {
+
+    @Override
+    default @Nullable Observing observing() {
+        return null;
+    }
+
+    /** The interface stands for a type that the test lacks. */
+    @Override
+    default String typeWith(Class<?> api, String method) {
+        boolean known = types().known().stream()
+                .flatMap(type -> types().classOf(type).stream())
+                .anyMatch(api::isAssignableFrom);
+        return known ? types().typeWith(api, method) : api.getSimpleName();
+    }
+
+    @Override
+    default boolean isKnownElsewhere(String type) {
+        return true;
+    }
+
+    @Override
+    default Runnable sending(MessageTable.NewMessage message, boolean creates) {
+        return () -> {};
+    }
+
+    /** Decodes a message that is committed now. */
+    default SentMessage describe(MessageTable.NewMessage message) {
+        try {
+            MessageContent content = MessageContent.of(message.content());
+            return new SentMessage(
+                    MessageTable.typeOf(message.receiver()),
+                    EntityName.idOf(message.receiver()),
+                    content.signature().replaceFirst("\\(.*", ""),
+                    Collections.unmodifiableList(Arrays.asList(content.decode(types().codec()))),
+                    Duration.ofMillis(Math.max(0, message.dueSince() - time().epochMillis())));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}
