@@ -23,21 +23,15 @@ import java.util.stream.Collectors;
 /** Checks whether a cluster has settled: its members know each other, and the running children match the records. */
 final class Settlement {
 
+    private final ClusterNodes nodes;
     private final List<ClusterNode> awake;
-    private final Set<Set<Integer>> cuts;
     private final LifeLog log;
     private final IntPredicate reachesDatabase;
 
-    Settlement(
-            List<ClusterNode> nodes,
-            Set<Integer> paused,
-            Set<Set<Integer>> cuts,
-            LifeLog log,
-            IntPredicate reachesDatabase) {
-        this.awake =
-                nodes.stream().filter(node -> !paused.contains(node.index())).toList();
-        this.cuts = cuts;
-        this.log = log;
+    Settlement(ClusterNodes nodes, IntPredicate reachesDatabase) {
+        this.nodes = nodes;
+        this.awake = nodes.awake();
+        this.log = nodes.log;
         this.reachesDatabase = reachesDatabase;
     }
 
@@ -63,7 +57,7 @@ final class Settlement {
         List<List<ClusterNode>> sides = new ArrayList<>();
         for (ClusterNode node : awake) {
             sides.stream()
-                    .filter(side -> side.stream().noneMatch(each -> cuts.contains(Set.of(each.index(), node.index()))))
+                    .filter(side -> side.stream().noneMatch(each -> nodes.isCut(each.index(), node.index())))
                     .findFirst()
                     .ifPresentOrElse(side -> side.add(node), () -> sides.add(new ArrayList<>(List.of(node))));
         }

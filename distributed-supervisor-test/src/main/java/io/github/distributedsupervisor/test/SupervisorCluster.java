@@ -8,30 +8,12 @@ import io.github.distributedsupervisor.internal.turn.transactions.DelayedMessage
 import io.github.distributedsupervisor.operations.MessageBacklog;
 import io.github.distributedsupervisor.operations.MessageOperations;
 import io.github.distributedsupervisor.test.internal.database.MemoryDatabase;
-import io.github.distributedsupervisor.test.internal.network.LoopbackNetwork;
 import io.github.distributedsupervisor.test.internal.node.NodeLauncher;
-import io.github.distributedsupervisor.test.internal.node.NodeSetup;
-import io.github.distributedsupervisor.test.internal.node.RunningNode;
-import io.github.distributedsupervisor.test.internal.node.SharedLocks;
-import io.github.distributedsupervisor.test.internal.transactions.CommitFaults;
 import io.github.distributedsupervisor.test.internal.transactions.CommitFaults.Fault;
-import io.github.distributedsupervisor.test.internal.witness.Apart;
 import io.github.distributedsupervisor.test.internal.witness.LifeLog;
-import io.github.distributedsupervisor.test.internal.witness.LostAnswers;
-import io.github.distributedsupervisor.test.internal.witness.MemberLosses;
-import io.github.distributedsupervisor.test.internal.witness.NodeWatch;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
@@ -45,33 +27,15 @@ import org.jspecify.annotations.Nullable;
 public final class SupervisorCluster implements AutoCloseable {
 
     private static final Duration PATIENCE = Duration.ofSeconds(60);
-    private static final Duration TURN = Duration.ofSeconds(5);
 
-    private final NodeLauncher launcher;
-    private final ClusterConfigurer configurer;
-    private final @Nullable Duration outageTolerance;
     /** How long the cluster may take to settle. */
     Duration patience = PATIENCE;
 
-    private final String clusterName = "test-" + UUID.randomUUID();
-    private final LoopbackNetwork network = new LoopbackNetwork();
     final MemoryDatabase database = new MemoryDatabase();
-    private final SharedLocks locks = new SharedLocks();
-    private final LifeLog log = new LifeLog();
-    private final MemberLosses losses = new MemberLosses(log);
-    private final TreeMap<Integer, ClusterNode> nodes = new TreeMap<>();
-    private final List<ClusterNode> killed = new ArrayList<>();
-    private final Set<Integer> paused = new TreeSet<>();
-    private final Set<Set<Integer>> cuts = new HashSet<>();
-    private final Map<Integer, Duration> wrongClocks = new HashMap<>();
-    private final LostAnswers lostAnswers = new LostAnswers();
-    private final CommitFaults commitFaults = new CommitFaults();
-    private int next;
+    private final ClusterNodes nodes;
 
     SupervisorCluster(NodeLauncher launcher, ClusterConfigurer configurer, @Nullable Duration outageTolerance) {
-        this.launcher = launcher;
-        this.configurer = configurer;
-        this.outageTolerance = outageTolerance;
+        this.nodes = new ClusterNodes(launcher, configurer, database, outageTolerance);
     }
 
     /**
@@ -91,11 +55,7 @@ public final class SupervisorCluster implements AutoCloseable {
      * @throws IllegalStateException when no node with this number runs
      */
     public ClusterNode node(int index) {
-        ClusterNode node = nodes.get(index);
-        if (node == null) {
-            throw new IllegalStateException("node " + index + " does not run; those that do are " + nodes.keySet());
-        }
-        return node;
+        return nodes.node(index);
     }
 
     /**
@@ -104,7 +64,7 @@ public final class SupervisorCluster implements AutoCloseable {
      * @return the nodes, sorted by their numbers
      */
     public List<ClusterNode> nodes() {
-        return List.copyOf(nodes.values());
+        return nodes.all();
     }
 
     /**
@@ -123,8 +83,7 @@ public final class SupervisorCluster implements AutoCloseable {
      * @return the supervisor
      */
     public DistributedSupervisor supervisor() {
-        return nodes.values().stream()
-                .filter(node -> !paused.contains(node.index()))
+        return nodes.awake().stream()
                 .findFirst()
                 .orElseThrow(() -> new IllegalStateException("no node runs"))
                 .supervisor();
@@ -149,7 +108,7 @@ public final class SupervisorCluster implements AutoCloseable {
      * @return the new node, which is ready to run children
      */
     public ClusterNode start() {
-        return launch(next++);
+        return nodes.start();
     }
 
     /**
@@ -159,38 +118,7 @@ public final class SupervisorCluster implements AutoCloseable {
      * @return the node, which is ready to run children
      */
     public ClusterNode start(int index) {
-        if (nodes.containsKey(index) || index < 0 || index >= next) {
-            throw new IllegalStateException("node " + index + " was not killed or stopped");
-        }
-        return launch(index);
-    }
-
-    private ClusterNode launch(int index) {
-        NodeWatch watch = new NodeWatch(log, index, lostAnswers, commitFaults);
-        watch.clockIsWrongBy(wrongClocks.getOrDefault(index, Duration.ZERO));
-        LoopbackNetwork.Place place = network.plugIn(index);
-        // before the launch, during which the new node may already take over children of a paused node
-        paused.forEach(other -> log.parted(other, index, Apart.Cause.PAUSE));
-        RunningNode running;
-        try {
-            running = launcher.launch(new NodeSetup(
-                    index,
-                    clusterName,
-                    place,
-                    () -> network.addressesFor(index),
-                    watch,
-                    configurer,
-                    locks.folder(),
-                    database.connect(index),
-                    outageTolerance));
-        } catch (RuntimeException e) {
-            network.unplug(index);
-            throw e;
-        }
-        ClusterNode node = new ClusterNode(index, running, watch);
-        nodes.put(index, node);
-        losses.watch(index, node.hazelcast().getCluster());
-        return node;
+        return nodes.start(index);
     }
 
     /**
@@ -201,24 +129,12 @@ public final class SupervisorCluster implements AutoCloseable {
      * @param index the number of the node
      */
     public void kill(int index) {
-        ClusterNode node = node(index);
-        nodes.remove(index);
-        paused.remove(index);
-        cuts.removeIf(cut -> cut.contains(index));
-        node.watch().kill();
-        database.disconnect(index);
-        network.unplug(index);
-        node.hazelcast().getLifecycleService().terminate();
-        killed.add(node);
+        nodes.kill(index);
     }
 
     /** Shifts the clock of a node, now and when the node is started again. */
     void setClock(int index, Duration wrong) {
-        wrongClocks.put(index, wrong);
-        ClusterNode node = nodes.get(index);
-        if (node != null) {
-            node.watch().clockIsWrongBy(wrong);
-        }
+        nodes.setClock(index, wrong);
     }
 
     /**
@@ -227,13 +143,7 @@ public final class SupervisorCluster implements AutoCloseable {
      * @param index the number of the node
      */
     public void stop(int index) {
-        if (paused.contains(index)) {
-            throw new IllegalStateException("node " + index + " is paused; resume or kill it");
-        }
-        node(index).running().close();
-        nodes.remove(index);
-        cuts.removeIf(cut -> cut.contains(index));
-        network.unplug(index);
+        nodes.stop(index);
     }
 
     /**
@@ -245,20 +155,7 @@ public final class SupervisorCluster implements AutoCloseable {
      * @param index the number of the node
      */
     public void pause(int index) {
-        ClusterNode node = node(index);
-        if (!paused.add(index)) {
-            return;
-        }
-        nodes.keySet().stream()
-                .filter(other -> other != index)
-                .forEach(other -> log.parted(index, other, Apart.Cause.PAUSE));
-        try {
-            node.watch().pause(TURN);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-        network.hold(index);
-        database.setPaused(index, true);
+        nodes.pause(index);
     }
 
     /**
@@ -267,11 +164,7 @@ public final class SupervisorCluster implements AutoCloseable {
      * @param index the number of the node
      */
     public void resume(int index) {
-        if (paused.remove(index)) {
-            network.release(index);
-            database.setPaused(index, false);
-            node(index).watch().resume();
-        }
+        nodes.resume(index);
     }
 
     /**
@@ -281,24 +174,12 @@ public final class SupervisorCluster implements AutoCloseable {
      * @param side the numbers of the nodes on one side
      */
     public void partition(int... side) {
-        Set<Integer> one = new TreeSet<>();
-        Arrays.stream(side).map(index -> node(index).index()).forEach(one::add);
-        Set<Set<Integer>> pairs = new HashSet<>();
-        for (int a : one) {
-            for (int b : nodes.keySet()) {
-                if (!one.contains(b) && cuts.add(Set.of(a, b))) {
-                    log.parted(a, b, Apart.Cause.PARTITION);
-                    pairs.add(Set.of(a, b));
-                }
-            }
-        }
-        network.cut(pairs);
+        nodes.partition(side);
     }
 
     /** Ends all partitions. The two sides find each other again after some seconds. */
     public void heal() {
-        cuts.clear();
-        network.mend();
+        nodes.heal();
     }
 
     /**
@@ -310,7 +191,7 @@ public final class SupervisorCluster implements AutoCloseable {
      * @param count how many answers; replaces an earlier count, so 0 ends the losses
      */
     public void loseAnswers(String child, int count) {
-        lostAnswers.set(child, count);
+        nodes.lostAnswers.set(child, count);
     }
 
     /**
@@ -320,7 +201,7 @@ public final class SupervisorCluster implements AutoCloseable {
      * @param child the name of the child, which need not exist yet
      */
     public void failNextCommit(String child) {
-        commitFaults.add(child, Fault.REFUSED);
+        nodes.commitFaults.add(child, Fault.REFUSED);
     }
 
     /**
@@ -331,7 +212,7 @@ public final class SupervisorCluster implements AutoCloseable {
      * @param child the name of the child, which need not exist yet
      */
     public void loseNextCommit(String child) {
-        commitFaults.add(child, Fault.LOST);
+        nodes.commitFaults.add(child, Fault.LOST);
     }
 
     /**
@@ -340,7 +221,7 @@ public final class SupervisorCluster implements AutoCloseable {
      * @param child the name of the child, which need not exist yet
      */
     public void loseNextCommitAnswer(String child) {
-        commitFaults.add(child, Fault.ANSWER_LOST);
+        nodes.commitFaults.add(child, Fault.ANSWER_LOST);
     }
 
     /**
@@ -359,18 +240,18 @@ public final class SupervisorCluster implements AutoCloseable {
             found[0] = find(name, where);
             return found[0] != null
                     ? ""
-                    : "child '%s' does not run %s; its instances were %s".formatted(name, text, log.livesOf(name));
+                    : "child '%s' does not run %s; its instances were %s".formatted(name, text, log().livesOf(name));
         });
         return found[0];
     }
 
     private @Nullable RunningChild find(String name, IntPredicate where) {
-        for (ClusterNode node : nodes.values()) {
-            if (!paused.contains(node.index()) && where.test(node.index())) {
+        for (ClusterNode node : nodes.awake()) {
+            if (where.test(node.index())) {
                 ChildInfo info = node.supervisor().localChildren().get(name);
                 if (info != null
                         && info.status() == ChildStatus.RUNNING
-                        && log.living(name, info.incarnation(), node.index()).isPresent()) {
+                        && log().living(name, info.incarnation(), node.index()).isPresent()) {
                     return new RunningChild(this, name, node.index(), info.incarnation());
                 }
             }
@@ -426,10 +307,10 @@ public final class SupervisorCluster implements AutoCloseable {
      * @throws AssertionError when this takes longer than a minute. The message says what has not settled
      */
     public void awaitSettled() {
-        Settlement settlement = new Settlement(nodes(), paused, cuts, log, database::isAvailableFor);
+        Settlement settlement = new Settlement(nodes, database::isAvailableFor);
         Waiting.until(patience, settlement::obstacle);
-        if (cuts.isEmpty() && paused.isEmpty()) {
-            log.reunited();
+        if (nodes.areTogether()) {
+            log().reunited();
         }
     }
 
@@ -443,14 +324,14 @@ public final class SupervisorCluster implements AutoCloseable {
     public void verify() {
         heal();
         database.repair();
-        Set.copyOf(paused).forEach(this::resume);
+        nodes.resumeAll();
         String obstacle = "";
         try {
             awaitSettled();
         } catch (AssertionError e) {
             obstacle = String.valueOf(e.getMessage());
         }
-        List<String> wrong = new ArrayList<>(log.violations());
+        List<String> wrong = new ArrayList<>(log().violations());
         if (!obstacle.isEmpty()) {
             wrong.add(obstacle);
         }
@@ -459,7 +340,7 @@ public final class SupervisorCluster implements AutoCloseable {
 
     /** Checks what ran until now, without waiting for anything. */
     void verifyWhatRan() {
-        failOn(log.violations());
+        failOn(log().violations());
     }
 
     private static void failOn(List<String> wrong) {
@@ -470,35 +351,12 @@ public final class SupervisorCluster implements AutoCloseable {
     }
 
     LifeLog log() {
-        return log;
+        return nodes.log;
     }
 
     /** Terminates all nodes at once. Their children do not move. */
     @Override
     public void close() {
-        List<ClusterNode> all = new ArrayList<>(nodes.values());
-        nodes.clear();
-        all.forEach(node -> node.watch().kill());
-        network.close();
-        terminate(all);
-        all.addAll(killed);
-        all.forEach(node -> node.watch().end());
-        all.forEach(node -> node.running().close());
-        killed.clear();
-        database.close();
-        locks.close();
-    }
-
-    /**
-     * Terminates all members in parallel. One after the other, each would try for some seconds to reach those that are
-     * gone.
-     */
-    private static void terminate(List<ClusterNode> nodes) {
-        CompletableFuture.allOf(nodes.stream()
-                        .map(node -> node.hazelcast().getLifecycleService())
-                        .map(member -> CompletableFuture.runAsync(
-                                member::terminate, task -> new Thread(task, "terminate").start()))
-                        .toArray(CompletableFuture[]::new))
-                .join();
+        nodes.close();
     }
 }
