@@ -230,7 +230,9 @@ public interface DistributedSupervisor extends AutoCloseable {
      * @return the answer
      * @see #call(String, Object, Duration)
      */
-    <R extends @Nullable Object> R call(String name, Object message);
+    default <R extends @Nullable Object> R call(String name, Object message) {
+        return ref(name).call(message);
+    }
 
     /**
      * Calls a child and waits for its answer. While the child restarts or moves, the call waits for it.
@@ -251,7 +253,9 @@ public interface DistributedSupervisor extends AutoCloseable {
      * @throws CallCycleException when the child waits, directly or through others, for this caller
      * @throws InvalidMessageException when the message or the answer cannot be encoded, or is too large
      */
-    <R extends @Nullable Object> R call(String name, Object message, Duration timeout);
+    default <R extends @Nullable Object> R call(String name, Object message, Duration timeout) {
+        return ref(name).call(message, timeout);
+    }
 
     /**
      * Calls a child without waiting. The {@linkplain DistributedSupervisorBuilder#callTimeout default timeout} applies.
@@ -262,7 +266,9 @@ public interface DistributedSupervisor extends AutoCloseable {
      * @return completes with the answer or with one of the exceptions of {@link #call(String, Object, Duration)}
      * @see #callAsync(String, Object, Duration)
      */
-    <R extends @Nullable Object> CompletableFuture<R> callAsync(String name, Object message);
+    default <R extends @Nullable Object> CompletableFuture<R> callAsync(String name, Object message) {
+        return ref(name).callAsync(message);
+    }
 
     /**
      * Calls a child without waiting.
@@ -276,7 +282,9 @@ public interface DistributedSupervisor extends AutoCloseable {
      * @throws MailboxFullException when too many messages from this node are waiting, or too many answers wait
      *     for callbacks that block
      */
-    <R extends @Nullable Object> CompletableFuture<R> callAsync(String name, Object message, Duration timeout);
+    default <R extends @Nullable Object> CompletableFuture<R> callAsync(String name, Object message, Duration timeout) {
+        return ref(name).timeout(timeout).callAsync(message);
+    }
 
     /**
      * Sends a message to {@link Child#onCast} without waiting.
@@ -291,7 +299,9 @@ public interface DistributedSupervisor extends AutoCloseable {
      * @throws InvalidMessageException when the message cannot be encoded, or is too large
      * @throws MailboxFullException when too many messages from this node are waiting for the child
      */
-    void cast(String name, Object message);
+    default void cast(String name, Object message) {
+        ref(name).cast(message);
+    }
 
     /**
      * Sends a message to {@link Child#onMessage} without waiting until it is handled. Unlike {@link #cast}, this method
@@ -304,7 +314,9 @@ public interface DistributedSupervisor extends AutoCloseable {
      * @throws InvalidMessageException when the message cannot be encoded, or is too large
      * @throws MailboxFullException when too many messages from this node are waiting for the child
      */
-    boolean send(String name, Object message);
+    default boolean send(String name, Object message) {
+        return ref(name).send(message);
+    }
 
     /**
      * Returns a reference to a name. The child need not exist yet.
@@ -398,7 +410,9 @@ public interface DistributedSupervisor extends AutoCloseable {
      * @param id the instance
      * @return empty when that instance is no longer the current one
      */
-    Optional<ChildInfo> whois(ChildId id);
+    default Optional<ChildInfo> whois(ChildId id) {
+        return whereis(id.name()).filter(child -> child.incarnation() == id.incarnation());
+    }
 
     /**
      * All children of the cluster. This reads every record. With many children, use {@link

@@ -34,7 +34,6 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
 /** The supervisor that an application gets in a test without a cluster. */
 final class LocalSupervisor implements DistributedSupervisor {
@@ -166,38 +165,6 @@ final class LocalSupervisor implements DistributedSupervisor {
     }
 
     @Override
-    @SuppressWarnings("TypeParameterUnusedInFormals") // as the interface has it
-    public <R extends @Nullable Object> R call(String name, Object message) {
-        return ref(name).call(message);
-    }
-
-    @Override
-    @SuppressWarnings("TypeParameterUnusedInFormals") // as the interface has it
-    public <R extends @Nullable Object> R call(String name, Object message, Duration timeout) {
-        return ref(name).call(message, timeout);
-    }
-
-    @Override
-    public <R extends @Nullable Object> CompletableFuture<R> callAsync(String name, Object message) {
-        return ref(name).callAsync(message);
-    }
-
-    @Override
-    public <R extends @Nullable Object> CompletableFuture<R> callAsync(String name, Object message, Duration timeout) {
-        return ref(name).timeout(timeout).callAsync(message);
-    }
-
-    @Override
-    public void cast(String name, Object message) {
-        ref(name).cast(message);
-    }
-
-    @Override
-    public boolean send(String name, Object message) {
-        return ref(name).send(message);
-    }
-
-    @Override
     public ChildRef ref(String name) {
         return new ProbedRef(
                 new LocalTarget(node, EntityName.stored(name), node.settings().callTimeout(), true));
@@ -227,11 +194,6 @@ final class LocalSupervisor implements DistributedSupervisor {
     static ChildInfo describe(ChildRecord record) {
         return ChildDescriptions.describe(
                 record, ChildDescriptions.statusOf(record), record.host() == null ? null : ProbedLife.NODE);
-    }
-
-    @Override
-    public Optional<ChildInfo> whois(ChildId id) {
-        return whereis(id.name()).filter(child -> child.incarnation() == id.incarnation());
     }
 
     @Override

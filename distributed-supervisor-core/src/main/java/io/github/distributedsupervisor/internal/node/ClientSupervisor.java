@@ -25,7 +25,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The supervisor of a process that hosts nothing. Its first call assembles the parts of a node on a lite member. Those parts
@@ -220,45 +219,8 @@ final class ClientSupervisor implements DistributedSupervisor {
     }
 
     @Override
-    @SuppressWarnings("TypeParameterUnusedInFormals") // as the interface has it
-    public <R extends @Nullable Object> R call(String name, Object message) {
-        return joined().call(name, message);
-    }
-
-    @Override
-    @SuppressWarnings("TypeParameterUnusedInFormals") // as the interface has it
-    public <R extends @Nullable Object> R call(String name, Object message, Duration timeout) {
-        return joined().call(name, message, timeout);
-    }
-
-    @Override
-    public <R extends @Nullable Object> CompletableFuture<R> callAsync(String name, Object message) {
-        return joined().callAsync(name, message);
-    }
-
-    @Override
-    public <R extends @Nullable Object> CompletableFuture<R> callAsync(String name, Object message, Duration timeout) {
-        return joined().callAsync(name, message, timeout);
-    }
-
-    @Override
-    public void cast(String name, Object message) {
-        joined().cast(name, message);
-    }
-
-    @Override
-    public boolean send(String name, Object message) {
-        return joined().send(name, message);
-    }
-
-    @Override
     public Optional<ChildInfo> whereis(String name) {
         return joined().whereis(name);
-    }
-
-    @Override
-    public Optional<ChildInfo> whois(ChildId id) {
-        return joined().whois(id);
     }
 
     @Override

@@ -297,36 +297,6 @@ public final class DefaultSupervisor implements DistributedSupervisor {
         return reply.isOk();
     }
 
-    @Override
-    public <R extends @Nullable Object> R call(String child, Object message) {
-        return call(child, message, settings.callTimeout());
-    }
-
-    @Override
-    public <R extends @Nullable Object> R call(String child, Object message, Duration timeout) {
-        return ref(child).call(message, timeout);
-    }
-
-    @Override
-    public <R extends @Nullable Object> CompletableFuture<R> callAsync(String child, Object message) {
-        return ref(child).callAsync(message);
-    }
-
-    @Override
-    public <R extends @Nullable Object> CompletableFuture<R> callAsync(String child, Object message, Duration timeout) {
-        return ref(child).timeout(timeout).callAsync(message);
-    }
-
-    @Override
-    public void cast(String child, Object message) {
-        ref(child).cast(message);
-    }
-
-    @Override
-    public boolean send(String child, Object message) {
-        return ref(child).send(message);
-    }
-
     /** Whether a message would find a child. */
     boolean reaches(String child, boolean creates) {
         return parts.host().hosts(child)
@@ -343,11 +313,6 @@ public final class DefaultSupervisor implements DistributedSupervisor {
     @Override
     public Optional<ChildInfo> whereis(String child) {
         return reads.record(EntityName.stored(child)).map(descriptions::describe);
-    }
-
-    @Override
-    public Optional<ChildInfo> whois(ChildId id) {
-        return whereis(id.name()).filter(info -> info.incarnation() == id.incarnation());
     }
 
     @Override
