@@ -47,4 +47,8 @@ record ApplicationFacts(
     ObjectProvider<OncePerClusterChildren> oncePerCluster() {
         return beanFactory.getBeanProvider(OncePerClusterChildren.class);
     }
+
+    boolean isJobOfOtherTier(String job) {
+        return oncePerCluster().stream().anyMatch(once -> once.isInactive(job));
+    }
 }

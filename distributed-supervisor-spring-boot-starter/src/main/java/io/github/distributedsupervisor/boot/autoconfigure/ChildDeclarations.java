@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.springframework.util.StringUtils;
 
-/** The children that beans and properties declare. All are checked before the first one starts. */
+/** The children that beans, properties and jobs declare. All are checked before the first one starts. */
 final class ChildDeclarations {
 
     private final ChildTypes types;
@@ -26,6 +26,24 @@ final class ChildDeclarations {
 
     ChildDeclarations(ChildTypes types) {
         this.types = types;
+    }
+
+    /** Collects the children of the supervisor with this bean name. */
+    static ChildDeclarations of(String supervisor, ApplicationFacts application, SupervisorBeans beans) {
+        ChildDeclarations declarations = new ChildDeclarations(ChildTypes.find(application.beanFactory()));
+        if (application.isClient()) {
+            return declarations;
+        }
+        Map<String, Collection<ChildSpec>> specs = beans.specs(supervisor);
+        SpecPlaceholders.check(specs, application.environment());
+        declarations.beans(specs);
+        if (application.first().supervisors().containsKey(supervisor)) {
+            declarations.addProperties(FurtherSupervisors.childrenOf(supervisor, application.environment()));
+        } else {
+            declarations.addProperties(application.first().children());
+            application.oncePerCluster().ifAvailable(once -> once.specs().forEach(declarations::addKnown));
+        }
+        return declarations;
     }
 
     /**
@@ -53,8 +71,7 @@ final class ChildDeclarations {
         }
     }
 
-    /** Adds the children that properties declare. */
-    ChildDeclarations properties(List<DeclaredChild> children) {
+    private void addProperties(List<DeclaredChild> children) {
         for (int i = 0; i < children.size(); i++) {
             String origin = "distributed-supervisor.children[" + i + "]";
             try {
@@ -64,7 +81,6 @@ final class ChildDeclarations {
                         origin + " is not valid: " + e.getMessage() + ".", "Correct the property.", e);
             }
         }
-        return this;
     }
 
     private ChildSpec spec(DeclaredChild child) {
@@ -87,14 +103,6 @@ final class ChildDeclarations {
             spec = spec.preferredNode(child.preferredNode());
         }
         return StringUtils.hasText(child.requiredNode()) ? spec.requiredNode(child.requiredNode()) : spec;
-    }
-
-    /**
-     * Adds the children for methods and beans with {@code @OncePerCluster}. The keys describe the method or bean in
-     * error messages.
-     */
-    void oncePerCluster(Map<String, ChildSpec> children) {
-        children.forEach(this::addKnown);
     }
 
     private void add(String origin, ChildSpec spec) {

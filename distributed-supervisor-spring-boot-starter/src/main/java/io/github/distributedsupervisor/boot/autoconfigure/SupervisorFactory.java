@@ -52,7 +52,6 @@ class SupervisorFactory {
     private final SupervisorBeans beans;
     private final CallSettings calls;
     private final StartChecks checks;
-    private final ChildSources sources;
     private final @Nullable SupervisorOfTest ofTest;
     private final @Nullable DatabaseOfTest databaseOfTest;
     private final List<LateListener> listeners = new ArrayList<>();
@@ -77,7 +76,6 @@ class SupervisorFactory {
         this.beans = new SupervisorBeans(beanFactory, first.supervisors().keySet());
         this.application = new ApplicationFacts(setUp, first, beanFactory, environment, ofTest, databaseOfTest);
         this.checks = new StartChecks(application, calls);
-        this.sources = new ChildSources(application, beans);
     }
 
     ApplicationFacts application() {
@@ -228,7 +226,8 @@ class SupervisorFactory {
                 .getBeansOfType(DistributedSupervisor.class)
                 .forEach((bean, supervisor) -> running.add(new RunningSupervisor(
                         supervisor,
-                        sources.childrenOf(bean, supervisor),
+                        new DeclaredChildren(supervisor, ChildDeclarations.of(bean, application, beans))
+                                .holdingRenamedJobs(application::isJobOfOtherTier),
                         application.propertiesOf(bean).drainTimeout())));
         if (ofTest != null) {
             running.forEach(each -> each.declaredChildren().declare());

@@ -6,7 +6,6 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
-import java.util.function.Supplier;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
@@ -23,9 +22,6 @@ import org.springframework.util.ReflectionUtils;
  * in the proxy of the bean. All other calls stay asynchronous.
  */
 final class AsyncJobInterceptor implements MethodInterceptor {
-
-    /** The method that this thread is about to call for a run. */
-    private static final ThreadLocal<@Nullable Method> JOB = new ThreadLocal<>();
 
     private final MethodInterceptor async;
 
@@ -46,19 +42,9 @@ final class AsyncJobInterceptor implements MethodInterceptor {
         }
     }
 
-    /** Calls the method of a job. If it is asynchronous, waits until it has returned on its executor. */
-    static @Nullable Object callAndWait(Method method, Supplier<@Nullable Object> call) {
-        JOB.set(method);
-        try {
-            return call.get();
-        } finally {
-            JOB.remove();
-        }
-    }
-
     @Override
     public @Nullable Object invoke(MethodInvocation invocation) throws Throwable {
-        Method job = JOB.get();
+        Method job = ScheduledMethod.CALLING.get();
         Method called = invocation.getMethod();
         JobRun run = JobRun.current();
         if (run == null
@@ -67,7 +53,7 @@ final class AsyncJobInterceptor implements MethodInterceptor {
                 || job.getParameterCount() != called.getParameterCount()) {
             return async.invoke(invocation);
         }
-        JOB.remove();
+        ScheduledMethod.CALLING.remove();
         return new Call(invocation).await(run);
     }
 

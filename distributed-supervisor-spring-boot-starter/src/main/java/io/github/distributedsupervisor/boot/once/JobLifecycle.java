@@ -57,7 +57,7 @@ final class JobLifecycle implements SmartLifecycle, SchedulingConfigurer {
             start();
         } else if (event instanceof ContextClosedEvent) {
             closedAtNanos = System.nanoTime();
-            beans.jobs().close(); // Spring's executors refuse tasks from now on
+            beans.jobs().gate().close(); // Spring's executors refuse tasks from now on
             stopBeforeBeansOfJobs(); // again, for lazy beans
         }
     }
@@ -87,22 +87,23 @@ final class JobLifecycle implements SmartLifecycle, SchedulingConfigurer {
     @Override
     public void start() {
         running = true;
-        beans.jobs().open();
+        beans.jobs().gate().open();
     }
 
     @Override
     public void stop() {
         running = false;
         Jobs jobs = beans.jobs();
-        jobs.close();
+        jobs.gate().close();
         Long closedAt = closedAtNanos;
-        if (!jobs.awaitRuns(closedAt == null ? drainTimeout : drainTimeout.minusNanos(System.nanoTime() - closedAt))) {
+        Duration left = closedAt == null ? drainTimeout : drainTimeout.minusNanos(System.nanoTime() - closedAt);
+        if (!jobs.gate().awaitEmpty(left)) {
             LOG.warn(
                     "The runs of {} have not ended within {}; they are interrupted and will be repeated. Consider a"
                             + " longer distributed-supervisor.drain-timeout.",
                     jobs.interruptRuns(),
                     drainTimeout);
-            jobs.awaitRuns(AFTER_INTERRUPTION);
+            jobs.gate().awaitEmpty(AFTER_INTERRUPTION);
         }
     }
 

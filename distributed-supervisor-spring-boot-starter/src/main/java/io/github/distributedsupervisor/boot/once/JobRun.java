@@ -6,10 +6,12 @@ import io.github.distributedsupervisor.internal.turn.transactions.UnknownCommitE
 import io.github.distributedsupervisor.internal.turn.transactions.WorkInterruptedException;
 import java.lang.reflect.UndeclaredThrowableException;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.NestedExceptionUtils;
+import org.springframework.core.task.TaskDecorator;
+import org.springframework.scheduling.TaskScheduler;
+import org.springframework.scheduling.support.TaskUtils;
 import org.springframework.util.ReflectionUtils;
 
 /** One run of a scheduled method. It is created on the thread of its child, which waits wherever the work is done. */
@@ -18,7 +20,7 @@ final class JobRun {
     private static final ThreadLocal<@Nullable JobRun> CURRENT = new ThreadLocal<>();
 
     private final ScheduledRun due;
-    private final BooleanSupplier mayBegin;
+    private final Gate<JobRun> gate;
     private final Thread owner = Thread.currentThread();
     private final CurrentRun.Retry retry = CurrentRun.retry();
     private volatile @Nullable Throwable failure;
@@ -26,9 +28,9 @@ final class JobRun {
     private volatile boolean interrupted;
     private volatile boolean withdrawn;
 
-    JobRun(ScheduledRun due, BooleanSupplier mayBegin) {
+    JobRun(ScheduledRun due, Gate<JobRun> gate) {
         this.due = due;
-        this.mayBegin = mayBegin;
+        this.gate = gate;
     }
 
     /** Returns the run for which this thread works. */
@@ -46,15 +48,35 @@ final class JobRun {
      * @return false when the method has not begun, and may not begin any more
      */
     boolean execute(JobScheduler scheduler, Runnable method) {
-        here(() -> scheduler.execute(this, () -> callAndKeepFailure(method)));
-        Throwable thrown = failure;
-        if (!(thrown instanceof VirtualMachineError)) {
-            requireFinished();
+        if (!gate.enter(this)) {
+            return false;
         }
-        if (thrown != null && !withdrawn) {
-            ReflectionUtils.rethrowRuntimeException(thrown);
+        try {
+            here(() -> submit(scheduler, () -> callAndKeepFailure(method)));
+            Throwable thrown = failure;
+            if (!(thrown instanceof VirtualMachineError)) {
+                requireFinished();
+            }
+            if (thrown != null && !withdrawn) {
+                ReflectionUtils.rethrowRuntimeException(thrown);
+            }
+            return !withdrawn;
+        } finally {
+            gate.leave(this);
         }
-        return !withdrawn;
+    }
+
+    /** Returns when the method has ended. */
+    @SuppressWarnings("FutureReturnValueIgnored") // the run itself waits for the task and keeps its exception
+    private void submit(JobScheduler scheduler, Runnable method) {
+        TaskScheduler unknown = scheduler.unknown();
+        if (unknown != null) {
+            elsewhere(task -> unknown.schedule(task, unknown.getClock().instant()), method);
+            return;
+        }
+        Runnable handled = TaskUtils.decorateTaskWithErrorHandler(method, scheduler.handler(), true);
+        TaskDecorator decorator = scheduler.decorator();
+        (decorator == null ? handled : decorator.decorate(handled)).run();
     }
 
     /** Fails an interrupted run, whose method may have cleared the flag, and returned or thrown any exception. */
@@ -101,11 +123,11 @@ final class JobRun {
      */
     boolean elsewhere(Consumer<Runnable> executor, Runnable work) {
         try {
-            if (new Handover(() -> here(work)).await(executor, mayBegin)) {
+            if (new Handover(() -> here(work)).await(executor, gate::isOpen)) {
                 return true;
             }
         } catch (RejectedExecutionException e) {
-            if (mayBegin.getAsBoolean()) {
+            if (gate.isOpen()) {
                 throw e;
             }
         }
@@ -119,9 +141,11 @@ final class JobRun {
             return;
         }
         CURRENT.set(this);
+        ScheduledRun.CURRENT.set(due);
         try {
-            due.call(work);
+            work.run();
         } finally {
+            ScheduledRun.CURRENT.remove();
             CURRENT.remove();
         }
     }

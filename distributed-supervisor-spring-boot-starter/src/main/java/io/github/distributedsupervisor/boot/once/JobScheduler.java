@@ -12,41 +12,21 @@ import org.springframework.scheduling.concurrent.ConcurrentTaskScheduler;
 import org.springframework.scheduling.concurrent.SimpleAsyncTaskScheduler;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 import org.springframework.scheduling.config.TaskSchedulerRouter;
-import org.springframework.scheduling.support.TaskUtils;
 import org.springframework.util.ErrorHandler;
 
 /**
- * Applies to a run what the application's scheduler would apply to it.
+ * What the application's scheduler would apply to a run.
  *
  * <p>Of Spring's own schedulers, only the {@link ErrorHandler} and the {@link TaskDecorator} are used, not the threads:
  * by default there is only one, and a long run would delay all other jobs. What any other scheduler does to its tasks is
  * not known, so it gets the run.
+ *
+ * @param unknown null for one of Spring's own schedulers
  */
-@FunctionalInterface
-interface JobScheduler {
-
-    /** Returns when the method has ended. */
-    void execute(JobRun run, Runnable method);
-
-    /** The same for a method that must run on this thread, in its transaction. An unknown scheduler is left out. */
-    default JobScheduler inTransaction() {
-        return new Known(null, null);
-    }
-
-    /** One of Spring's own schedulers. */
-    record Known(@Nullable ErrorHandler handler, @Nullable TaskDecorator decorator) implements JobScheduler {
-
-        @Override
-        public void execute(JobRun run, Runnable method) {
-            Runnable handled = TaskUtils.decorateTaskWithErrorHandler(method, handler, true);
-            (decorator == null ? handled : decorator.decorate(handled)).run();
-        }
-
-        @Override
-        public JobScheduler inTransaction() {
-            return this;
-        }
-    }
+record JobScheduler(
+        @Nullable ErrorHandler handler,
+        @Nullable TaskDecorator decorator,
+        @Nullable TaskScheduler unknown) {
 
     /**
      * Finds the scheduler of a method as Spring does.
@@ -60,16 +40,14 @@ interface JobScheduler {
                 : configured;
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // the run itself waits for the task and keeps its exception
     static JobScheduler of(TaskScheduler scheduler) {
         ConfigurablePropertyAccessor fields = PropertyAccessorFactory.forDirectFieldAccess(scheduler); // no getters
         if (!isKnown(scheduler, fields)) {
-            return (run, method) -> run.elsewhere(
-                    task -> scheduler.schedule(task, scheduler.getClock().instant()), method);
+            return new JobScheduler(null, null, scheduler);
         }
         ErrorHandler handler = (ErrorHandler) fields.getPropertyValue("errorHandler");
         TaskDecorator decorator = (TaskDecorator) fields.getPropertyValue("taskDecorator");
-        return new Known(handler, decorator);
+        return new JobScheduler(handler, decorator, null);
     }
 
     private static boolean isKnown(TaskScheduler scheduler, ConfigurablePropertyAccessor fields) {
@@ -85,7 +63,7 @@ interface JobScheduler {
     }
 
     /** Lets Spring choose among the beans. */
-    final class Router extends TaskSchedulerRouter {
+    private static final class Router extends TaskSchedulerRouter {
 
         private Router(BeanFactory beanFactory) {
             setBeanFactory(beanFactory);

@@ -1,21 +1,19 @@
 package io.github.distributedsupervisor.boot.once;
 
 import java.time.Clock;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.scheduling.TaskScheduler;
 import org.springframework.scheduling.config.ScheduledTask;
 
-/** Runs the scheduled methods of this node for their children, as long as {@link JobLifecycle} permits it. */
-final class Jobs implements ScheduledJob.Runner {
+/** What the scheduled methods of this node share: their schedulers, and the gate that {@link JobLifecycle} opens for their runs. */
+final class Jobs {
 
     private final Gate<JobRun> gate = new Gate<>();
     private final List<Schedule> schedules = new ArrayList<>();
@@ -41,57 +39,19 @@ final class Jobs implements ScheduledJob.Runner {
         chosen.complete(null);
     }
 
-    @Override
-    public void whenReady(Runnable action) {
+    /** Runs a short action, on any thread, as soon as the zones of the schedules are known. */
+    void whenReady(Runnable action) {
         var unused = chosen.thenRun(action);
     }
 
-    @Override
-    public boolean run(ScheduledRun due, Schedule schedule) {
-        return run(due, schedule, UnaryOperator.identity());
+    /** Returns null until Spring has chosen the scheduler, at the end of the application's start. */
+    @Nullable
+    JobScheduler schedulerOf(Schedule schedule) {
+        return schedulers.get(schedule);
     }
 
-    /** Returns a runner whose methods run on the calling thread, which has the transaction. */
-    ScheduledJob.Runner inTransaction() {
-        return new ScheduledJob.Runner() {
-            @Override
-            public boolean run(ScheduledRun due, Schedule schedule) {
-                return Jobs.this.run(due, schedule, JobScheduler::inTransaction);
-            }
-
-            @Override
-            public void whenReady(Runnable action) {
-                Jobs.this.whenReady(action);
-            }
-        };
-    }
-
-    /** Puts the run off until Spring has chosen the scheduler, at the end of the application's start. */
-    private boolean run(ScheduledRun due, Schedule schedule, UnaryOperator<JobScheduler> adapted) {
-        JobScheduler scheduler = schedulers.get(schedule);
-        JobRun run = new JobRun(due, gate::isOpen);
-        if (scheduler == null || !gate.enter(run)) {
-            return false;
-        }
-        try {
-            return run.execute(adapted.apply(scheduler), schedule::run);
-        } finally {
-            gate.leave(run);
-        }
-    }
-
-    void open() {
-        gate.open();
-    }
-
-    /** Lets no further run begin. */
-    void close() {
-        gate.close();
-    }
-
-    /** Returns whether all runs have ended in time. */
-    boolean awaitRuns(Duration timeout) {
-        return gate.awaitEmpty(timeout);
+    Gate<JobRun> gate() {
+        return gate;
     }
 
     /** Returns the names of the jobs that were interrupted. */

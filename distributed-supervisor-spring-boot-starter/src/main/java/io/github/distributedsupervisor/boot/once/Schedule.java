@@ -112,9 +112,9 @@ final class Schedule {
         return scheduled;
     }
 
-    /** Calls the method. Spring records the result for the endpoint {@code scheduledtasks}. */
-    void run() {
-        scheduled.getTask().getRunnable().run();
+    /** Returns the call of the method. Spring records its result for the endpoint {@code scheduledtasks}. */
+    Runnable method() {
+        return scheduled.getTask().getRunnable();
     }
 
     /**

@@ -45,7 +45,7 @@ class ScheduledJob implements Child, Job, Stateful<String> {
     /** The schedules, by the names of their reminders. */
     private final Map<String, Schedule> schedules = new LinkedHashMap<>();
 
-    private final Runner runner;
+    private final Jobs jobs;
     private final FirstRuns firstRuns = new FirstRuns();
     private LostRun lostRun = LostRun.NONE;
     private @Nullable ChildContext context;
@@ -56,28 +56,8 @@ class ScheduledJob implements Child, Job, Stateful<String> {
 
     private record Running(Due due, Schedule schedule, long begunNanos) {}
 
-    /** Calls the method for a run. */
-    interface Runner {
-
-        /** Returns false when no run may begin on this node now. Throws the exception of the method. */
-        boolean run(ScheduledRun run, Schedule schedule);
-
-        /** Runs a short action, on any thread, as soon as the zones of the schedules are known. */
-        default void whenReady(Runnable action) {
-            action.run();
-        }
-    }
-
-    /** Calls the method directly, whenever it is due. */
-    ScheduledJob(List<Schedule> schedules) {
-        this(schedules, (run, schedule) -> {
-            run.call(schedule::run);
-            return true;
-        });
-    }
-
-    ScheduledJob(List<Schedule> schedules, Runner runner) {
-        this.runner = runner;
+    ScheduledJob(List<Schedule> schedules, Jobs jobs) {
+        this.jobs = jobs;
         for (Schedule schedule : schedules) {
             String name = schedule.text();
             for (int i = 2; this.schedules.containsKey(name); i++) {
@@ -90,7 +70,7 @@ class ScheduledJob implements Child, Job, Stateful<String> {
     @Override
     public void onStart(ChildContext started) {
         context = started;
-        runner.whenReady(() -> started.schedule(Duration.ZERO, this::begin));
+        jobs.whenReady(() -> started.schedule(Duration.ZERO, this::begin));
     }
 
     /**
@@ -172,9 +152,7 @@ class ScheduledJob implements Child, Job, Stateful<String> {
                 return Decision.runAgain(
                         RetryLaterException.after(delay, "it may have killed " + lostRun.losses() + " nodes"));
             }
-            ScheduledRun run = new ScheduledRun(
-                    context().name(), due.scheduledFor(), context().incarnation());
-            putOff = putOff || !runner.run(run, schedule);
+            putOff = putOff || !call(due, schedule);
             return Decision.DONE;
         } catch (RuntimeException | Error e) {
             // the flag alone proves no stop, because a catch clause for several exceptions often sets it
@@ -183,6 +161,22 @@ class ScheduledJob implements Child, Job, Stateful<String> {
         } finally {
             planOnce(putOff);
         }
+    }
+
+    /** Returns false when no run may begin on this node now. Throws the exception of the method. */
+    private boolean call(Due due, Schedule schedule) {
+        JobScheduler scheduler = jobs.schedulerOf(schedule);
+        if (scheduler == null) {
+            return false;
+        }
+        ScheduledRun run =
+                new ScheduledRun(context().name(), due.scheduledFor(), context().incarnation());
+        return new JobRun(run, jobs.gate()).execute(fitted(scheduler), schedule.method());
+    }
+
+    /** Returns what this kind of job can use of the application's scheduler. */
+    JobScheduler fitted(JobScheduler scheduler) {
+        return scheduler;
     }
 
     /** Decides on a run whose method has failed. No later run would make up for the only one of a schedule. */

@@ -5,6 +5,7 @@ import io.micrometer.observation.ObservationRegistry;
 import java.lang.reflect.Method;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.KotlinDetector;
@@ -24,6 +25,9 @@ final class ScheduledMethod implements Runnable {
 
     private static final DefaultScheduledTaskObservationConvention CONVENTION =
             new DefaultScheduledTaskObservationConvention();
+
+    /** The method that this thread is about to call for a run. If it has {@code @Async}, the call then waits for its end. */
+    static final ThreadLocal<@Nullable Method> CALLING = new ThreadLocal<>();
 
     private final ConfigurableListableBeanFactory beanFactory;
     private final String beanName;
@@ -61,7 +65,7 @@ final class ScheduledMethod implements Runnable {
         }
         Object result = KotlinDetector.isSuspendingFunction(callable)
                 ? SuspendingFunctions.call(callable, bean)
-                : AsyncJobInterceptor.callAndWait(method, () -> ReflectionUtils.invokeMethod(callable, bean));
+                : invoke(callable, bean);
         if (result instanceof CompletionStage<?> stage) {
             await(stage);
         } else if (result != null) {
@@ -70,6 +74,15 @@ final class ScheduledMethod implements Runnable {
             if (adapter != null) {
                 Flux.from(adapter.toPublisher(result)).then().block(); // an interruption cancels the subscription
             }
+        }
+    }
+
+    private @Nullable Object invoke(Method callable, Object bean) {
+        CALLING.set(method);
+        try {
+            return ReflectionUtils.invokeMethod(callable, bean);
+        } finally {
+            CALLING.remove();
         }
     }
 

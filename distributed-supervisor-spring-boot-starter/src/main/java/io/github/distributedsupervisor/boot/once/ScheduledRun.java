@@ -28,13 +28,4 @@ public record ScheduledRun(String name, Instant scheduledFor, long incarnation) 
     public static Optional<ScheduledRun> current() {
         return Optional.ofNullable(CURRENT.get());
     }
-
-    void call(Runnable method) {
-        CURRENT.set(this);
-        try {
-            method.run();
-        } finally {
-            CURRENT.remove();
-        }
-    }
 }

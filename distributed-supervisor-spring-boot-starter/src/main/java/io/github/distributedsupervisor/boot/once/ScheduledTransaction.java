@@ -13,9 +13,15 @@ final class ScheduledTransaction extends ScheduledJob implements TransactionalJo
     private final Method method;
 
     ScheduledTransaction(List<Schedule> schedules, Jobs jobs, Class<?> beanClass, Method method) {
-        super(schedules, jobs.inTransaction());
+        super(schedules, jobs);
         this.beanClass = beanClass;
         this.method = method;
+    }
+
+    /** The method must run on this thread, which has the transaction, so an unknown scheduler is left out. */
+    @Override
+    JobScheduler fitted(JobScheduler scheduler) {
+        return new JobScheduler(scheduler.handler(), scheduler.decorator(), null);
     }
 
     @Override

@@ -38,7 +38,7 @@ class ChangedScheduleTest {
                         text -> text.replace("${property}", property),
                         this::run)
                 .orElseThrow();
-        return new ScheduledJob(List.of(schedule));
+        return new OpenJobs().create(schedule);
     }
 
     private void run() {

@@ -26,7 +26,7 @@ class InterruptedRunAdvisorTest {
         Runnable job = (Runnable) new ProxyFactory(new Job(attempts)).getProxy();
         InterruptedRunAdvisor.addTo(job);
 
-        new JobRun(new ScheduledRun("job", Instant.EPOCH, 1), () -> true).elsewhere(Runnable::run, () -> {
+        new JobRun(new ScheduledRun("job", Instant.EPOCH, 1), new OpenJobs().gate()).elsewhere(Runnable::run, () -> {
             for (int i = 0; i < 3; i++) {
                 assertThatThrownBy(job::run).hasCauseInstanceOf(InterruptedException.class);
             }

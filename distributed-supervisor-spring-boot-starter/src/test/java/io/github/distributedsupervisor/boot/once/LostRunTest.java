@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -42,7 +41,7 @@ class LostRunTest {
     void theStateKeepsItAndAnEarlierReleaseDropsIt() {
         String first = RUN + " PT1M fixedDelay PT1H";
         String state = TWICE.toLine() + "\n" + first;
-        ScheduledJob job = new ScheduledJob(List.of());
+        ScheduledJob job = new OpenJobs().create();
         job.restoreState(state);
         assertThat(job.captureState()).isEqualTo(state);
 

@@ -26,16 +26,8 @@ class ScheduledJobTest {
 
     private final List<Instant> runs = new ArrayList<>();
     private Runnable method = () -> {};
-    private boolean mayBegin = true;
-    private final ChildProbe<ScheduledJob> job =
-            ChildProbe.of(ScheduledJob.class, arguments -> new ScheduledJob(List.of(hourly()), this::run));
-
-    private boolean run(ScheduledRun run, Schedule schedule) {
-        if (mayBegin) {
-            run.call(schedule::run);
-        }
-        return mayBegin;
-    }
+    private final OpenJobs jobs = new OpenJobs();
+    private final ChildProbe<ScheduledJob> job = ChildProbe.of(ScheduledJob.class, arguments -> jobs.create(hourly()));
 
     @Scheduled(cron = "0 0 * * * *")
     void hourly(Object annotated) {}
@@ -96,7 +88,7 @@ class ScheduledJobTest {
     @Test
     void runThatHasLostThreeNodesIsDelayedAndKeepsItsTime() {
         ChildProbe<ScheduledJob> lost = ChildProbe.of(
-                        ScheduledJob.class, arguments -> new ScheduledJob(List.of(hourly())))
+                        ScheduledJob.class, arguments -> jobs.create(hourly()))
                 .start();
         lost.child().restoreState(new LostRun(ONE, 3, ONE.toEpochMilli()).toLine());
         lost.move();
@@ -128,12 +120,12 @@ class ScheduledJobTest {
 
     @Test
     void runThatIsPutOffKeepsItsTimeAndLetsTheJobMove() {
-        mayBegin = false;
+        jobs.gate().close();
         job.advance(Duration.ofMinutes(10));
         job.advance(Duration.ofSeconds(1));
         job.move();
 
-        mayBegin = true;
+        jobs.gate().open();
         job.advance(Duration.ofSeconds(1));
         job.advance(Duration.ofHours(1));
 
@@ -143,7 +135,7 @@ class ScheduledJobTest {
     @Test
     void equalSchedulesRunEachByItself() {
         ChildProbe<ScheduledJob> twice =
-                ChildProbe.of(ScheduledJob.class, arguments -> new ScheduledJob(List.of(hourly(), hourly())));
+                ChildProbe.of(ScheduledJob.class, arguments -> jobs.create(hourly(), hourly()));
         twice.start();
 
         twice.advance(Duration.ofHours(1));
