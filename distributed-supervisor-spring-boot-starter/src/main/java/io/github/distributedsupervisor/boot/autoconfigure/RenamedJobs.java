@@ -4,6 +4,7 @@ import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.ChildStatus;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.SupervisorNode;
+import io.github.distributedsupervisor.boot.internal.OncePerClusterChildren;
 import io.github.distributedsupervisor.exception.SupervisorException;
 import io.github.distributedsupervisor.internal.support.LogText;
 import java.time.Duration;
@@ -23,7 +24,6 @@ import org.slf4j.Logger;
 final class RenamedJobs {
 
     private static final Logger LOGGER = LogText.logger(RenamedJobs.class);
-    private static final String TYPE = "once-per-cluster:";
 
     /** Nodes that differ for longer are taken for different applications, and not for a deployment. */
     private static final Duration LONGEST_WAIT = Duration.ofMinutes(15);
@@ -42,7 +42,7 @@ final class RenamedJobs {
     }
 
     static boolean isJob(ChildSpec spec) {
-        return spec.type().startsWith(TYPE);
+        return spec.type().startsWith(OncePerClusterChildren.TYPE);
     }
 
     /** Whether the job must not start yet. Asks other nodes. */
@@ -73,8 +73,8 @@ final class RenamedJobs {
 
     private List<String> foreignJobs() {
         return supervisor.operations().overview().children().byType().keySet().stream()
-                .filter(type -> type.startsWith(TYPE) && !ownTypes.contains(type))
-                .map(type -> type.substring(TYPE.length()))
+                .filter(type -> type.startsWith(OncePerClusterChildren.TYPE) && !ownTypes.contains(type))
+                .map(type -> type.substring(OncePerClusterChildren.TYPE.length()))
                 .filter(job -> mayRun(job) && !isOfOtherTier.test(job))
                 .sorted()
                 .toList();

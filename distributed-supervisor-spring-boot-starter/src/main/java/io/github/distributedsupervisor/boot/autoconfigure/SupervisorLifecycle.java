@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
+import io.github.distributedsupervisor.boot.internal.OncePerClusterChildren;
 import io.github.distributedsupervisor.internal.support.LogText;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,9 +20,6 @@ import org.springframework.core.Ordered;
  */
 final class SupervisorLifecycle
         implements SmartLifecycle, ApplicationListener<ContextClosedEvent>, ApplicationContextAware, Ordered {
-
-    /** Starts before the web server and stops after it. The task executors stop later. The package once has a copy. */
-    static final int PHASE = DEFAULT_PHASE - 4096;
 
     private static final Logger LOGGER = LogText.logger(SupervisorLifecycle.class);
 
@@ -115,9 +113,10 @@ final class SupervisorLifecycle
         return running;
     }
 
+    /** The task executors stop later. */
     @Override
     public int getPhase() {
-        return PHASE;
+        return OncePerClusterChildren.SUPERVISOR_PHASE;
     }
 
     /** Returns false, because a node that has left cannot join again with the same Hazelcast member. */

@@ -5,9 +5,16 @@ import io.github.distributedsupervisor.DistributedSupervisorBuilder;
 import java.lang.reflect.Method;
 import java.util.Map;
 import java.util.function.BiConsumer;
+import org.springframework.context.SmartLifecycle;
 
 /** The children that run the jobs and beans with {@code @OncePerCluster}, as the auto-configuration needs them. */
 public interface OncePerClusterChildren {
+
+    /** The type of each of these children is this text and its name. */
+    String TYPE = "once-per-cluster:";
+
+    /** The phase in which the supervisors join and leave: before the web server starts, and after it has stopped. */
+    int SUPERVISOR_PHASE = SmartLifecycle.DEFAULT_PHASE - 4096;
 
     /**
      * Registers the types of the children with a supervisor.

@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.boot.once;
 
+import io.github.distributedsupervisor.boot.internal.OncePerClusterChildren;
 import io.github.distributedsupervisor.internal.support.LogText;
 import java.time.Duration;
 import java.util.HashSet;
@@ -121,6 +122,6 @@ final class JobLifecycle implements SmartLifecycle, SchedulingConfigurer {
     /** Stops after the supervisor, so that a long run does not keep other children here; earlier if a bean needs it. */
     @Override
     public int getPhase() {
-        return LifecycleBeanProcessor.SUPERVISOR_PHASE - 1;
+        return OncePerClusterChildren.SUPERVISOR_PHASE - 1;
     }
 }

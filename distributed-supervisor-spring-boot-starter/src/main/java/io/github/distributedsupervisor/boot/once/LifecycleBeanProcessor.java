@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.boot.once;
 
+import io.github.distributedsupervisor.boot.internal.OncePerClusterChildren;
 import io.github.distributedsupervisor.internal.support.LogText;
 import java.time.Duration;
 import java.util.Map;
@@ -7,7 +8,6 @@ import org.slf4j.Logger;
 import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.Lifecycle;
-import org.springframework.context.SmartLifecycle;
 import org.springframework.context.support.DefaultLifecycleProcessor;
 
 /**
@@ -15,9 +15,6 @@ import org.springframework.context.support.DefaultLifecycleProcessor;
  * {@link LifecyclePermit}; their children start and stop them.
  */
 final class LifecycleBeanProcessor extends DefaultLifecycleProcessor {
-
-    /** The phase in which the supervisors join and leave the cluster. */
-    static final int SUPERVISOR_PHASE = SmartLifecycle.DEFAULT_PHASE - 4096;
 
     private static final Logger LOG = LogText.logger(LifecycleBeanProcessor.class);
 
@@ -61,7 +58,7 @@ final class LifecycleBeanProcessor extends DefaultLifecycleProcessor {
     public void onClose() {
         leftToSupervisor = beansOfSpring().entrySet().stream()
                 .noneMatch(each -> !beans.lifecycles().containsKey(each.getKey())
-                        && getPhase(each.getValue()) >= SUPERVISOR_PHASE
+                        && getPhase(each.getValue()) >= OncePerClusterChildren.SUPERVISOR_PHASE
                         && !isInfrastructure(each.getValue()));
         super.onClose();
     }

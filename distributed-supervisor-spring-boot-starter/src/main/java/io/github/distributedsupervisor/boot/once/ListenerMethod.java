@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.boot.once;
 
 import io.github.distributedsupervisor.ChildContext;
 import io.github.distributedsupervisor.boot.internal.brokers.BrokerListener;
+import io.github.distributedsupervisor.boot.internal.setup.InvalidSupervisorSetupException;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -53,7 +54,7 @@ final class ListenerMethod implements SmartLifecycle, LifecycleChild.Watch {
     void requireListeners() {
         beanFactory.getBean(bean); // it may be lazy
         if (listeners.isEmpty()) {
-            throw new InvalidOncePerClusterException(
+            throw new InvalidSupervisorSetupException(
                     "The method " + method.getName() + " of the bean '" + bean
                             + "' has @OncePerCluster, but its listener is not in Spring's default registry of listeners.",
                     "Add Spring Boot's starter for the broker, or @EnableJms, @EnableKafka or @EnableRabbit. Do not replace the endpoint registry.");

@@ -9,6 +9,7 @@ import io.github.distributedsupervisor.boot.internal.OncePerClusterChildren;
 import io.github.distributedsupervisor.boot.internal.ScheduledAnnotations;
 import io.github.distributedsupervisor.boot.internal.brokers.Broker;
 import io.github.distributedsupervisor.boot.internal.brokers.BrokerListener;
+import io.github.distributedsupervisor.boot.internal.setup.InvalidSupervisorSetupException;
 import io.github.distributedsupervisor.boot.internal.setup.Placeholders;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.spi.ChildFactory;
@@ -34,15 +35,12 @@ import org.springframework.context.Lifecycle;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.support.AbstractApplicationContext;
-import org.springframework.core.KotlinDetector;
 import org.springframework.core.MethodIntrospector;
 import org.springframework.core.MethodIntrospector.MetadataLookup;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.AnnotationUtils;
 import org.springframework.core.annotation.MergedAnnotations;
-import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.Scheduled;
-import org.springframework.scheduling.config.TaskManagementConfigUtils;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 import org.springframework.util.StringUtils;
@@ -55,8 +53,6 @@ import org.springframework.util.function.SingletonSupplier;
  * applications need only the annotation.
  */
 final class OncePerClusterBeans implements OncePerClusterChildren {
-
-    private static final String TYPE = "once-per-cluster:";
 
     private static final Logger LOG = LogText.logger(OncePerClusterBeans.class);
 
@@ -93,7 +89,7 @@ final class OncePerClusterBeans implements OncePerClusterChildren {
         }
         if (!byName.isEmpty()
                 && beanFactory.getBeanNamesForType(DistributedSupervisor.class, true, false).length == 0) {
-            throw new InvalidOncePerClusterException(
+            throw new InvalidSupervisorSetupException(
                     "@OncePerCluster is used in a child context, but the supervisor is in its parent: "
                             + byName.keySet() + ".",
                     "Define these beans in the parent context.");
@@ -101,7 +97,7 @@ final class OncePerClusterBeans implements OncePerClusterChildren {
         if (!lifecycles.isEmpty()
                 && !beanFactory.isTypeMatch(
                         AbstractApplicationContext.LIFECYCLE_PROCESSOR_BEAN_NAME, LifecycleBeanProcessor.class)) {
-            throw new InvalidOncePerClusterException(
+            throw new InvalidSupervisorSetupException(
                     "The application has a bean 'lifecycleProcessor' of its own, which would start the beans with"
                             + " @OncePerCluster on every node: " + lifecycles.keySet() + ".",
                     "Remove that bean. spring.lifecycle.timeout-per-shutdown-phase sets how long a phase may take to stop.");
@@ -122,7 +118,7 @@ final class OncePerClusterBeans implements OncePerClusterChildren {
         }
         String origin = "the bean '" + bean + "'";
         if (!SmartLifecycle.class.isAssignableFrom(type)) {
-            throw new InvalidOncePerClusterException(
+            throw new InvalidSupervisorSetupException(
                     StringUtils.capitalize(origin) + " has @OncePerCluster, but its type " + type.getName()
                             + " is not a SmartLifecycle.",
                     "Let it implement SmartLifecycle, and a @Bean method return that type; or put the annotation on a"
@@ -172,7 +168,7 @@ final class OncePerClusterBeans implements OncePerClusterChildren {
     private void addMethod(String bean, Class<?> type, Method method, OncePerCluster annotation) {
         String origin = "the method " + method.getName() + " of the bean '" + bean + "'";
         if (annotation.restartIfStopped()) {
-            throw new InvalidOncePerClusterException(
+            throw new InvalidSupervisorSetupException(
                     StringUtils.capitalize(origin) + " has restartIfStopped, which is only for lifecycle beans.",
                     "Remove restartIfStopped. A listener that stops after an error is restarted without it.");
         }
@@ -182,38 +178,17 @@ final class OncePerClusterBeans implements OncePerClusterChildren {
             return;
         }
         if (scheduled.isEmpty() || ScheduledAnnotations.takesParameters(method)) {
-            throw new InvalidOncePerClusterException(
+            throw new InvalidSupervisorSetupException(
                     StringUtils.capitalize(origin) + " has @OncePerCluster, but "
                             + (scheduled.isEmpty() ? "is not @Scheduled." : "takes parameters."),
                     "Put the annotation on a method that is @Scheduled and takes no parameters, or that has @JmsListener, @KafkaListener or, from Spring Boot 4.1 on, @RabbitListener.");
         }
-        if (KotlinDetector.isSuspendingFunction(method)
-                && !ClassUtils.isPresent(
-                        "kotlinx.coroutines.BuildersKt", getClass().getClassLoader())) {
-            throw new InvalidOncePerClusterException(
-                    StringUtils.capitalize(origin) + " is a suspending function, but Kotlin's coroutines are missing.",
-                    "Add the dependency org.jetbrains.kotlinx:kotlinx-coroutines-core.");
-        }
-        if (beanFactory.containsBean(TaskManagementConfigUtils.ASYNC_EXECUTION_ASPECT_BEAN_NAME)
-                && method.getReturnType() == void.class
-                && (AnnotatedElementUtils.hasAnnotation(method, Async.class)
-                        || AnnotatedElementUtils.hasAnnotation(method.getDeclaringClass(), Async.class))) {
-            throw new InvalidOncePerClusterException(
-                    "The runs of " + origin
-                            + " could overlap, because @Async is woven with AspectJ and the end of a run cannot be seen.",
-                    "Remove @Async, because a job has a thread of its own anyway. Or let the method return a CompletableFuture.");
-        }
-        if (isPrototype(bean) || isPrototype(ScopedProxyUtils.getTargetBeanName(bean))) {
-            throw new InvalidOncePerClusterException(
-                    StringUtils.capitalize(origin) + " has @OncePerCluster, but its bean is a prototype. The objects"
-                            + " that the application creates would not run the method.",
-                    "Move the job to a singleton bean, which can call these objects.");
-        }
+        JobRules.requireCallable(beanFactory, bean, method, origin);
         methods.add(method);
-        boolean inTransaction = annotation.transactional() && JobTransactions.commitsWithRun(beanFactory, type, method);
+        boolean inTransaction = annotation.transactional() && JobRules.commitsWithRun(beanFactory, type, method);
         List<Schedule> schedules =
                 schedules(new ScheduledMethod(beanFactory, bean, method, inTransaction), scheduled, origin);
-        requireOnceEver(annotation, schedules, origin);
+        JobRules.requireOnceEver(annotation, schedules, origin);
         if (!beanFactory.containsBean(ScheduledMethodProcessor.BEAN_NAME)) {
             LOG.warn("This node does not run {}, because scheduling is off; @EnableScheduling switches it on", origin);
         } else if (!schedules.isEmpty()) {
@@ -236,31 +211,10 @@ final class OncePerClusterBeans implements OncePerClusterChildren {
         }
     }
 
-    private boolean isPrototype(String bean) {
-        return beanFactory.containsBean(bean) && beanFactory.isPrototype(bean);
-    }
-
-    /** Spring runs a task without a period at each start, but the schedule of a job outlasts deployments. */
-    private static void requireOnceEver(OncePerCluster annotation, List<Schedule> schedules, String origin) {
-        boolean runsOnce = schedules.stream().anyMatch(Schedule::runsOnce);
-        if (runsOnce && !annotation.onceEver()) {
-            throw new InvalidOncePerClusterException(
-                    StringUtils.capitalize(origin) + " has a schedule without a period. It would run once in the life"
-                            + " of the cluster, and not at each start.",
-                    "If that is intended, write @OncePerCluster(onceEver = true). To run it at the start of each node,"
-                            + " remove @OncePerCluster. Otherwise give it a period or a cron expression.");
-        }
-        if (!runsOnce && annotation.onceEver() && !schedules.isEmpty()) {
-            throw new InvalidOncePerClusterException(
-                    StringUtils.capitalize(origin) + " has onceEver, but its schedule repeats.",
-                    "Leave only initialDelay in its @Scheduled, or remove onceEver.");
-        }
-    }
-
     private void addListener(String bean, Method method, OncePerCluster annotation, String origin) {
         if (!beanFactory.isSingleton(bean)
                 || beanFactory.containsBeanDefinition(ScopedProxyUtils.getTargetBeanName(bean))) {
-            throw new InvalidOncePerClusterException(
+            throw new InvalidSupervisorSetupException(
                     StringUtils.capitalize(origin)
                             + " is a listener with @OncePerCluster, but its bean is not a singleton.",
                     "Move the method to a singleton bean, which can call a child or a bean of another scope.");
@@ -308,7 +262,7 @@ final class OncePerClusterBeans implements OncePerClusterChildren {
                     .flatMap(each -> Schedule.of(each, placeholders, call).stream())
                     .toList();
         } catch (IllegalArgumentException | ArithmeticException e) {
-            throw new InvalidOncePerClusterException(
+            throw new InvalidSupervisorSetupException(
                     "The schedule of " + origin + " is not valid: " + e.getMessage(),
                     "Correct its @Scheduled, or set the property that it uses.");
         }
@@ -316,14 +270,14 @@ final class OncePerClusterBeans implements OncePerClusterChildren {
 
     private void add(OncePerCluster annotation, String defaultName, Found found) {
         if (annotation.onceEver() && !found.scheduled()) {
-            throw new InvalidOncePerClusterException(
+            throw new InvalidSupervisorSetupException(
                     StringUtils.capitalize(found.origin()) + " has onceEver, but is not a @Scheduled method.",
                     "Remove onceEver. For work that is done once, use a method with @Scheduled(initialDelay = 0).");
         }
         String name = nameOf(annotation, defaultName, found.origin());
         Found earlier = byName.putIfAbsent(name, found);
         if (earlier != null) {
-            throw new InvalidOncePerClusterException(
+            throw new InvalidSupervisorSetupException(
                     StringUtils.capitalize(earlier.origin()) + " and " + found.origin()
                             + " have the same name in the cluster, '" + name + "'.",
                     "Give each a name of its own: @OncePerCluster(\"...\").");
@@ -337,7 +291,7 @@ final class OncePerClusterBeans implements OncePerClusterChildren {
             ChildSpec.of(TYPE).name(name); // checks it
             return name;
         } catch (IllegalArgumentException e) {
-            throw new InvalidOncePerClusterException(
+            throw new InvalidSupervisorSetupException(
                     StringUtils.capitalize(origin) + " cannot have its name in the cluster: " + e.getMessage() + ".",
                     "Name it, @OncePerCluster(\"...\"), or set the property that its name uses.");
         }
@@ -408,9 +362,9 @@ final class OncePerClusterBeans implements OncePerClusterChildren {
         }
     }
 
-    private static InvalidOncePerClusterException hidden(String what, Object bean) {
+    private static InvalidSupervisorSetupException hidden(String what, Object bean) {
         Class<?> type = AopUtils.getTargetClass(bean);
-        return new InvalidOncePerClusterException(
+        return new InvalidSupervisorSetupException(
                 "The " + what + " has @OncePerCluster, but the bean does not declare the type " + type.getName()
                         + ", so it was not found.",
                 "Let the @Bean method return " + type.getSimpleName() + ".");

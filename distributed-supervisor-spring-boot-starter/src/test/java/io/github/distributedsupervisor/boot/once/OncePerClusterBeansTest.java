@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.Mockito.mock;
 
 import io.github.distributedsupervisor.DistributedSupervisor;
+import io.github.distributedsupervisor.boot.internal.setup.InvalidSupervisorSetupException;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -41,7 +42,7 @@ class OncePerClusterBeansTest {
                 .run(context -> assertThat(context)
                         .getFailure()
                         .rootCause()
-                        .isInstanceOf(InvalidOncePerClusterException.class)
+                        .isInstanceOf(InvalidSupervisorSetupException.class)
                         .hasMessageContainingAll(messages));
     }
 
@@ -107,7 +108,7 @@ class OncePerClusterBeansTest {
         runner.withUserConfiguration(HiddenLifecycle.class)
                 .run(context -> assertThat(context)
                         .getFailure()
-                        .isInstanceOf(InvalidOncePerClusterException.class)
+                        .isInstanceOf(InvalidSupervisorSetupException.class)
                         .hasMessageContainingAll("class of the bean 'hidden'", "does not declare the type"));
     }
 
