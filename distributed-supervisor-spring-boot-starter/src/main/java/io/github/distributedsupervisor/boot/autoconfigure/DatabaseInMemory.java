@@ -62,7 +62,7 @@ final class DatabaseInMemory implements AutoCloseable {
     /** Such a node has probably lost its {@code spring.datasource.url} by mistake. */
     private boolean othersCanJoin() {
         String address = cluster.networkInterface();
-        return !beans.containsBean(SupervisorHazelcastAutoConfiguration.OWN_CONFIG)
+        return !beans.containsBean(HazelcastConfigs.OWN_CONFIG)
                 || (address == null
                         ? cluster.kubernetes().serviceDns() != null
                         : !HazelcastConfigs.isLoopback(address));

@@ -6,6 +6,7 @@ import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.ChildStatus;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.Restart;
+import io.github.distributedsupervisor.boot.internal.DaemonThread;
 import io.github.distributedsupervisor.boot.internal.jdbc.JdbcClusterDatabase;
 import io.github.distributedsupervisor.boot.internal.setup.InvalidSupervisorSetupException;
 import io.github.distributedsupervisor.exception.ChildAlreadyStartedException;
@@ -106,11 +107,8 @@ final class DeclaredChildren {
         if (executor != null || declarations.specs().isEmpty()) {
             return;
         }
-        ScheduledThreadPoolExecutor started = new ScheduledThreadPoolExecutor(1, task -> {
-            Thread thread = new Thread(task, "distributed-supervisor-declared-children");
-            thread.setDaemon(true);
-            return thread;
-        });
+        ScheduledThreadPoolExecutor started = new ScheduledThreadPoolExecutor(
+                1, task -> DaemonThread.create("distributed-supervisor-declared-children", task));
         started.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
         executor = started;
         declarations.specs().forEach(spec -> attempt(spec, firstDelay));

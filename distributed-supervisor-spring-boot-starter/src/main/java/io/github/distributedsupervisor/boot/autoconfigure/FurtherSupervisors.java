@@ -27,8 +27,7 @@ import org.springframework.core.env.Environment;
  */
 final class FurtherSupervisors implements BeanDefinitionRegistryPostProcessor {
 
-    private static final String PREFIX = "distributed-supervisor";
-    private static final String FURTHER = PREFIX + ".supervisors";
+    private static final String FURTHER = PropertyNames.PREFIX + ".supervisors";
 
     private final Environment environment;
 
@@ -81,7 +80,7 @@ final class FurtherSupervisors implements BeanDefinitionRegistryPostProcessor {
      */
     static SupervisorProperties propertiesOf(String name, Environment environment) {
         List<ConfigurationPropertySource> sources = new ArrayList<>();
-        for (String prefix : List.of(FURTHER + "." + name, PREFIX)) {
+        for (String prefix : List.of(FURTHER + "." + name, PropertyNames.PREFIX)) {
             for (ConfigurationPropertySource source : ConfigurationPropertySources.get(environment)) {
                 sources.add(source.withPrefix(prefix));
             }

@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
 import com.hazelcast.core.HazelcastInstance;
+import io.github.distributedsupervisor.boot.internal.setup.member.HazelcastConfigs;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.beans.factory.support.BeanDefinitionRegistryPostProcessor;
 import org.springframework.beans.factory.support.RootBeanDefinition;
@@ -23,7 +24,7 @@ import org.springframework.core.type.AnnotationMetadata;
         after = HazelcastAutoConfiguration.class,
         beforeName = "org.springframework.boot.cache.autoconfigure.CacheAutoConfiguration")
 @ConditionalOnClass(name = "com.hazelcast.spring.cache.HazelcastCacheManager")
-@ConditionalOnBean(name = SupervisorHazelcastAutoConfiguration.OWN_CONFIG)
+@ConditionalOnBean(name = HazelcastConfigs.OWN_CONFIG)
 @Import(HazelcastCacheAutoConfiguration.SecondInstance.class)
 class HazelcastCacheAutoConfiguration {
 

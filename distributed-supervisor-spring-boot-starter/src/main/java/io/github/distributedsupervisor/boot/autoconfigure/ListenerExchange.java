@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
+import io.github.distributedsupervisor.boot.internal.DaemonThread;
 import io.github.distributedsupervisor.boot.internal.jdbc.ListenerClasses;
 import io.github.distributedsupervisor.boot.internal.listeners.DurableListeners;
 import io.github.distributedsupervisor.internal.support.LogText;
@@ -18,7 +19,7 @@ final class ListenerExchange implements SmartInitializingSingleton, AutoCloseabl
     private static final Duration READ_BY_ALL = READ_INTERVAL.plusMillis(200);
     private static final Duration RENEW_INTERVAL = Duration.ofHours(1);
 
-    private final Thread thread = new Thread(this::keep, "distributed-supervisor-listener-classes");
+    private final Thread thread = DaemonThread.create("distributed-supervisor-listener-classes", this::keep);
     private volatile boolean closed;
 
     // guarded by this object
@@ -42,7 +43,6 @@ final class ListenerExchange implements SmartInitializingSingleton, AutoCloseabl
                 .toList();
         parts = new Parts(table, listeners, hosted);
         tryExchange();
-        thread.setDaemon(true);
         thread.start();
     }
 

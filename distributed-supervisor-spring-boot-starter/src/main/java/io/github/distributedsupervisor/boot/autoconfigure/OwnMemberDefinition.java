@@ -5,6 +5,7 @@ import com.hazelcast.core.HazelcastInstance;
 import io.github.distributedsupervisor.boot.internal.setup.ProcessRole;
 import io.github.distributedsupervisor.boot.internal.setup.SetUp;
 import io.github.distributedsupervisor.boot.internal.setup.SupervisorProperties;
+import io.github.distributedsupervisor.boot.internal.setup.member.HazelcastConfigs;
 import io.github.distributedsupervisor.boot.internal.setup.member.JoiningClient;
 import io.github.distributedsupervisor.boot.internal.setup.member.OwnMember;
 import org.springframework.beans.factory.support.AbstractBeanDefinition;
@@ -27,7 +28,7 @@ final class OwnMemberDefinition implements BeanDefinitionRegistryPostProcessor {
 
     @Override
     public void postProcessBeanDefinitionRegistry(BeanDefinitionRegistry registry) {
-        if (!registry.containsBeanDefinition(SupervisorHazelcastAutoConfiguration.OWN_CONFIG)
+        if (!registry.containsBeanDefinition(HazelcastConfigs.OWN_CONFIG)
                 || !registry.containsBeanDefinition(BEAN)) {
             return;
         }

@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.boot.autoconfigure;
 
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.SupervisorNode;
+import io.github.distributedsupervisor.boot.internal.DaemonThread;
 import io.github.distributedsupervisor.boot.internal.setup.ProcessRole;
 import io.github.distributedsupervisor.internal.support.LogText;
 import java.time.Duration;
@@ -88,11 +89,8 @@ final class PausedNode implements ApplicationListener<ApplicationContextEvent> {
 
     @SuppressWarnings("FutureReturnValueIgnored") // follow throws nothing
     private ScheduledExecutorService watch() {
-        ScheduledExecutorService started = Executors.newSingleThreadScheduledExecutor(task -> {
-            Thread thread = new Thread(task, "distributed-supervisor-paused-node");
-            thread.setDaemon(true);
-            return thread;
-        });
+        ScheduledExecutorService started = Executors.newSingleThreadScheduledExecutor(
+                task -> DaemonThread.create("distributed-supervisor-paused-node", task));
         started.scheduleWithFixedDelay(this::follow, 0, LOOK_MILLIS, TimeUnit.MILLISECONDS);
         return started;
     }

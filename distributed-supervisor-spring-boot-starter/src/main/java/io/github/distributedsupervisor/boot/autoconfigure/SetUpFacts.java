@@ -6,6 +6,7 @@ import io.github.distributedsupervisor.boot.internal.setup.PropertyNames;
 import io.github.distributedsupervisor.boot.internal.setup.SetUpRules;
 import io.github.distributedsupervisor.boot.internal.setup.SupervisorProperties;
 import io.github.distributedsupervisor.boot.internal.setup.TrainingRun;
+import io.github.distributedsupervisor.boot.internal.setup.member.HazelcastConfigs;
 import io.github.distributedsupervisor.internal.turn.transactions.RowsOfTest;
 import java.util.List;
 import java.util.function.Predicate;
@@ -65,7 +66,7 @@ record SetUpFacts(SupervisorProperties properties, Environment environment, Conf
     }
 
     private boolean hasOwnNetwork() {
-        return !beans.containsBeanDefinition(SupervisorHazelcastAutoConfiguration.OWN_CONFIG)
+        return !beans.containsBeanDefinition(HazelcastConfigs.OWN_CONFIG)
                 || Stream.of(beans.getBeanNamesForType(HazelcastConfigCustomizer.class))
                         .map(name -> String.valueOf(definitionOf(name).getFactoryBeanName()))
                         .anyMatch(maker -> !maker.startsWith("org.springframework.boot.")

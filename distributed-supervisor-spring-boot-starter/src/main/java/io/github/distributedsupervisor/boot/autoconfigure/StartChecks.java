@@ -7,6 +7,7 @@ import io.github.distributedsupervisor.boot.internal.listeners.DurableListeners;
 import io.github.distributedsupervisor.boot.internal.setup.SetUp;
 import io.github.distributedsupervisor.boot.internal.setup.SupervisorProperties;
 import io.github.distributedsupervisor.boot.internal.setup.TrainingRun;
+import io.github.distributedsupervisor.boot.internal.setup.member.HazelcastConfigs;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -34,7 +35,7 @@ final class StartChecks {
                 environment,
                 application.setUp().isDatabase(),
                 application.ofTest() != null
-                        || beanFactory.containsBean(SupervisorHazelcastAutoConfiguration.OWN_CONFIG));
+                        || beanFactory.containsBean(HazelcastConfigs.OWN_CONFIG));
         ImplausibleValues.warn(environment);
     }
 

@@ -47,9 +47,6 @@ import org.springframework.core.env.Environment;
 @Import(SetUpConfiguration.class)
 class SupervisorHazelcastAutoConfiguration {
 
-    /** The bean that exists when the application has no Hazelcast configuration of its own. */
-    static final String OWN_CONFIG = HazelcastConfigs.OWN_CONFIG;
-
     @Bean
     static ConfigurationPropertiesBindHandlerAdvisor supervisorEmptyValues(Environment environment) {
         return handler ->
@@ -59,7 +56,8 @@ class SupervisorHazelcastAutoConfiguration {
     @Bean
     static BeanFactoryPostProcessor supervisorModeSettings(Environment environment) {
         return beanFactory -> {
-            if (beanFactory.containsBeanDefinition(OWN_CONFIG)) { // otherwise the application names its cluster
+            // an application with its own configuration names its cluster itself
+            if (beanFactory.containsBeanDefinition(HazelcastConfigs.OWN_CONFIG)) {
                 TestContexts.separate(environment);
             } else if (beanFactory.getBeanNamesForType(SupervisorOfTest.class, false, false).length == 0) {
                 ModeSettings.refuseClientOnMemberOfApplication(environment);
@@ -67,7 +65,7 @@ class SupervisorHazelcastAutoConfiguration {
         };
     }
 
-    @Bean(OWN_CONFIG)
+    @Bean(HazelcastConfigs.OWN_CONFIG)
     @ConditionalOnMissingBean(SupervisorOfTest.class)
     @Conditional(NothingConfigured.class)
     Config supervisorHazelcastConfig(

@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.boot.internal.brokers;
 
+import io.github.distributedsupervisor.boot.internal.DaemonThread;
 import io.github.distributedsupervisor.boot.internal.brokers.BrokerListener.Watched;
 import java.lang.reflect.Method;
 import java.time.Duration;
@@ -107,8 +108,7 @@ final class RabbitWatch {
     private void stopDirect(boolean returnsMessages) {
         List<Thread> waiting = new CopyOnWriteArrayList<>();
         Executor threads = task -> {
-            Thread thread = new Thread(task, "distributed-supervisor-listener-stop");
-            thread.setDaemon(true);
+            Thread thread = DaemonThread.create("distributed-supervisor-listener-stop", task);
             thread.start();
             waiting.add(thread);
         };

@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.boot.internal.jdbc;
 
+import io.github.distributedsupervisor.boot.internal.DaemonThread;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
@@ -22,12 +23,13 @@ import org.springframework.jdbc.support.JdbcUtils;
 public final class Borrower extends DelegatingDataSource implements InfrastructureProxy {
 
     /** Its threads end by themselves, so nobody has to close it. */
-    private final ExecutorService threads =
-            new ThreadPoolExecutor(0, Integer.MAX_VALUE, 1, TimeUnit.SECONDS, new SynchronousQueue<>(), task -> {
-                Thread thread = new Thread(null, task, "distributed-supervisor-borrow", 0, false);
-                thread.setDaemon(true);
-                return thread;
-            });
+    private final ExecutorService threads = new ThreadPoolExecutor(
+            0,
+            Integer.MAX_VALUE,
+            1,
+            TimeUnit.SECONDS,
+            new SynchronousQueue<>(),
+            task -> DaemonThread.withoutContext("distributed-supervisor-borrow", task));
 
     private Borrower(DataSource target) {
         super(target);

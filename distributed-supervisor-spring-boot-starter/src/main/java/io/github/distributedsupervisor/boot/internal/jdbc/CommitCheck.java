@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.boot.internal.jdbc;
 
+import io.github.distributedsupervisor.boot.internal.DaemonThread;
 import io.github.distributedsupervisor.boot.internal.setup.InvalidSupervisorSetupException;
 import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.rows.StoreBusyException;
@@ -126,9 +127,7 @@ final class CommitCheck {
                 reader.close();
             }
         });
-        Thread thread = new Thread(reading, "distributed-supervisor-commit-check");
-        thread.setDaemon(true);
-        thread.start();
+        DaemonThread.create("distributed-supervisor-commit-check", reading).start();
         try {
             return reading.get(2 * LAG_MILLIS, TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {

@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.boot.internal.jdbc;
 
+import io.github.distributedsupervisor.boot.internal.DaemonThread;
 import io.github.distributedsupervisor.internal.records.rows.StoreBusyException;
 import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
@@ -301,8 +302,7 @@ final class StoreConnections implements AutoCloseable {
                 || (failedLogin != null && failedLogin.delaysNext())) {
             return;
         }
-        Thread thread = new Thread(null, this::logIn, "distributed-supervisor-login", 0, false);
-        thread.setDaemon(true);
+        Thread thread = DaemonThread.withoutContext("distributed-supervisor-login", this::logIn);
         thread.start();
         logins.put(thread, System.nanoTime());
     }

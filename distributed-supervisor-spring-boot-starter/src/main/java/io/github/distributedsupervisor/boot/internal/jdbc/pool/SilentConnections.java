@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.boot.internal.jdbc.pool;
 
+import io.github.distributedsupervisor.boot.internal.DaemonThread;
 import io.github.distributedsupervisor.boot.internal.jdbc.DriverSession;
 import io.github.distributedsupervisor.boot.internal.jdbc.Sessions;
 import io.github.distributedsupervisor.internal.support.LogText;
@@ -42,8 +43,8 @@ public final class SilentConnections implements AutoCloseable {
     private static final int CHECKS_UNTIL_EXHAUSTED = 10;
 
     private final PoolProblem problem;
-    private final ScheduledExecutorService timer =
-            Executors.newSingleThreadScheduledExecutor(task -> daemon("distributed-supervisor-pool", task));
+    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
+            task -> DaemonThread.withoutContext("distributed-supervisor-pool", task));
 
     public SilentConnections(PoolProblem problem) {
         this.problem = problem;
@@ -142,7 +143,7 @@ public final class SilentConnections implements AutoCloseable {
             if (!gone.isEmpty()) {
                 LOGGER.info("Closing {} connections whose sessions the database no longer has", gone.size());
                 // TLS waits for a thread that is blocked while it sends
-                gone.forEach(session -> daemon("distributed-supervisor-abort", () -> end(session))
+                gone.forEach(session -> DaemonThread.withoutContext("distributed-supervisor-abort", () -> end(session))
                         .start());
             }
         }
@@ -167,12 +168,6 @@ public final class SilentConnections implements AutoCloseable {
             }
             return open;
         }
-    }
-
-    private static Thread daemon(String name, Runnable task) {
-        Thread thread = new Thread(null, task, name, 0, false);
-        thread.setDaemon(true);
-        return thread;
     }
 
     private static void end(DriverSession session) {

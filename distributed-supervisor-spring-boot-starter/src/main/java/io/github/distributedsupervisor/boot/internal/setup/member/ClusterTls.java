@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.boot.internal.setup.member;
 import com.hazelcast.config.Config;
 import com.hazelcast.core.HazelcastInstance;
 import io.github.distributedsupervisor.MemberTls;
+import io.github.distributedsupervisor.boot.internal.DaemonThread;
 import io.github.distributedsupervisor.boot.internal.setup.ClusterType;
 import io.github.distributedsupervisor.boot.internal.setup.InvalidSupervisorSetupException;
 import io.github.distributedsupervisor.boot.internal.setup.SupervisorProperties.Cluster;
@@ -40,11 +41,8 @@ public final class ClusterTls {
     private final String name;
     private final boolean standbyIfRefused;
     private final Renewals renewals;
-    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(task -> {
-        Thread thread = new Thread(task, "supervisor-certificates");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
+            task -> DaemonThread.create("supervisor-certificates", task));
 
     @SuppressWarnings("FutureReturnValueIgnored") // close ends the task
     private ClusterTls(String name, boolean standbyIfRefused, Renewals renewals) {

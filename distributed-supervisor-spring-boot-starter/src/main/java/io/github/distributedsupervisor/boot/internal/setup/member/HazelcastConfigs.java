@@ -22,7 +22,7 @@ import org.springframework.util.StringUtils;
 /** Creates the Hazelcast configuration of an application that has none, and completes an existing one. */
 public final class HazelcastConfigs {
 
-    /** The name of the bean with the configuration of the starter. */
+    /** The bean that exists when the application has no Hazelcast configuration of its own. */
     public static final String OWN_CONFIG = "supervisorHazelcastConfig";
 
     public static final String SHUTDOWN_HOOK = "hazelcast.shutdownhook.enabled";

@@ -6,6 +6,7 @@ import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.HazelcastInstanceAware;
 import com.hazelcast.core.LifecycleEvent;
 import com.hazelcast.core.LifecycleListener;
+import io.github.distributedsupervisor.boot.internal.DaemonThread;
 import io.github.distributedsupervisor.boot.internal.setup.InvalidSupervisorSetupException;
 import java.net.InetSocketAddress;
 import java.util.concurrent.CompletableFuture;
@@ -59,9 +60,7 @@ public final class PlainBesideTls implements LifecycleListener, HazelcastInstanc
     }
 
     private static void onOwnThread(Runnable task) {
-        Thread thread = new Thread(task, "supervisor-tls-probe");
-        thread.setDaemon(true);
-        thread.start();
+        DaemonThread.create("supervisor-tls-probe", task).start();
     }
 
     private void look() {

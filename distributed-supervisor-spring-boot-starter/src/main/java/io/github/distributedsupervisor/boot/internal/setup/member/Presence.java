@@ -4,6 +4,7 @@ import com.hazelcast.cluster.Address;
 import com.hazelcast.spi.discovery.DiscoveryNode;
 import com.hazelcast.spi.discovery.SimpleDiscoveryNode;
 import com.hazelcast.spi.discovery.integration.DiscoveryService;
+import io.github.distributedsupervisor.boot.internal.DaemonThread;
 import io.github.distributedsupervisor.boot.internal.jdbc.MemberTable;
 import io.github.distributedsupervisor.internal.cluster.database.StillRows;
 import io.github.distributedsupervisor.internal.records.rows.StoreBusyException;
@@ -57,7 +58,7 @@ final class Presence implements DiscoveryService {
     private final Supplier<Search> search;
     private final Consumer<Set<String>> stillMembers;
     private final StillRows stillRows = new StillRows();
-    private final Thread thread = new Thread(this::keep, "distributed-supervisor-discovery");
+    private final Thread thread = DaemonThread.create("distributed-supervisor-discovery", this::keep);
 
     private volatile List<DiscoveryNode> others = List.of();
     private volatile List<DiscoveryNode> withClients = List.of();
@@ -81,7 +82,6 @@ final class Presence implements DiscoveryService {
         this.hadAddress = isOfThisMachine(host);
         this.address = address.getHost() + ":" + address.getPort();
         this.search = search;
-        thread.setDaemon(true);
     }
 
     /**
