@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * it was given, as in {@code prefix("subscription:acme/")}.
  *
  * @param prefix the names start with this; empty for all
- * @param contains the names contain this; empty for all
+ * @param contains the names contain this, whatever the case of the letters A to Z; empty for all
  * @param status their status; null for all
  * @param type their type; null for all
  * @param node id, name or address of the node they run on; null for all, including those that are not running
@@ -58,7 +58,7 @@ public record ChildQuery(
     }
 
     /**
-     * Selects children whose name contains a text.
+     * Selects children whose name contains a text, whatever the case of the letters A to Z.
      *
      * @param part empty for all
      * @return a changed copy

@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
  * @param info the data of its record
  * @param restartsInWindow how many of its restarts count towards its {@link RestartIntensity} now
  * @param intensity how many are allowed
+ * @param limited whether more restarts quarantine it. False if the application has set no limit, and for jobs and
+ *     listeners
+ * @param nextStart when its back-off ends; null when it is in none, or its node did not tell
  * @param mailbox its mailbox; null when it is not running, or its node did not answer
  * @param schedules its schedules and reminders
  * @param paused whether its schedules and reminders are {@linkplain SupervisorOperations#pauseSchedules paused}
@@ -22,6 +25,8 @@ public record ChildReport(
         ChildInfo info,
         int restartsInWindow,
         RestartIntensity intensity,
+        boolean limited,
+        @Nullable Instant nextStart,
         @Nullable MailboxReport mailbox,
         List<ScheduleReport> schedules,
         boolean paused) {

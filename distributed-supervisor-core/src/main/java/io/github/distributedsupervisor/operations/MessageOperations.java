@@ -16,6 +16,24 @@ public interface MessageOperations {
     MessageBacklog backlog();
 
     /**
+     * Counts the messages of one receiver.
+     *
+     * @param receiver the name of the child
+     * @return the numbers
+     * @since 0.7.0
+     */
+    MessageBacklog backlogOf(String receiver);
+
+    /**
+     * Lists the dead letters of one receiver, and its messages that wait for a retry.
+     *
+     * @param receiver the name of the child
+     * @return up to 50, the oldest first
+     * @since 0.7.0
+     */
+    List<FailedMessage> failedOf(String receiver);
+
+    /**
      * The numbers as this node has counted them last, usually within a sweep. Does not ask the database. The number of
      * many messages that stand still, as for a paused type, can lag by a minute while it grows, and by five minutes after
      * another node has discarded or repeated some of them.

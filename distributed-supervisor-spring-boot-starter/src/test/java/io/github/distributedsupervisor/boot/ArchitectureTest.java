@@ -54,6 +54,7 @@ class ArchitectureTest {
             "Handover", // the work of a job or the stop of a bean, until the node ends
             "LateListener", // on its own thread, until the application has made its listeners or is closed
             "LifecycleChild", // the stop of a bean, until the node ends
+            "ListenerTrends", // one repeated sample
             "OldData", // old nodes, at the start: their outage tolerance and 4/3 of their lease
             "PausedNode", // one entry
             "ScheduledMethod", // the work of a job, until the node ends
@@ -151,7 +152,7 @@ class ArchitectureTest {
         assertThat(places)
                 .as("waits and queues; state the bound of a new one in WAITS_AND_QUEUES, then count it here")
                 .allMatch(WAITS_AND_QUEUES::contains)
-                .hasSize(15);
+                .hasSize(16);
     }
 
     private static boolean makesQueue(JavaCall<?> call) {

@@ -149,6 +149,8 @@ record LocalOperations(LocalSupervisor supervisor, LocalNode node) implements Su
                             .filter(time -> time > begin)
                             .count(),
                     intensity,
+                    record.spec().limitsRestarts(),
+                    null,
                     hosted == null
                             ? null
                             : new ChildReport.MailboxReport(

@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.delivery;
 
+import io.github.distributedsupervisor.EntityName;
 import io.github.distributedsupervisor.exception.SupervisorException;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.turn.transactions.DelayedMessages;
@@ -13,6 +14,7 @@ import io.github.distributedsupervisor.operations.MessageOperations;
 import io.github.distributedsupervisor.operations.TypeBacklog;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -47,6 +49,22 @@ public record DefaultMessages(
     @Override
     public MessageBacklog backlog() {
         return MessageTable.sum(count().values());
+    }
+
+    @Override
+    public MessageBacklog backlogOf(String receiver) {
+        String stored = EntityName.stored(receiver);
+        return ask(() -> parts.table().backlogOf(stored, parts.time().epochMillis()), MessageBacklog.NONE);
+    }
+
+    @Override
+    public List<FailedMessage> failedOf(String receiver) {
+        String stored = EntityName.stored(receiver);
+        List<StoredMessage> rows = ask(() -> parts.table().failedOf(stored), List.of());
+        return rows.stream()
+                .sorted(Comparator.comparingLong(StoredMessage::id))
+                .map(row -> MessageParts.describe(parts.types(), row, Objects.requireNonNull(row.failure())))
+                .toList();
     }
 
     private Map<String, MessageBacklog> count() {

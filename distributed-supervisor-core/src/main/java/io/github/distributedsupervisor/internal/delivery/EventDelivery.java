@@ -149,9 +149,11 @@ final class EventDelivery {
             methods.leave(running);
         }
         if (call.stage() == EventCall.Stage.COMMITTED) {
+            parts.type().handled().increment();
             return Result.NO_LONGER_DUE;
         }
         if (call.stage() == EventCall.Stage.WITHOUT_TRANSACTION && failure == null) {
+            parts.type().handled().increment();
             return Result.FINISHED;
         }
         if (running.interruption() == RunningMethods.Interruption.STOP) {

@@ -9,6 +9,7 @@ import io.github.distributedsupervisor.internal.turn.transactions.DurableListene
 import io.github.distributedsupervisor.internal.turn.transactions.TypeKind;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,7 +24,9 @@ public record ListenerType(
         int concurrency,
         boolean followsPool,
         Duration interval,
-        @Nullable Duration timeout) implements DurableListener.Factory, TypeKind.Factory {
+        @Nullable Duration timeout,
+        LongAdder handled)
+        implements DurableListener.Factory, TypeKind.Factory {
 
     private static final Duration IDLE = Duration.ofMinutes(10);
 

@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.internal.host;
 
 import io.github.distributedsupervisor.ChildStatus;
+import io.github.distributedsupervisor.internal.support.NamePart;
 import io.github.distributedsupervisor.internal.transport.NodeRequest.Query.Listing;
 import io.github.distributedsupervisor.operations.ChildCounts;
 import java.util.EnumMap;
@@ -106,7 +107,7 @@ final class ChildIndex {
 
     /** A search walks the names instead of the entries, for each of which the map would create an object. */
     private @Nullable Entry matching(Listing listing, String name) {
-        Entry entry = name.contains(listing.contains()) ? entries.get(name) : null;
+        Entry entry = NamePart.isIn(name, listing.contains()) ? entries.get(name) : null;
         return entry != null && listing.fits(entry.type(), entry.status()) ? entry : null;
     }
 }

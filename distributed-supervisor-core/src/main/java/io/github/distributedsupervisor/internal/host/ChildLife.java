@@ -346,6 +346,7 @@ final class ChildLife {
                 return; // it was fenced while the crash was written, and nobody would stop a new instance
             }
             RunningChild next = newProcess(child);
+            child.backOffEnd = time.epochMillis() + decision.delayMillis();
             child.backsOff(next);
             child.runDeferred();
             Runnable backOffIsOver = () -> onControl(next, current -> startAgain(current, decision.next()));

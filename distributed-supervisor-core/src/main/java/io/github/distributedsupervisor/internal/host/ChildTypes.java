@@ -139,6 +139,17 @@ public final class ChildTypes {
         return factories.get(type) instanceof DurableListener.Factory factory ? factory.listener() : null;
     }
 
+    /** How many events each listener has handled on this node. */
+    public Map<String, Long> handledEvents() {
+        Map<String, Long> events = new HashMap<>();
+        factories.forEach((type, factory) -> {
+            if (factory instanceof DurableListener.Factory listener) {
+                events.put(type, listener.handled().sum());
+            }
+        });
+        return events;
+    }
+
     /** Returns the kind of a type. One that this node lacks counts as ordinary. */
     public TypeKind kindOf(String type) {
         return kinds.getOrDefault(type, TypeKind.ORDINARY);

@@ -89,6 +89,9 @@ public final class HostedChild {
     /** What the rollbacks since its last crash have left. */
     CrashRestarts.Rollbacks rollbacks = CrashRestarts.Rollbacks.NONE;
 
+    /** When its last back-off ends, in epoch millis. */
+    volatile long backOffEnd;
+
     /** Whether the last that the listeners have heard is its start. */
     boolean knownAsRunning;
 
@@ -123,6 +126,11 @@ public final class HostedChild {
     /** The delay of the start that follows its last rollback. */
     public long pauseMillis() {
         return rollbacks.pauseMillis();
+    }
+
+    /** When it starts again, in epoch millis; 0 unless it waits for its restart. Any thread. */
+    public long nextStart() {
+        return is(Stage.BACKING_OFF) ? backOffEnd : 0;
     }
 
     private void runAs(RunningChild next) {

@@ -12,6 +12,7 @@ import io.github.distributedsupervisor.internal.delivery.DefaultMessages;
 import io.github.distributedsupervisor.internal.delivery.MessageSender;
 import io.github.distributedsupervisor.internal.host.ChildDescriptions;
 import io.github.distributedsupervisor.internal.placement.ChildQueries;
+import io.github.distributedsupervisor.internal.placement.TypeReplies;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.support.LogText;
@@ -22,11 +23,11 @@ import io.github.distributedsupervisor.internal.transport.NodeRequest.ChildReque
 import io.github.distributedsupervisor.internal.transport.NodeRequest.Query;
 import io.github.distributedsupervisor.internal.transport.PartitionInternals;
 import io.github.distributedsupervisor.internal.turn.transactions.FailingRuns;
+import io.github.distributedsupervisor.internal.turn.transactions.Inventory;
 import io.github.distributedsupervisor.internal.turn.transactions.NoMessages;
 import io.github.distributedsupervisor.operations.ChildPage;
 import io.github.distributedsupervisor.operations.ChildQuery;
 import io.github.distributedsupervisor.operations.ChildReport;
-import io.github.distributedsupervisor.operations.ChildReport.MailboxReport;
 import io.github.distributedsupervisor.operations.HistoryEvent;
 import io.github.distributedsupervisor.operations.LossForecast;
 import io.github.distributedsupervisor.operations.MessageOperations;
@@ -40,6 +41,7 @@ import io.github.distributedsupervisor.operations.StuckChild;
 import io.github.distributedsupervisor.operations.SupervisorOperations;
 import io.github.distributedsupervisor.operations.SupervisorOverview;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -53,7 +55,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /** Answers operators, and passes their actions to the nodes. Runs on the thread of the caller. */
-final class DefaultOperations implements SupervisorOperations, NodeCondition.Source, FailingRuns {
+final class DefaultOperations implements SupervisorOperations, NodeCondition.Source, FailingRuns, Inventory {
 
     private static final Logger LOG = LogText.logger(DefaultOperations.class);
 
@@ -118,10 +120,25 @@ final class DefaultOperations implements SupervisorOperations, NodeCondition.Sou
 
     @Override
     public Optional<ChildReport> child(String name) {
-        return reads.record(reads.resolve(name)).map(this::report);
+        return reads.record(reads.resolve(name)).map(record -> report(record, inspect(record)));
     }
 
-    private ChildReport report(ChildRecord record) {
+    @Override
+    public Inventory.Types types() {
+        List<String> unreachable = new ArrayList<>();
+        Map<SupervisorNode, NodeReply> replies =
+                questions.gather(new Query.Count(), parts.directory().nodes(), unreachable);
+        return TypeReplies.read(replies, unreachable.isEmpty());
+    }
+
+    @Override
+    public List<ChildReport> reports(Collection<String> names) {
+        return reads.records(names, Duration.ofMillis(NodeQuestions.ANSWER_MILLIS)).stream()
+                .map(record -> report(record, null))
+                .toList();
+    }
+
+    private ChildReport report(ChildRecord record, @Nullable NodeReply ofHost) {
         RestartIntensity intensity = record.spec().intensity();
         long begin = parts.directory().epochMillis() - intensity.within().toMillis();
         long counted =
@@ -130,15 +147,16 @@ final class DefaultOperations implements SupervisorOperations, NodeCondition.Sou
                 WrittenNames.in(descriptions.describe(record)),
                 (int) counted,
                 intensity,
-                mailbox(record),
+                record.spec().limitsRestarts(),
+                ofHost == null ? null : ChildQueries.nextStart(ofHost),
+                ofHost == null ? null : ChildQueries.mailbox(ofHost),
                 ChildDescriptions.schedulesOf(record.spec()),
                 record.spec().paused());
     }
 
-    private @Nullable MailboxReport mailbox(ChildRecord record) {
+    private @Nullable NodeReply inspect(ChildRecord record) {
         SupervisorNode host = forecasts.nodeOf(record.host());
-        NodeReply reply = host == null ? null : questions.ask(host, new Query.Inspect(record.name()));
-        return reply == null ? null : ChildQueries.mailbox(reply);
+        return host == null ? null : questions.ask(host, new Query.Inspect(record.name()));
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.internal.node;
 
 import io.github.distributedsupervisor.EntityName;
+import io.github.distributedsupervisor.internal.support.NamePart;
 import io.github.distributedsupervisor.operations.ChildQuery;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
@@ -41,7 +42,7 @@ public record NameSearch(String prefix, String contains) {
 
     public boolean matches(String storedName) {
         String whole = WrittenNames.whole(storedName);
-        return whole.startsWith(prefix) && whole.contains(contains);
+        return whole.startsWith(prefix) && NamePart.isIn(whole, contains);
     }
 
     /** The escaped texts do not find ids in Base64, which therefore get a search of their own. */

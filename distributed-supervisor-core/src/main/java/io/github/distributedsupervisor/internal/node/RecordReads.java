@@ -5,6 +5,8 @@ import io.github.distributedsupervisor.exception.SupervisorException;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.support.Time;
 import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -41,6 +43,19 @@ record RecordReads(DefaultSupervisor.Parts parts) {
 
     Optional<ChildRecord> record(String name, Duration patience) {
         return result(read(name), patience);
+    }
+
+    /** Reads several records at once, and leaves out the children that do not exist. */
+    List<ChildRecord> records(Collection<String> names, Duration patience) {
+        List<CompletableFuture<@Nullable ChildRecord>> reads =
+                names.stream().map(this::read).toList();
+        try {
+            return reads.stream()
+                    .flatMap(read -> result(read, patience).stream())
+                    .toList();
+        } finally {
+            reads.forEach(read -> read.cancel(false)); // a read without an answer would be repeated
+        }
     }
 
     /**

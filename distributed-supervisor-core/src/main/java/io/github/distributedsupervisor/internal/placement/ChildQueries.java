@@ -20,6 +20,7 @@ import io.github.distributedsupervisor.operations.ChildReport.MailboxReport;
 import io.github.distributedsupervisor.operations.NodeReport;
 import io.github.distributedsupervisor.operations.StuckChild;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -47,6 +48,7 @@ public final class ChildQueries {
     private static final String SIZE = "size";
     private static final String CAPACITY = "capacity";
     private static final String OLDEST_MILLIS = "oldest-millis";
+    private static final String NEXT_START = "next-start";
     /** Occurs neither in the ids of nodes nor in the names of children. */
     private static final char SEPARATOR = '/';
 
@@ -126,7 +128,9 @@ public final class ChildQueries {
             if (request instanceof Listing listing) {
                 return list(listing);
             } else if (request instanceof Query.Count) {
-                return NodeReply.collected(encode(host.catalog().counts(), host.stuckChildren()), load.next());
+                Map<String, Long> numbers = encode(host.catalog().counts(), host.stuckChildren());
+                numbers.putAll(TypeReplies.of(types));
+                return NodeReply.collected(numbers, load.next());
             } else if (request instanceof Query.SleepersChanged sleepers) {
                 context.lookup().sleeping().recountAfter(sleepers.changes());
                 return NodeReply.ok(0);
@@ -153,6 +157,7 @@ public final class ChildQueries {
         return child == null
                 ? NodeReply.NONE
                 : NodeReply.collected(Map.of(
+                        NEXT_START, child.nextStart(),
                         SIZE, (long) child.mailbox.size(),
                         CAPACITY, (long) child.mailbox.capacity(),
                         OLDEST_MILLIS,
@@ -229,6 +234,12 @@ public final class ChildQueries {
                 numbers.getOrDefault(SIZE, 0L).intValue(),
                 numbers.getOrDefault(CAPACITY, 0L).intValue(),
                 Duration.ofMillis(numbers.getOrDefault(OLDEST_MILLIS, 0L)));
+    }
+
+    /** Reads when the back-off of a child ends, in an answer to INSPECT. Null when it is in none. */
+    public static @Nullable Instant nextStart(NodeReply reply) {
+        long at = reply.incarnations().getOrDefault(NEXT_START, 0L);
+        return at == 0 ? null : Instant.ofEpochMilli(at);
     }
 
     static Map<String, Long> encode(ChildCounts counts, Map<String, Long> stuckMillis) {

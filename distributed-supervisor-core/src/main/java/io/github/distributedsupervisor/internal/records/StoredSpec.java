@@ -300,6 +300,11 @@ public record StoredSpec(
         return notes.chosenShutdown() || !SpecNotes.isDefault(shutdown);
     }
 
+    /** Whether its restarts can exceed its limit. Jobs and listeners have a limit that no child can reach. */
+    public boolean limitsRestarts() {
+        return hasOwnIntensity() && intensity.within().toMillis() > 1;
+    }
+
     /** Whether the application has limited the restarts of this child. */
     public boolean hasOwnIntensity() {
         return notes.chosenIntensity() || !intensity.equals(RestartIntensity.DEFAULT);

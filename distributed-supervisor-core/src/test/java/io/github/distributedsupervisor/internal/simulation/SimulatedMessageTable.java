@@ -171,6 +171,11 @@ record SimulatedMessageTable(Simulation simulation, SimulatedMessages messages, 
     }
 
     @Override
+    public MessageBacklog backlogOf(String receiver, long now) {
+        throw new UnsupportedOperationException("no operator asks in a simulation");
+    }
+
+    @Override
     public Map<String, MessageBacklog> backlog(long now) {
         return Map.of();
     }

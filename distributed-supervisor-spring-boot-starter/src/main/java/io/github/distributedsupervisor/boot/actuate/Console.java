@@ -3,17 +3,21 @@ package io.github.distributedsupervisor.boot.actuate;
 import io.github.distributedsupervisor.ChildStatus;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.boot.actuate.SupervisorViews.Summary;
+import io.github.distributedsupervisor.exception.SupervisorException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aot.hint.annotation.RegisterReflectionForBinding;
+import org.springframework.beans.factory.DisposableBean;
+import org.springframework.beans.factory.InitializingBean;
 import org.springframework.boot.actuate.endpoint.Access;
 import org.springframework.boot.actuate.endpoint.InvalidEndpointRequestException;
 import org.springframework.boot.actuate.endpoint.SecurityContext;
@@ -30,8 +34,8 @@ import tools.jackson.databind.json.JsonMapper;
  * children are sent as parameters, because proxies and firewalls refuse some characters in a path.
  * {@link ConsoleOnServlets} and {@link ConsoleOnWebFlux} pass the requests to this class.
  */
-@RegisterReflectionForBinding(StateViews.State.class)
-final class Console {
+@RegisterReflectionForBinding({StateViews.State.class, WorkViews.Work.class, MessageViews.Inbox.class})
+final class Console implements InitializingBean, DisposableBean {
 
     static final String ADDRESS = "/supervisor";
     static final String PAGE = ADDRESS + "/";
@@ -58,6 +62,7 @@ final class Console {
     private final Supervisors supervisors;
     private final SupervisorEndpoint endpoint;
     private final Access access;
+    private final ListenerTrends trends = new ListenerTrends();
 
     private final @Nullable StateViews states;
 
@@ -67,6 +72,16 @@ final class Console {
         this.supervisors = supervisors;
         this.endpoint = endpoint;
         this.access = access;
+    }
+
+    @Override
+    public void afterPropertiesSet() {
+        trends.start(supervisors);
+    }
+
+    @Override
+    public void destroy() {
+        trends.close();
     }
 
     /** A response, independent of the web framework. */
@@ -81,17 +96,19 @@ final class Console {
     record Csrf(String header, String token) {}
 
     /**
-     * What the page reads when it is opened and before each action.
+     * What the page reads regularly, and before each action.
      *
      * @param supervisors the names of the supervisors, the first supervisor first
      * @param actions whether the page may change anything
      * @param states whether the page may show saved states
+     * @param now the time of this node in epoch millis, because the clock of a browser may be wrong
      * @param csrf the token that Spring Security expects with an action; null without Spring Security
      */
     record About(
             List<String> supervisors,
             boolean actions,
             boolean states,
+            long now,
             @Nullable Csrf csrf) {}
 
     /**
@@ -140,6 +157,7 @@ final class Console {
                                 .toList(),
                         access == Access.UNRESTRICTED,
                         states != null,
+                        System.currentTimeMillis(),
                         csrf));
             case "children" -> children(request);
             case "child" -> found(endpoint.child(required(request, "name"), text(request, "supervisor")));
@@ -148,7 +166,9 @@ final class Console {
             case "history" -> tell("history", request);
             case "differences" -> found(endpoint.about("declarations", "differences", text(request, "supervisor")));
             case "stuck" -> found(endpoint.about("children", "stuck", text(request, "supervisor")));
-            case "streams" -> streams(request);
+            case "streams" -> ask(request, supervisor -> supervisor.operations().streams());
+            case "work" -> ask(request, supervisor -> WorkViews.of(supervisor, trends));
+            case "inbox" -> ask(request, supervisor -> MessageViews.inboxOf(supervisor, required(request, "name")));
             case "messages" ->
                 found(endpoint.about(
                         "messages",
@@ -185,6 +205,8 @@ final class Console {
             return content.get();
         } catch (InvalidEndpointRequestException | IllegalArgumentException e) {
             return json(HttpStatus.BAD_REQUEST.value(), problem(String.valueOf(e.getMessage())));
+        } catch (SupervisorException e) {
+            return json(HttpStatus.SERVICE_UNAVAILABLE.value(), problem(String.valueOf(e.getMessage())));
         }
     }
 
@@ -211,7 +233,7 @@ final class Console {
                 supervisor,
                 null,
                 text(request, "contains"),
-                status == null ? null : ChildStatus.valueOf(status.toUpperCase(Locale.ROOT)),
+                status == null ? null : statusOf(status),
                 text(request, "type"),
                 text(request, "node"),
                 limit == null ? null : Integer.valueOf(limit),
@@ -219,6 +241,13 @@ final class Console {
                 events == null ? null : Integer.valueOf(events),
                 text(request, "sort"));
         return found(RoleViews.withRole(supervisors.find(supervisor), ofCluster));
+    }
+
+    private static ChildStatus statusOf(String text) {
+        return Stream.of(ChildStatus.values())
+                .filter(status -> status.name().equalsIgnoreCase(text))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("there is no status '" + text + "'"));
     }
 
     private Answer state(WebRequest request) {
@@ -229,9 +258,9 @@ final class Console {
         return found(supervisor == null ? null : states.read(supervisor, required(request, "name"), request.user()));
     }
 
-    private Answer streams(WebRequest request) {
+    private Answer ask(WebRequest request, Function<DistributedSupervisor, Object> question) {
         DistributedSupervisor supervisor = supervisors.find(text(request, "supervisor"));
-        return found(supervisor == null ? null : supervisor.operations().streams());
+        return found(supervisor == null ? null : question.apply(supervisor));
     }
 
     private Answer tell(String topic, WebRequest request) {

@@ -74,6 +74,21 @@ final class MessageViews {
             String dueSince,
             @Nullable String nextAttempt) {}
 
+    /** The messages of one receiver. */
+    record Inbox(long due, long delayed, long deadLetters, long refused, long oldestDueMillis, List<Failed> failed) {}
+
+    static Inbox inboxOf(DistributedSupervisor supervisor, String receiver) {
+        MessageOperations messages = operationsOf(supervisor);
+        MessageBacklog numbers = messages.backlogOf(receiver);
+        return new Inbox(
+                numbers.due(),
+                numbers.delayed(),
+                numbers.deadLetters(),
+                numbers.refused(),
+                numbers.oldestDue().toMillis(),
+                viewsOf(messages, new FailedPage(messages.failedOf(receiver), null)));
+    }
+
     /** Also for a mock in the tests of an application. */
     static MessageOperations operationsOf(DistributedSupervisor supervisor) {
         return Objects.requireNonNullElse(supervisor.operations().messages(), NoMessages.INSTANCE);
@@ -87,7 +102,6 @@ final class MessageViews {
                 .map(each -> OfType.of(each, retrying))
                 .toList();
         FailedPage page = messages.failed(type, after, LISTED);
-        Map<Long, Instant> nextAttempts = messages.nextAttempts(page);
         return new Backlog(
                 types.stream().mapToLong(OfType::due).sum(),
                 types.stream().mapToLong(OfType::retrying).sum(),
@@ -96,10 +110,15 @@ final class MessageViews {
                 types.stream().mapToLong(OfType::refused).sum(),
                 types.stream().mapToLong(OfType::oldestDueMillis).max().orElse(0),
                 types,
-                page.messages().stream()
-                        .map(each -> viewOf(each, nextAttempts.get(each.id())))
-                        .toList(),
+                viewsOf(messages, page),
                 page.next());
+    }
+
+    private static List<Failed> viewsOf(MessageOperations messages, FailedPage page) {
+        Map<Long, Instant> nextAttempts = messages.nextAttempts(page);
+        return page.messages().stream()
+                .map(each -> viewOf(each, nextAttempts.get(each.id())))
+                .toList();
     }
 
     /** The result tells whether there is such a type. */

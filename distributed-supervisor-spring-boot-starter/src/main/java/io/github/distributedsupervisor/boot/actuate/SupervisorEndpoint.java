@@ -120,7 +120,7 @@ public final class SupervisorEndpoint {
      *
      * @param supervisor the name of the supervisor; by default the first one
      * @param prefix the names of the children start with this
-     * @param contains the names of the children contain this
+     * @param contains the names of the children contain this, in upper or lower case
      * @param status the status of the children
      * @param type the type of the children
      * @param node id, name or address of the node on which the children run

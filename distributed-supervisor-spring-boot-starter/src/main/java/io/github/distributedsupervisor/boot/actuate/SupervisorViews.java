@@ -241,7 +241,9 @@ final class SupervisorViews {
                             child.restarts(),
                             report.restartsInWindow(),
                             report.intensity().maxRestarts(),
-                            report.intensity().within().toMillis()),
+                            report.intensity().within().toMillis(),
+                            report.limited(),
+                            report.nextStart()),
                     child.failures(),
                     report.schedules().stream().map(PlannedRun::of).toList(),
                     report.paused());
@@ -288,10 +290,18 @@ final class SupervisorViews {
      *
      * @param total the number of all restarts
      * @param inWindow how many of them count now
-     * @param allowed how many may count; with one more, the child is quarantined
+     * @param allowed how many may count
      * @param windowMillis how long each restart counts, in milliseconds
+     * @param limited whether one more than {@code allowed} quarantines the child
+     * @param nextStart when its back-off ends, or null
      */
-    public record Restarts(int total, int inWindow, int allowed, long windowMillis) {}
+    public record Restarts(
+            int total,
+            int inWindow,
+            int allowed,
+            long windowMillis,
+            boolean limited,
+            @Nullable Instant nextStart) {}
 
     /**
      * Why a child runs on its node.

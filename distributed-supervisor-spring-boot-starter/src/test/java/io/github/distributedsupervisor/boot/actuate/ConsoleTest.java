@@ -93,7 +93,7 @@ class ConsoleTest {
                         NodeReport.Store.IN_STEP));
         when(operations.child("room-1"))
                 .thenReturn(Optional.of(new ChildReport(
-                        child, 1, new RestartIntensity(10, Duration.ofMinutes(10)), null, List.of(), false)));
+                        child, 1, RestartIntensity.DEFAULT, false, null, null, List.of(), false)));
     }
 
     private MockMvcTester console(Access access, String... hosts) {

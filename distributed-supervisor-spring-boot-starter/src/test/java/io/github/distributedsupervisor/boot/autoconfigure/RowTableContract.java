@@ -252,7 +252,7 @@ abstract class RowTableContract {
             assertThat(table.sleeping(Filter.ALL, "", 9)).containsExactly("B", "a-2", "a_1", "ab");
             assertThat(table.sleeping(Filter.ALL, "B", 2)).containsExactly("a-2", "a_1");
             assertThat(table.sleeping(new Filter("a_", "", null), "", 9)).containsExactly("a_1");
-            assertThat(table.sleeping(new Filter("", "b", null), "", 9)).containsExactly("ab");
+            assertThat(table.sleeping(new Filter("", "b", null), "", 9)).containsExactly("B", "ab");
             assertThat(table.sleeping(new Filter("a", "", "room"), "", 9)).containsExactly("ab");
             for (String text : List.of("%", "'", "\0", "a ", "\\", "#")) {
                 assertThat(table.sleeping(new Filter(text, "", null), "", 9)).isEmpty();

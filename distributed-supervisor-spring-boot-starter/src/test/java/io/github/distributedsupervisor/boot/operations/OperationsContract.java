@@ -35,6 +35,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.UUID;
@@ -229,7 +230,8 @@ abstract class OperationsContract {
                     ChildQuery.ALL,
                     ChildQuery.ALL.type("member"),
                     ChildQuery.ALL.prefix(name),
-                    ChildQuery.ALL.contains(id))) {
+                    ChildQuery.ALL.contains(id),
+                    ChildQuery.ALL.contains(id.toUpperCase(Locale.ROOT)))) {
                 assertThat(pages(query.limit(limit)))
                         .filteredOn(each -> each.startsWith(name))
                         .containsExactlyInAnyOrderElementsOf(names);
@@ -294,7 +296,7 @@ abstract class OperationsContract {
         }
         assertThat(pages(ChildQuery.ALL.prefix("member:" + group).limit(1))).hasSize(3);
         assertThat(pages(ChildQuery.ALL.prefix("member:" + group).contains("2F").limit(1)))
-                .allMatch(each -> each.contains("2F"))
+                .allMatch(each -> each.contains("2F") || each.contains("2f"))
                 .contains("member:" + group + "2F");
         for (String form : List.of(written, EntityName.of("member", of))) {
             assertThat(operations.child(form).orElseThrow().info().name()).isEqualTo(written);

@@ -4,6 +4,7 @@ import io.github.distributedsupervisor.internal.records.Group;
 import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.SleepingChildren;
 import io.github.distributedsupervisor.internal.records.rows.RowTable.Version;
+import io.github.distributedsupervisor.internal.support.NamePart;
 import io.github.distributedsupervisor.internal.turn.transactions.StoredChild;
 import java.util.Collection;
 import java.util.Comparator;
@@ -201,7 +202,7 @@ public class MemoryRows implements RowTable {
                         filter.alsoAwake() ? !child.removed() : child.phase().equals(Phase.PASSIVE.name()))
                 .filter(child -> child.name().compareTo(after) > 0
                         && child.name().startsWith(filter.prefix())
-                        && child.name().contains(filter.contains()))
+                        && NamePart.isIn(child.name(), filter.contains()))
                 .filter(child -> filter.type() == null || filter.type().equals(child.type()))
                 .filter(child -> filter.status() == null
                         || filter.status()

@@ -5,6 +5,7 @@ import io.github.distributedsupervisor.spi.ChildFactory;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
 /** A method of a bean that gets events through the table of durable messages. Any thread. */
@@ -31,6 +32,9 @@ public interface DurableListener {
     /** The factory of the child that owns a listener. */
     interface Factory extends ChildFactory {
         DurableListener listener();
+
+        /** Counts the events that have succeeded on this node. */
+        LongAdder handled();
     }
 
     /** Saves an event for a listener, by the rules for sending a message. */

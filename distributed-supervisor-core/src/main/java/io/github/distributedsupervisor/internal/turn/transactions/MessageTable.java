@@ -161,6 +161,8 @@ public interface MessageTable {
     /** By type. */
     Map<String, MessageBacklog> backlog(long now);
 
+    MessageBacklog backlogOf(String receiver, long now);
+
     /** Like {@link #backlog}, but may reuse its last count of the messages that stand still. For one thread. */
     default Map<String, MessageBacklog> recentBacklog(long now, Types types) {
         return backlog(now);

@@ -20,6 +20,16 @@ public enum NoMessages implements MessageOperations {
     }
 
     @Override
+    public MessageBacklog backlogOf(String receiver) {
+        return MessageBacklog.NONE;
+    }
+
+    @Override
+    public List<FailedMessage> failedOf(String receiver) {
+        return List.of();
+    }
+
+    @Override
     public MessageBacklog recentBacklog() {
         return MessageBacklog.NONE;
     }

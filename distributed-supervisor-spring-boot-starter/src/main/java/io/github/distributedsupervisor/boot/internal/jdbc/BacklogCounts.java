@@ -75,6 +75,13 @@ final class BacklogCounts {
         return count(now, new Sql(rows.table() + Owner.WHERE, rows.owner().key()));
     }
 
+    /** The last condition is true for each message. It lets PostgreSQL use its three partial indexes. */
+    MessageBacklog of(String receiver, long now) {
+        String which = " AND receiver = ? AND (due_at = 0 OR due_at > 0 OR failure IS NOT NULL)";
+        Sql source = Sql.of(rows.table() + Owner.WHERE + which, rows.owner().key(), receiver);
+        return MessageTable.sum(count(now, source).values());
+    }
+
     /** See {@link MessageTable#recentBacklog}. Use it inside {@link IndexHints#run}. */
     Map<String, MessageBacklog> recent(long now, Types types) {
         Map<String, MessageBacklog> counted = hadMany ? inParts(now, types) : null;

@@ -329,6 +329,11 @@ public final class JdbcMessageTable implements MessageTable {
     }
 
     @Override
+    public MessageBacklog backlogOf(String receiver, long now) {
+        return counts.of(receiver, now);
+    }
+
+    @Override
     public Map<String, MessageBacklog> recentBacklog(long now, Types types) {
         return rows.hints().run(() -> counts.recent(now, types));
     }

@@ -12,6 +12,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -281,7 +282,8 @@ final class JdbcRowTable implements RowTable {
             conditions.put(name + " < ?", filter.prefix() + LAST_CHARACTER);
         }
         if (!filter.contains().isEmpty()) {
-            conditions.put("POSITION(? IN child_name) > 0", filter.contains());
+            conditions.put(
+                    "POSITION(? IN LOWER(" + name + ")) > 0", filter.contains().toLowerCase(Locale.ROOT));
         }
         if (filter.type() != null) {
             conditions.put("child_type = ?", filter.type());

@@ -16,6 +16,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -148,7 +149,8 @@ public record BeanListener(
                 intervalOf(own.map(SupervisorProperties.MessageType::rate)
                         .orElse(annotation.rate())
                         .strip()),
-                timeoutOf(own.map(SupervisorProperties.MessageType::timeout).orElse(annotation.timeout())));
+                timeoutOf(own.map(SupervisorProperties.MessageType::timeout).orElse(annotation.timeout())),
+                new LongAdder());
     }
 
     private @Nullable Duration timeoutOf(String text) {

@@ -157,6 +157,11 @@ public record MemoryMessages(
     }
 
     @Override
+    public MessageBacklog backlogOf(String receiver, long now) {
+        return rows.get().backlogOf(receiver, now);
+    }
+
+    @Override
     public Map<String, Long> retrying() {
         return retries()
                 .collect(Collectors.groupingBy(row -> MessageTable.typeOf(row.receiver()), Collectors.counting()));

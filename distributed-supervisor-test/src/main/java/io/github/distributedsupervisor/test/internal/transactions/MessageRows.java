@@ -208,6 +208,14 @@ public final class MessageRows {
                         Collectors.collectingAndThen(Collectors.toList(), all -> backlogOf(all, now))));
     }
 
+    synchronized MessageBacklog backlogOf(String receiver, long now) {
+        return backlogOf(
+                rows.values().stream()
+                        .filter(row -> row.receiver().equals(receiver))
+                        .toList(),
+                now);
+    }
+
     private MessageBacklog backlogOf(List<StoredMessage> all, long now) {
         long dead = all.stream().filter(row -> has(row, Status.DEAD_LETTER)).count();
         long refused = all.stream().filter(row -> has(row, Status.REFUSED)).count();

@@ -1,0 +1,50 @@
+package io.github.distributedsupervisor.internal.placement;
+
+import io.github.distributedsupervisor.SupervisorNode;
+import io.github.distributedsupervisor.internal.host.ChildTypes;
+import io.github.distributedsupervisor.internal.transport.NodeReply;
+import io.github.distributedsupervisor.internal.turn.transactions.Inventory;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** The part of an answer to COUNT that describes the types of a node. Readers of counts skip it, as no status has these numbers. */
+public final class TypeReplies {
+
+    private static final String ON_DEMAND = "1001:";
+    private static final String HANDLED = "1002:";
+
+    /** Tells a node without types from one of 0.6.0. */
+    private static final String TELLS = "1003:";
+
+    private TypeReplies() {}
+
+    static Map<String, Long> of(ChildTypes types) {
+        Map<String, Long> numbers = new HashMap<>(Map.of(TELLS, 1L));
+        types.known().forEach(type -> numbers.put(ON_DEMAND + type, types.startsOnDemand(type + ":") ? 1L : 0L));
+        types.handledEvents().forEach((listener, events) -> numbers.put(HANDLED + listener, events));
+        return numbers;
+    }
+
+    /** @param allAnswered whether there is a reply of each node */
+    public static Inventory.Types read(Map<SupervisorNode, NodeReply> replies, boolean allAnswered) {
+        Set<String> all = new TreeSet<>();
+        Set<String> onDemand = new TreeSet<>();
+        Map<String, Map<String, Long>> handled = new HashMap<>();
+        replies.forEach((node, reply) -> reply.incarnations().forEach((key, number) -> {
+            String type = key.substring(key.indexOf(':') + 1);
+            if (key.startsWith(ON_DEMAND)) {
+                all.add(type);
+                if (number > 0) {
+                    onDemand.add(type);
+                }
+            } else if (key.startsWith(HANDLED)) {
+                handled.computeIfAbsent(node.id(), id -> new HashMap<>()).put(type, number);
+            } else if (key.equals(TELLS)) {
+                handled.putIfAbsent(node.id(), new HashMap<>());
+            }
+        }));
+        return new Inventory.Types(all, onDemand, handled, allAnswered && handled.size() == replies.size());
+    }
+}
