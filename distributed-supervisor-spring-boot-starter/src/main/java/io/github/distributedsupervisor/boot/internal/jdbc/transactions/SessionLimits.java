@@ -1,7 +1,9 @@
 package io.github.distributedsupervisor.boot.internal.jdbc.transactions;
 
+import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.boot.internal.jdbc.TurnStatements;
 import io.github.distributedsupervisor.internal.support.LogText;
+import io.github.distributedsupervisor.internal.turn.transactions.DurableListener;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.concurrent.TimeUnit;
@@ -16,7 +18,19 @@ final class SessionLimits {
     /** Lets a server that answers cancel the statement first, which keeps the connection. */
     private static final long CANCEL_SECONDS = 3;
 
+    /** How long a transaction without a timeout may be idle, and how long the node waits for the answer to a commit. */
+    private static final int USUAL_SECONDS = 10;
+
+    /** A job may wait for another system in its transaction, as long as a listener may. */
+    private static final int JOB_SECONDS = 300;
+
+    /** How long the node waits for the answer to its first statement, which a pooler may hold back. */
+    private static final int BEGIN_SECONDS = 30;
+
+    final int idleSeconds;
+
     private final TurnStatements rows;
+    private final int timeoutSeconds;
 
     /** Null before the first limit, and when all are taken back. */
     private @Nullable Connection limited;
@@ -24,25 +38,38 @@ final class SessionLimits {
     /** Not each pool resets this limit. Null while it is unchanged. */
     private @Nullable Integer usualMillis;
 
-    SessionLimits(TurnStatements rows) {
+    /** @param timeoutSeconds of the transaction; not positive for none */
+    SessionLimits(TurnStatements rows, int timeoutSeconds, @Nullable Child owner) {
+        int usual = owner instanceof DurableListener.Target listener
+                ? (int) listener.idleLimit().toSeconds()
+                : owner instanceof TransactionalJob ? JOB_SECONDS : USUAL_SECONDS;
         this.rows = rows;
-    }
-
-    void begin(Connection connection, int idleSeconds) throws SQLException {
-        limited = connection;
-        rows.begin(connection, idleSeconds);
+        this.timeoutSeconds = timeoutSeconds;
+        this.idleSeconds = timeoutSeconds > 0 ? timeoutSeconds : usual;
     }
 
     /** Makes the timeout of a transaction hold on a silent connection, where a cancellation has no effect. */
-    void enforce(Connection connection, int timeoutSeconds) throws SQLException {
-        long seconds = timeoutSeconds + CANCEL_SECONDS;
+    void beforeFirstStatement(Connection connection) throws SQLException {
+        long seconds = (timeoutSeconds > 0 ? timeoutSeconds : BEGIN_SECONDS) + CANCEL_SECONDS;
         int usual = connection.getNetworkTimeout();
         if (usual == 0 || usual > TimeUnit.SECONDS.toMillis(seconds)) {
             limitAnswers(connection, seconds);
         }
     }
 
-    void limitAnswers(Connection connection, long seconds) throws SQLException {
+    void begin(Connection connection) throws SQLException {
+        limited = connection;
+        rows.begin(connection, idleSeconds);
+        if (timeoutSeconds <= 0) {
+            unlimitAnswers(connection); // the statements of the method may take any time
+        }
+    }
+
+    void commitBegins(Connection connection) throws SQLException {
+        limitAnswers(connection, Math.max(USUAL_SECONDS, timeoutSeconds));
+    }
+
+    private void limitAnswers(Connection connection, long seconds) throws SQLException {
         limited = connection;
         try {
             if (usualMillis == null) {
@@ -56,7 +83,7 @@ final class SessionLimits {
         }
     }
 
-    void unlimitAnswers(Connection connection) throws SQLException {
+    private void unlimitAnswers(Connection connection) throws SQLException {
         if (usualMillis != null) {
             connection.setNetworkTimeout(Runnable::run, usualMillis);
             usualMillis = null;

@@ -6,21 +6,16 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
-import org.springframework.util.ClassUtils;
 
 /** Finds Spring's transaction on the current thread. Can be loaded without Spring's transactions. */
 public final class SpringThreadTransaction implements ThreadTransaction {
-
-    private static final boolean PRESENT = ClassUtils.isPresent(
-            "org.springframework.transaction.support.TransactionSynchronizationManager",
-            SpringThreadTransaction.class.getClassLoader());
 
     /** Called by {@link java.util.ServiceLoader}. */
     public SpringThreadTransaction() {}
 
     @Override
     public @Nullable String writingTransaction() {
-        return PRESENT && mayWrite() && !hasEnded()
+        return Libraries.TRANSACTIONS && mayWrite() && !hasEnded()
                 ? Objects.requireNonNullElse(TransactionSynchronizationManager.getCurrentTransactionName(), "")
                 : null;
     }

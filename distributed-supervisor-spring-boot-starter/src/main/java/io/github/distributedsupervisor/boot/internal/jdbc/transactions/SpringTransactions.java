@@ -15,6 +15,7 @@ import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.ConcurrencyFailureException;
@@ -49,7 +50,7 @@ public record SpringTransactions(
                 child instanceof TransactionalJob job && method.getName().equals("onSchedule")
                         ? methods.find(job.beanClass(), job.method())
                         : methods.find(type, method);
-        return found == null ? null : new OfMethod(found, boundaryOf(found.definition(), child, rows));
+        return found == null ? null : new OfSpring(found.definition(), found, child, rows, methods.outside());
     }
 
     @Override
@@ -74,59 +75,52 @@ public record SpringTransactions(
 
     @Override
     public Boundary afterMethod() {
-        return boundaryOf(methods.afterMethod(), null, rows.withoutMethod());
+        return new OfSpring(methods.afterMethod(), null, null, rows.withoutMethod(), methods.outside());
     }
 
-    private Boundary boundaryOf(
-            TransactionalMethods.Definition found, @Nullable Child owner, TurnStatements statements) {
-        return new Boundary() {
-            @Override
-            public Gate gate() {
-                return found.manager().gate();
-            }
-
-            @Override
-            public Transaction begin(String name) {
-                long began = System.nanoTime();
-                try {
-                    return TurnTransaction.begin(name, found, owner, statements, methods.outside());
-                } finally {
-                    found.manager().noteWait(name, Duration.ofNanos(System.nanoTime() - began));
-                }
-            }
-        };
-    }
-
-    private record OfMethod(TransactionalMethods.Found found, Boundary plain) implements Boundary {
+    /** @param found null for a transaction that runs no code of the application */
+    private record OfSpring(
+            TransactionalMethods.Definition definition,
+            TransactionalMethods.@Nullable Found found,
+            @Nullable Child owner,
+            TurnStatements rows,
+            OutsideSql outside)
+            implements Boundary {
 
         @Override
         public Gate gate() {
-            return plain.gate();
+            return definition.manager().gate();
         }
 
         @Override
         public Transaction begin(String child) {
-            return plain.begin(child);
+            long began = System.nanoTime();
+            try {
+                return TurnTransaction.begin(child, definition, owner, rows, outside);
+            } finally {
+                definition.manager().noteWait(child, Duration.ofNanos(System.nanoTime() - began));
+            }
         }
 
         @Override
         public @Nullable Object call(Child child, Code withAdvice, Transactions.Scope scope) throws Throwable {
+            TransactionalMethods.Found method = Objects.requireNonNull(found);
             if (child instanceof DurableListener.Target listener) {
-                return TurnInterceptor.callBean(listener.bean(), found, withAdvice, scope);
+                return TurnInterceptor.callBean(listener.bean(), method, withAdvice, scope);
             }
             return child instanceof TransactionalJob job
-                    ? TurnInterceptor.runJob(job, found, withAdvice, scope)
-                    : TurnInterceptor.callChild(child, found, withAdvice, scope);
+                    ? TurnInterceptor.runJob(job, method, withAdvice, scope)
+                    : TurnInterceptor.callChild(child, method, withAdvice, scope);
         }
 
         @Override
         public boolean commitsDespite(Throwable failure) {
-            return !found.definition().attribute().rollbackOn(failure);
+            return !definition.attribute().rollbackOn(failure);
         }
 
         @Override
         public AtomicBoolean changesResultLater() {
-            return found.changesResultLater();
+            return Objects.requireNonNull(found).changesResultLater();
         }
     }
 

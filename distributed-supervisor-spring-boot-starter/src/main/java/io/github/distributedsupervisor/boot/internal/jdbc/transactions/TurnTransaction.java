@@ -6,7 +6,6 @@ import io.github.distributedsupervisor.boot.internal.jdbc.TurnStatements;
 import io.github.distributedsupervisor.boot.internal.jdbc.pool.SilentConnections;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.turn.transactions.BrokenTransactionException;
-import io.github.distributedsupervisor.internal.turn.transactions.DurableListener;
 import io.github.distributedsupervisor.internal.turn.transactions.Obstacle;
 import io.github.distributedsupervisor.internal.turn.transactions.StoredChild;
 import io.github.distributedsupervisor.internal.turn.transactions.StoredMessage;
@@ -43,21 +42,10 @@ final class TurnTransaction implements Transaction {
     private static final Logger LOGGER = LogText.logger(TurnTransaction.class);
     private static final ThreadLocal<@Nullable TurnTransaction> CURRENT = new ThreadLocal<>();
 
-    /** How long a transaction without a timeout may be idle, and how long the node waits for the answer to a commit. */
-    private static final int USUAL_SECONDS = 10;
-
-    /** A job may wait for another system in its transaction, as long as a listener may. */
-    private static final int JOB_SECONDS = 300;
-
-    /** How long the node waits for the answer to its first statement, which a pooler may hold back. */
-    private static final int BEGIN_SECONDS = 30;
-
     private final TransactionalMethods.Definition method;
     private final TurnStatements rows;
     private final SessionLimits limits;
     private final AbstractTransactionStatus status;
-    private final int limitSeconds;
-    private final int timeoutSeconds;
     private final @Nullable String isolating;
     private final TransactionTimes times;
     private final AfterTransaction afterwards = new AfterTransaction();
@@ -94,13 +82,8 @@ final class TurnTransaction implements Transaction {
                 : method.manager().spring().getDefaultTimeout();
         this.method = method;
         this.rows = rows;
-        this.limits = new SessionLimits(rows);
-        int idleSeconds = owner instanceof DurableListener.Target listener
-                ? (int) listener.idleLimit().toSeconds()
-                : owner instanceof TransactionalJob ? JOB_SECONDS : USUAL_SECONDS;
-        this.limitSeconds = timeout > 0 ? timeout : idleSeconds;
-        this.times = new TransactionTimes(limitSeconds, System::nanoTime);
-        this.timeoutSeconds = timeout;
+        this.limits = new SessionLimits(rows, timeout, owner);
+        this.times = new TransactionTimes(limits.idleSeconds, System::nanoTime);
         this.isolating = isolating;
         if (isolating != null) {
             definition.setIsolationLevel(TransactionDefinition.ISOLATION_DEFAULT);
@@ -154,12 +137,9 @@ final class TurnTransaction implements Transaction {
             session.afterCommit(this::committed);
         }
         onConnection("begin", connection -> {
-            limits.enforce(connection, timeoutSeconds > 0 ? timeoutSeconds : BEGIN_SECONDS);
+            limits.beforeFirstStatement(connection);
             isolate(connection);
-            limits.begin(connection, limitSeconds);
-            if (timeoutSeconds <= 0) {
-                limits.unlimitAnswers(connection); // the statements of the method may take any time
-            }
+            limits.begin(connection);
             SilentConnections.inUse(() -> Optional.of(connection)); // a lazy one is borrowed by now
             return true;
         });
@@ -232,7 +212,7 @@ final class TurnTransaction implements Transaction {
             throw new BrokenTransactionException(child);
         }
         return onConnection("write the row of the child", connection -> {
-            limits.limitAnswers(connection, Math.max(USUAL_SECONDS, timeoutSeconds));
+            limits.commitBegins(connection);
             return rows.write(connection, child, row, handled);
         });
     }
@@ -431,8 +411,8 @@ final class TurnTransaction implements Transaction {
         }
         return !times.isOverdue()
                 ? ""
-                : ". The transaction was open for more than " + limitSeconds
-                        + " s, and the database ends one that is idle for so" + " long. If " + method.name()
+                : ". The transaction was open for more than " + limits.idleSeconds
+                        + " s, and the database ends one that is idle for so long. If " + method.name()
                         + " needs more time, set it in @Transactional(timeout = ...)";
     }
 
