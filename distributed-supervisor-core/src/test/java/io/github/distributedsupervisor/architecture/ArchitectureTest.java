@@ -46,7 +46,7 @@ class ArchitectureTest {
     private static final String ROOT = "io.github.distributedsupervisor";
     private static final DescribedPredicate<JavaClass> DECISIONS = JavaClass.Predicates.resideInAPackage(
                     "..internal.placement.decisions")
-            .or(named("Electorate|RunPlanner|ClockLeads"));
+            .or(named("Electorate|RunPlanner|ClockLeads|NodeKillers"));
 
     private static final JavaClasses CORE = new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())

@@ -31,7 +31,7 @@ final class WaitsAndQueues {
             "Registry", // measuring the map, on a thread for reads: Hazelcast's call timeout
             "Gate", // as long as the caller says
             "ServiceTransactions", // a minute for a place, and then for one transaction at a time
-            "EventDelivery", // a minute for a place
+            "ListenerCall", // a minute for a place
             "ParallelReader", // in onStop, whose limit interrupts the methods and then abandons the child
             "TransactionQueue", // a place for the transaction after a method: 2 s
             "RowCommit", // a change of the host, before the row is written: 2 s

@@ -1,13 +1,17 @@
 package io.github.distributedsupervisor.internal.delivery;
 
+import io.github.distributedsupervisor.internal.calls.content.MessageContent;
 import io.github.distributedsupervisor.internal.support.CurrentChild;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.support.Timer;
+import io.github.distributedsupervisor.internal.turn.Attempt;
 import io.github.distributedsupervisor.internal.turn.ProcessOwner;
 import io.github.distributedsupervisor.internal.turn.ProcessServices;
 import io.github.distributedsupervisor.internal.turn.transactions.DurableListener;
+import io.github.distributedsupervisor.internal.turn.transactions.MessageFailure;
 import io.github.distributedsupervisor.internal.turn.transactions.MessageTable;
 import io.github.distributedsupervisor.internal.turn.transactions.Shares.Group;
+import io.github.distributedsupervisor.internal.turn.transactions.StoredMessage;
 import io.github.distributedsupervisor.internal.turn.transactions.Transactions;
 import java.util.Collections;
 import java.util.List;
@@ -25,7 +29,8 @@ record ListenerParts(
         ProcessOwner host,
         Transactions transactions,
         MessageTable table,
-        Timer threads) {
+        Timer threads)
+        implements Attempt.Receiver {
 
     DurableListener listener() {
         return type.listener();
@@ -44,6 +49,17 @@ record ListenerParts(
     /** Names the listener in a message. */
     String subject() {
         return CurrentChild.describeListener(name);
+    }
+
+    /** A failed event waits like a delayed message, so that it holds back no other. */
+    @Override
+    public boolean save(StoredMessage event, MessageFailure failure) {
+        return table.events().putOff(event, failure, time().epochMillis());
+    }
+
+    @Override
+    public void report(StoredMessage event, MessageFailure failure) {
+        host.eventFailed(MessageContent.describeEvent(event, failure, services.codec(), listener()));
     }
 
     Time time() {

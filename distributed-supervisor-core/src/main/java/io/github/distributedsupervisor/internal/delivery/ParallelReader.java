@@ -58,7 +58,7 @@ final class ParallelReader implements QueueOwner.Attempts {
     private final ListenerParts parts;
     private final RunningMethods methods;
     private final EventRows rows;
-    private final EventDelivery delivery;
+    private final ListenerCall listener;
     private final NextPlace nextPlace;
     private final LimitedWarnings warnings;
     private final int batch;
@@ -159,7 +159,7 @@ final class ParallelReader implements QueueOwner.Attempts {
         this.rows = parts.table().events();
         this.warnings = new LimitedWarnings(LOG, parts.time(), 1, Duration.ofMinutes(1));
         this.methods = new RunningMethods(parts);
-        this.delivery = new EventDelivery(parts, reception, methods);
+        this.listener = new ListenerCall(parts, reception, methods);
         this.nextPlace = new NextPlace(parts, () -> change(() -> {}));
         this.batch = BATCH + parts.type().concurrency();
         this.readAhead =
@@ -303,7 +303,7 @@ final class ParallelReader implements QueueOwner.Attempts {
         Ticket place = nextPlace.ticket();
         begun.put(event.id(), event);
         runs.begin(() -> {
-            EventDelivery.Result result = attempt(event, suspected, place);
+            ListenerCall.Result result = attempt(event, suspected, place);
             if (place != null) {
                 place.release();
             }
@@ -318,7 +318,7 @@ final class ParallelReader implements QueueOwner.Attempts {
         mayHaveRetries = true;
     }
 
-    private void ended(StoredMessage event, EventDelivery.Result result) {
+    private void ended(StoredMessage event, ListenerCall.Result result) {
         begun.remove(event.id());
         ready.ended(event);
         switch (result) {
@@ -329,12 +329,12 @@ final class ParallelReader implements QueueOwner.Attempts {
         }
     }
 
-    private EventDelivery.Result attempt(StoredMessage event, boolean suspected, @Nullable Ticket place) {
+    private ListenerCall.Result attempt(StoredMessage event, boolean suspected, @Nullable Ticket place) {
         try {
-            return delivery.attempt(event, suspected, place);
+            return listener.run(event, suspected, place);
         } catch (Throwable e) {
             warn(e);
-            return EventDelivery.Result.UNCHANGED;
+            return ListenerCall.Result.UNCHANGED;
         }
     }
 

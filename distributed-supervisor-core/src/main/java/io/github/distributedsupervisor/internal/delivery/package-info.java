@@ -1,6 +1,10 @@
 /**
  * Delivers durable messages and events.
  *
+ * <p>Both are rows of one table, and {@code turn.Attempt} has all that happens before, in and after one attempt at a row.
+ * They differ in their readers. {@code turn.OrderedReader} gives a child one message at a time, as a turn.
+ * {@code ParallelReader} runs several events at once, each through {@code ListenerCall}.
+ *
  * <h2>Listeners</h2>
  *
  * <p>One child owns each durable listener, and takes its events from the table of durable messages.
@@ -30,8 +34,7 @@
  * <h2>Outbox</h2>
  *
  * <p>The outbox of durable messages and events: inserts them, notifies their receivers, and polls for those that are due.
- * A receiver reads its messages in {@code turn}, or in {@code ParallelReader} if it is a listener. The interface of the table
- * is in {@code turn.transactions}, because the starter implements it.
+ * The interface of the table is in {@code turn.transactions}, because the starter implements it.
  *
  * <p>A message is a row of its own. Its sender never touches the receiver's row, not even by a foreign key, or two
  * accounts that pay each other would deadlock. The receiver deletes it just before it writes its own row, and rolls

@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.records;
 
+import io.github.distributedsupervisor.internal.support.NodeKillers;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,8 +34,7 @@ public record PoisonSuspicion(int deaths, @Nullable String node, long ranMillis,
      * 1.
      */
     PoisonSuspicion died(String deadNode, long newRanMillis) {
-        boolean again = newRanMillis < watchMillis();
-        return new PoisonSuspicion(again ? deaths + 1 : 1, deadNode, newRanMillis, false);
+        return new PoisonSuspicion(NodeKillers.count(deaths, newRanMillis < watchMillis()), deadNode, newRanMillis, false);
     }
 
     /**

@@ -17,7 +17,6 @@ import io.github.distributedsupervisor.internal.turn.classes.ChildClass;
 import io.github.distributedsupervisor.internal.turn.transactions.HookedFactory;
 import io.github.distributedsupervisor.internal.turn.transactions.MessageTable;
 import io.github.distributedsupervisor.internal.turn.transactions.NotCommittedException;
-import io.github.distributedsupervisor.internal.turn.transactions.StoredMessage;
 import io.github.distributedsupervisor.internal.turn.transactions.Transactions;
 import java.lang.reflect.Method;
 import java.util.List;
@@ -248,7 +247,7 @@ final class ChildInstance {
     /** Handles the next durable message. Returns false when there is none, or the mailbox has its turn. */
     boolean receive() {
         OrderedReader inbox = this.inbox;
-        StoredMessage next = inbox == null ? null : inbox.next();
+        Attempt next = inbox == null ? null : inbox.next();
         if (inbox != null && inbox.wasCreatedForNothing() && endIfUnused(inbox)) {
             return true;
         }

@@ -3,11 +3,13 @@ package io.github.distributedsupervisor.internal.turn;
 import io.github.distributedsupervisor.internal.calls.content.MessageContent;
 import io.github.distributedsupervisor.internal.calls.content.Payload;
 import io.github.distributedsupervisor.internal.calls.content.Reply;
+import io.github.distributedsupervisor.internal.support.FailureText;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.turn.transactions.Gate.Ticket;
+import io.github.distributedsupervisor.internal.turn.transactions.MessageFailure;
 import io.github.distributedsupervisor.internal.turn.transactions.MessageTable;
-import io.github.distributedsupervisor.internal.turn.transactions.RetryRules;
 import io.github.distributedsupervisor.internal.turn.transactions.StoredMessage;
+import io.github.distributedsupervisor.internal.turn.transactions.Transactions;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,10 +20,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The durable messages that one instance has read, and the hints that have made it read. A hint has no message, because it
- * could overtake one that was lost. Used on the child's thread only, except where noted.
+ * Gives one instance its durable messages in their order, one attempt at a time. It reads after a hint, which has no
+ * message, because it could overtake one that was lost. Used on the child's thread only, except where noted.
  */
-final class OrderedReader {
+final class OrderedReader implements Attempt.Receiver {
 
     /** The reply to a hint when nothing is left that could be delivered now. */
     static final Reply DONE = Reply.Accepted.INSTANCE;
@@ -32,9 +34,10 @@ final class OrderedReader {
     /** After this time a batch ends early, so that slow receivers take turns, and a pause takes effect. */
     private static final long BATCH_MILLIS = 1_000;
 
-    final MessageTable table;
     final Reception reception;
 
+    private final MessageTable table;
+    private final Transactions transactions;
     private final InstanceParts parts;
     private final Queue<StoredMessage> batch = new ArrayDeque<>();
 
@@ -59,6 +62,7 @@ final class OrderedReader {
     OrderedReader(InstanceParts parts, MessageTable table) {
         this.parts = parts;
         this.table = table;
+        this.transactions = parts.owner().owner().transactions();
         this.reception = parts.owner().owner().receptionOf(parts.name(), table.policies());
     }
 
@@ -92,9 +96,9 @@ final class OrderedReader {
                         && (hintExpiresAtNanos - parts.services().time().nanos() > 0 || reception.failedOverAt() > 0));
     }
 
-    /** The next message, which stays until it is {@link #handled}. Null when there is none, or the mailbox has its turn. */
+    /** The attempt at the next message, which stays until it is {@link #handled}. Null when there is none, or the mailbox has its turn. */
     @Nullable
-    StoredMessage next() {
+    Attempt next() {
         if (!isActive() || (mailboxIsNext && parts.mailbox().hasNext())) {
             mailboxIsNext = false;
             return null;
@@ -107,23 +111,46 @@ final class OrderedReader {
             endBatch(DONE);
             return null;
         }
-        if (lastChance == null && lossesOf(next) == RetryRules.MOST_LOSSES - 1) {
+        long failedOverAt = reception.failedOverAt(); // only a message that was due before it can have caused it
+        boolean hostWasLost = next.dueSince() < failedOverAt && !next.holdsBack(failedOverAt);
+        Attempt attempt = new Attempt(this, parts.services(), transactions, next, hostWasLost);
+        if (lastChance == null && attempt.isLastChance()) {
             Ticket asked = reception.lastChance(parts.thread()::wake);
             lastChance = asked;
-            return asked.acquire() ? next : null;
+            return asked.acquire() ? attempt : null;
         }
-        return next;
+        return attempt;
     }
 
-    /** See {@link RetryRules#losses}. Only a message that was due before a failover can have caused it. */
-    int lossesOf(StoredMessage message) {
-        long failedOverAt = reception.failedOverAt();
-        boolean hostWasLost = message.dueSince() < failedOverAt && !message.holdsBack(failedOverAt);
-        return hostWasLost || message.failure() != null ? rulesFor(message).losses(hostWasLost) : 0;
+    /** Returns whether the attempt may begin. Only the first one after a failover counts the lost node. */
+    boolean announce(Attempt attempt) {
+        if (!attempt.followsLoss()) {
+            return true;
+        }
+        Attempt.Row row = attempt.announce();
+        if (row != Attempt.Row.NOT_SAVED) {
+            reception.forgetFailover();
+        }
+        if (row != Attempt.Row.DUE) {
+            failed(row);
+        }
+        return row == Attempt.Row.DUE;
     }
 
-    RetryRules rulesFor(StoredMessage message) {
-        return RetryRules.of(message, table, parts.services().time());
+    @Override
+    public boolean save(StoredMessage message, MessageFailure failure) {
+        try {
+            return table.fail(message, failure, parts.owner().incarnation());
+        } catch (RuntimeException e) {
+            parts.owner().setBack("cannot save the failure of a durable message: " + FailureText.summaryOf(e));
+            return false;
+        }
+    }
+
+    @Override
+    public void report(StoredMessage message, MessageFailure failure) {
+        Class<?> type = parts.child().classOf(parts.child().get());
+        parts.owner().owner().messageFailed(MessageContent.describe(message, failure, parts.services().codec(), type));
     }
 
     /** Whether the last read has found nothing that may create this child, although a hint may have done that. */
@@ -177,9 +204,13 @@ final class OrderedReader {
         }
     }
 
-    /** The next message has failed. A sweep hints again when it is due. */
-    void heldBack() {
-        endBatch(DONE);
+    /** A later message may pass the failed one only when that is set aside. Otherwise a sweep hints again when it is due. */
+    void failed(Attempt.Row row) {
+        if (row == Attempt.Row.SET_ASIDE) {
+            handled();
+        } else {
+            endBatch(DONE);
+        }
     }
 
     /** The row of the next message has changed. */

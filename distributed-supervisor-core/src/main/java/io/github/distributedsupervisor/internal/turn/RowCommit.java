@@ -2,7 +2,6 @@ package io.github.distributedsupervisor.internal.turn;
 
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.turn.transactions.NotCommittedException;
-import io.github.distributedsupervisor.internal.turn.transactions.StoredMessage;
 import io.github.distributedsupervisor.internal.turn.transactions.Transaction;
 import io.github.distributedsupervisor.internal.turn.transactions.UnknownCommitException;
 import java.util.Objects;
@@ -27,14 +26,14 @@ class RowCommit implements TransactionDriver.Party {
     private final InstanceParts parts;
     private final TurnChanges changes;
     private final Commits commits;
-    private final @Nullable StoredMessage received;
+    private final @Nullable Attempt received;
     private ChildChange change = ChildChange.NONE;
     private @Nullable HeldRecord record;
 
     /** Whether the row has another version than the one that this instance has confirmed last. */
     private boolean replaced;
 
-    RowCommit(InstanceParts parts, TurnChanges changes, Commits commits, @Nullable StoredMessage received) {
+    RowCommit(InstanceParts parts, TurnChanges changes, Commits commits, @Nullable Attempt received) {
         this.parts = parts;
         this.changes = changes;
         this.commits = commits;
@@ -52,8 +51,8 @@ class RowCommit implements TransactionDriver.Party {
 
     @Override
     public void write(Transaction open) {
-        if (received != null && !open.delete(received)) {
-            throw new NotCommittedException("its durable message was delivered or discarded meanwhile");
+        if (received != null) {
+            received.deleteIn(open);
         }
         change = collect();
         record = hold();

@@ -178,7 +178,7 @@ final class Turns {
         private @Nullable EndOfTurn turn;
 
         OfMethod(Work work, Boundary ofMethod) {
-            super(parts, changes, commits, work.durableMessage());
+            super(parts, changes, commits, work.attempt());
             this.work = work;
             this.ofMethod = ofMethod;
         }
@@ -281,7 +281,7 @@ final class Turns {
 
     private void save(Work work) {
         Transactions transactions = open.any() ? null : parts.owner().transactions();
-        if (transactions != null && (work.durableMessage() != null || !sent.isEmpty())) {
+        if (transactions != null && (work.attempt() != null || !sent.isEmpty())) {
             commitWithMessages(work, transactions.afterMethod());
         } else if (work.commits() || transactions != null) { // a rollback must find no earlier change
             commitAndFinish(work);
@@ -294,7 +294,7 @@ final class Turns {
     private void commitWithMessages(Work work, Boundary after) {
         boundary = after;
         queue.awaitToFinish(after.gate());
-        RowCommit row = new RowCommit(parts, changes, commits, work.durableMessage());
+        RowCommit row = new RowCommit(parts, changes, commits, work.attempt());
         TransactionOutcome outcome = new TransactionDriver(child.name, after, row).commit(() -> {
             sent.forEach(Runnable::run);
             sent.clear();
@@ -329,7 +329,7 @@ final class Turns {
 
     /** Commits the state and all else that the child has changed so far. */
     CompletableFuture<Checkpoint> checkpoint() {
-        if (boundary != null || !sent.isEmpty() || (running != null && running.durableMessage() != null)) {
+        if (boundary != null || !sent.isEmpty() || (running != null && running.attempt() != null)) {
             throw new IllegalStateException(
                     "child '" + child.name + "' must not call checkpoint() from a method that has"
                             + " @Transactional or a durable message. Its turn commits as a whole when the method ends");

@@ -3,7 +3,6 @@ package io.github.distributedsupervisor.internal.turn;
 import io.github.distributedsupervisor.internal.turn.TurnRules.WorkKind;
 import io.github.distributedsupervisor.internal.turn.transactions.Job;
 import io.github.distributedsupervisor.internal.turn.transactions.Obstacle;
-import io.github.distributedsupervisor.internal.turn.transactions.StoredMessage;
 import java.lang.reflect.Method;
 import org.jspecify.annotations.Nullable;
 
@@ -32,8 +31,8 @@ interface Work {
         return null;
     }
 
-    /** The durable message whose row goes with the commit; null for other work. */
-    default @Nullable StoredMessage durableMessage() {
+    /** The attempt at the durable message whose row goes with the commit; null for other work. */
+    default @Nullable Attempt attempt() {
         return null;
     }
 

@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.boot.once;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.github.distributedsupervisor.internal.support.BackOff;
+import io.github.distributedsupervisor.internal.support.NodeKillers;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.UUID;
@@ -17,9 +18,6 @@ import org.jspecify.annotations.Nullable;
 record LostRun(Instant due, int losses, long failedOverAt) {
 
     static final LostRun NONE = new LostRun(Instant.EPOCH, 0, 0);
-
-    /** One or two are usual in a deployment that kills its processes. */
-    private static final int LOSSES_WITHOUT_DELAY = 2;
 
     /** The takeover of a run that has begun takes longer, so a fast failover between two runs saves nothing. */
     private static final long TAKEOVER_MILLIS = 3_000;
@@ -37,15 +35,15 @@ record LostRun(Instant due, int losses, long failedOverAt) {
         if (failover == failedOverAt || failover < notBefore(job, run).toEpochMilli() + TAKEOVER_MILLIS) {
             return this;
         }
-        return new LostRun(run, run.equals(due) ? losses + 1 : 1, failover);
+        return new LostRun(run, NodeKillers.count(losses, run.equals(due)), failover);
     }
 
     /** The delay is up to twice as long, depending on the name, so that jobs which were lost together run apart. */
     Instant notBefore(String job, Instant run) {
-        if (!run.equals(due) || losses <= LOSSES_WITHOUT_DELAY) {
+        if (!run.equals(due) || !NodeKillers.isHeldBack(losses)) {
             return run;
         }
-        long millis = DELAYS.millis(losses - LOSSES_WITHOUT_DELAY - 1);
+        long millis = DELAYS.millis(losses - NodeKillers.LIMIT);
         long spread = UUID.nameUUIDFromBytes((job + losses).getBytes(UTF_8)).getLeastSignificantBits();
         return Instant.ofEpochMilli(failedOverAt + millis + Math.floorMod(spread, millis));
     }

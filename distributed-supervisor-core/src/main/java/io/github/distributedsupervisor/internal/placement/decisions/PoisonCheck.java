@@ -4,6 +4,7 @@ import io.github.distributedsupervisor.internal.records.BetweenRuns;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.PoisonSuspicion;
+import io.github.distributedsupervisor.internal.support.NodeKillers;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -43,7 +44,7 @@ final class PoisonCheck {
      */
     static final long QUARANTINE_DELAY_MILLIS = 4_000;
     /** After this many deaths, less evidence is needed for a quarantine, so that the child kills no more nodes. */
-    static final int MOST_DEATHS = 4;
+    static final int MOST_DEATHS = NodeKillers.LIMIT + 1;
     /** The longest time that a suspect waits, and that others wait for a suspect, for example when its start hangs. */
     static final long LONGEST_MILLIS = 20_000;
 
@@ -93,7 +94,7 @@ final class PoisonCheck {
             return;
         }
         suspectsOf.merge(kindOf(record), 1, Integer::sum);
-        if (suspicion.deaths() > 1) {
+        if (NodeKillers.isSuspect(suspicion.deaths())) {
             repeatedOf.merge(node, 1, Integer::sum);
         }
         if (view.alive(record.host())) {
@@ -149,7 +150,7 @@ final class PoisonCheck {
      */
     private boolean isPoison(ChildRecord record) {
         int deaths = deathsOf(record);
-        return deaths > 1
+        return NodeKillers.isSuspect(deaths)
                 && repeatedOf.getOrDefault(nodeOf(record), 0) == 1
                 && deaths >= Math.min(suspects.recentDeaths(), MOST_DEATHS)
                 && (deaths >= MOST_DEATHS || wasAlone(record));

@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.internal.turn.transactions;
 
 import io.github.distributedsupervisor.internal.support.BackOff;
+import io.github.distributedsupervisor.internal.support.NodeKillers;
 import io.github.distributedsupervisor.internal.support.Time;
 import java.time.Duration;
 import java.time.Instant;
@@ -18,9 +19,6 @@ import org.jspecify.annotations.Nullable;
  * @param now in epoch millis
  */
 public record RetryRules(StoredMessage message, MessagePolicy policy, long now) {
-
-    /** After so many nodes have failed during its attempts, a message is a dead letter. */
-    public static final int MOST_LOSSES = 3;
 
     /**
      * Begins the cause of a failure that does not come from the message, such as a conflict or a lost connection. Other nodes read
@@ -117,7 +115,7 @@ public record RetryRules(StoredMessage message, MessagePolicy policy, long now) 
                 ITS_RECEIVER + "has ended after this failure: " + last.cause());
     }
 
-    // ---- a message that may kill its node
+    // ---- the texts of a message that may kill its node; NodeKillers has the rule
 
     /**
      * How many nodes have failed during its attempts. The usual attempt leaves no note, so the first loss is assumed.
@@ -130,21 +128,22 @@ public record RetryRules(StoredMessage message, MessagePolicy policy, long now) 
                 .orElse(hostWasLost ? 1 : 0);
     }
 
-    /** Written before an attempt that follows a loss, because nobody may be left to write it afterwards. */
+    /** Written before an attempt that follows a loss. */
     public MessageFailure beforeAttempt(int losses) {
-        return losses >= MOST_LOSSES
+        return NodeKillers.isHeldBack(losses)
                 ? deadLetter(lossesOf(losses) + ": its method may exhaust the memory, or end the process")
                 : new MessageFailure(message.attempts(), 0, lossesOf(losses) + UNDER_WAY + ": it may not be the cause");
     }
 
     /** Its method has met a fatal error of the JVM, which counts like the loss of the node. */
     public MessageFailure failedFatally(int earlierLosses, String cause) {
-        String text = lossesOf(earlierLosses + 1) + ": " + cause;
-        return earlierLosses + 1 >= MOST_LOSSES ? deadLetter(text) : crashed(text);
+        int losses = NodeKillers.count(earlierLosses, true);
+        String text = lossesOf(losses) + ": " + cause;
+        return NodeKillers.isHeldBack(losses) ? deadLetter(text) : crashed(text);
     }
 
     private static String lossesOf(int losses) {
-        return "its node has failed " + losses + " of " + MOST_LOSSES + " times";
+        return "its node has failed " + losses + " of " + NodeKillers.LIMIT + " times";
     }
 
     /** The text of a failure without the count at its beginning, so that equal failures can be recognized. */

@@ -1,0 +1,168 @@
+package io.github.distributedsupervisor.internal.delivery;
+
+import io.github.distributedsupervisor.internal.support.FatalError;
+import io.github.distributedsupervisor.internal.support.LogText;
+import io.github.distributedsupervisor.internal.turn.Attempt;
+import io.github.distributedsupervisor.internal.turn.Reception;
+import io.github.distributedsupervisor.internal.turn.TransactionOutcome;
+import io.github.distributedsupervisor.internal.turn.TurnRules;
+import io.github.distributedsupervisor.internal.turn.transactions.Gate.Ticket;
+import io.github.distributedsupervisor.internal.turn.transactions.MessageTable;
+import io.github.distributedsupervisor.internal.turn.transactions.StoredMessage;
+import java.io.IOException;
+import java.lang.reflect.Method;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+
+/** Calls a listener for an {@link Attempt} at an event, on the calling thread. It needs no reader. Any thread. */
+record ListenerCall(ListenerParts parts, Reception reception, RunningMethods methods) {
+
+    enum Result {
+        /** Its method has returned, and its row is still to be deleted. */
+        FINISHED,
+        NO_LONGER_DUE,
+        DUE_AGAIN,
+        /** A stop or an outage has come in between. */
+        UNCHANGED;
+
+        static Result of(Attempt.Row row) {
+            return row == Attempt.Row.DUE ? DUE_AGAIN : NO_LONGER_DUE;
+        }
+    }
+
+    private static final Logger LOG = LogText.logger(ListenerCall.class);
+
+    /** A wait for a place looks this often whether the listener is stopping, and ends after a minute. */
+    private static final long LOOK_MILLIS = 100;
+
+    private static final int MAX_LOOKS = 600;
+
+    /**
+     * Makes the attempt.
+     *
+     * @param suspected whether it may have been running when the last host was lost
+     * @param place what it has got at the gate of the pool; null if it needs none
+     */
+    Result run(StoredMessage beginning, boolean suspected, @Nullable Ticket place) {
+        StoredMessage event = parts.table().events().whole(beginning);
+        if (event == null) {
+            return Result.NO_LONGER_DUE;
+        }
+        Attempt attempt = new Attempt(parts, parts.services(), parts.transactions(), event, suspected);
+        if (!attempt.followsLoss()) {
+            return deliver(attempt);
+        }
+        return attempt.isLastChance() ? lastChance(attempt, place) : afterLoss(attempt);
+    }
+
+    /** Such an event is deleted at once, so that the next loss does not count against it. */
+    private Result afterLoss(Attempt attempt) {
+        Result result = attempt.announce() == Attempt.Row.DUE ? deliver(attempt) : Result.NO_LONGER_DUE;
+        if (result != Result.FINISHED) {
+            return result;
+        }
+        parts.table().events().delete(List.of(attempt.message()));
+        return Result.NO_LONGER_DUE;
+    }
+
+    /** It gives up its place meanwhile, because a message that has the last chance may need that. */
+    private Result lastChance(Attempt attempt, @Nullable Ticket place) {
+        Ticket alone = reception.lastChance(() -> {});
+        try {
+            boolean givesUp = !alone.acquire() && place != null && place.isGranted();
+            if (givesUp) {
+                Objects.requireNonNull(place).release();
+            }
+            return await(alone) && (!givesUp || await(Objects.requireNonNull(place)))
+                    ? afterLoss(attempt)
+                    : Result.UNCHANGED;
+        } catch (InterruptedException e) {
+            return Result.UNCHANGED;
+        } finally {
+            alone.release();
+        }
+    }
+
+    private boolean await(Ticket ticket) throws InterruptedException {
+        for (int i = 0; i < MAX_LOOKS && !methods.isClosed(); i++) {
+            if (ticket.await(LOOK_MILLIS)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private Result deliver(Attempt attempt) {
+        Object value;
+        try {
+            value = valueOf(attempt);
+            attempt.enter(parts.services().calls().contexts());
+        } catch (IOException | RuntimeException | LinkageError e) {
+            return Result.of(attempt.putOff(LogText.explain(e)));
+        }
+        try {
+            return call(attempt, value);
+        } finally {
+            attempt.leave();
+        }
+    }
+
+    private Object valueOf(Attempt attempt) throws IOException {
+        @Nullable Object[] values = attempt.read();
+        Method method = parts.listener().method();
+        if (values.length != 1 || !method.getParameterTypes()[0].isInstance(values[0])) {
+            throw new IllegalArgumentException("it was saved for "
+                    + attempt.content().signature() + ", and does not fit " + method
+                    + ". Deploy a version that takes it, or discard it");
+        }
+        return Objects.requireNonNull(values[0]);
+    }
+
+    private Result call(Attempt attempt, Object value) {
+        Object bean = parts.listener().bean();
+        RunningMethods.Call running = parts.services().permit().getAsBoolean() ? methods.enter() : null;
+        if (running == null) {
+            return Result.UNCHANGED; // another node may have the listener
+        }
+        ListenerMethod method = new ListenerMethod(parts, attempt, running);
+        TransactionOutcome outcome;
+        try {
+            attempt.observe(
+                    new Object[] {attempt.content().signature()},
+                    MessageTable.typeOf(parts.name()),
+                    parts.incarnation());
+            outcome = method.run(bean, value);
+            attempt.ended(outcome.failure());
+        } finally {
+            methods.leave(running);
+        }
+        boolean committed = outcome.stage() == TransactionOutcome.Stage.COMMITTED;
+        if (committed || (outcome.transaction() == null && outcome.failure() == null)) {
+            parts.type().handled().increment();
+            return committed ? Result.NO_LONGER_DUE : Result.FINISHED;
+        }
+        if (running.interruption() == RunningMethods.Interruption.STOP) {
+            LOG.warn(
+                    "{} was interrupted by a stop, so its event {} is going to run again",
+                    parts.subject(),
+                    attempt.message().id());
+            return Result.UNCHANGED;
+        }
+        return parts.host().outage() != null ? Result.UNCHANGED : failed(attempt, method.failureOf(outcome));
+    }
+
+    private Result failed(Attempt attempt, Attempt.Failure failure) {
+        Throwable thrown = failure.thrown();
+        try {
+            if (thrown != null && failure.end() == TurnRules.End.CRASH) {
+                parts.host().workFailed(parts.name(), parts.subject() + " has failed", thrown);
+            }
+            return Result.of(attempt.failed(failure, true));
+        } finally {
+            Optional.ofNullable(FatalError.of(thrown)).ifPresent(parts.services().fatal());
+        }
+    }
+}

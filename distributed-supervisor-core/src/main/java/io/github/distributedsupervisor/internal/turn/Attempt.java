@@ -1,0 +1,228 @@
+package io.github.distributedsupervisor.internal.turn;
+
+import io.github.distributedsupervisor.exception.RetryLaterException;
+import io.github.distributedsupervisor.internal.calls.content.CallerContexts;
+import io.github.distributedsupervisor.internal.calls.content.MessageContent;
+import io.github.distributedsupervisor.internal.calls.content.UncallableException;
+import io.github.distributedsupervisor.internal.support.LogText;
+import io.github.distributedsupervisor.internal.support.NodeKillers;
+import io.github.distributedsupervisor.internal.turn.TurnRules.ChildKind;
+import io.github.distributedsupervisor.internal.turn.TurnRules.End;
+import io.github.distributedsupervisor.internal.turn.TurnRules.WorkKind;
+import io.github.distributedsupervisor.internal.turn.transactions.MessageFailure;
+import io.github.distributedsupervisor.internal.turn.transactions.NotCommittedException;
+import io.github.distributedsupervisor.internal.turn.transactions.RetryRules;
+import io.github.distributedsupervisor.internal.turn.transactions.StoredMessage;
+import io.github.distributedsupervisor.internal.turn.transactions.Transaction;
+import io.github.distributedsupervisor.internal.turn.transactions.Transactions;
+import io.github.distributedsupervisor.operations.FailedMessage;
+import io.github.distributedsupervisor.spi.MessageObserver;
+import java.io.IOException;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One attempt at a durable message or event. A reader chooses the row, and {@link MessageTurn} or {@code ListenerCall}
+ * runs the method. All else is here, in the order of its steps. Used by one thread at a time.
+ */
+public final class Attempt {
+
+    private static final String ASKED_FOR_ROLLBACK = "its method has asked for a rollback";
+
+    /** The child or listener that the row belongs to. */
+    public interface Receiver {
+
+        /** Writes a failure into the row. Returns false when that has not happened. */
+        boolean save(StoredMessage message, MessageFailure failure);
+
+        /** Tells operators of a failure that is saved. */
+        void report(StoredMessage message, MessageFailure failure);
+    }
+
+    /** What the row says after a failure. */
+    public enum Row {
+        /** It is gone, or another instance has its receiver. */
+        NOT_SAVED,
+        DUE,
+        /** It waits for its retry, or is a dead letter. */
+        WAITS,
+        SET_ASIDE
+    }
+
+    private final Receiver receiver;
+    private final ProcessServices services;
+    private final Transactions transactions;
+    private final StoredMessage message;
+    private final int losses;
+
+    private @Nullable MessageContent content;
+    private Runnable leaveContext = () -> {};
+    private MessageObserver.@Nullable Handling observer;
+
+    /** @param hostWasLost whether an attempt at this row may have been running when the receiver lost its host */
+    public Attempt(
+            Receiver receiver, ProcessServices services, Transactions transactions, StoredMessage message, boolean hostWasLost) {
+        this.receiver = receiver;
+        this.services = services;
+        this.transactions = transactions;
+        this.message = message;
+        this.losses = hostWasLost || message.failure() != null ? rules().losses(hostWasLost) : 0;
+    }
+
+    public StoredMessage message() {
+        return message;
+    }
+
+    // ---- before the method
+
+    /** Whether a node was lost during an earlier attempt. Then this one must be {@link #announce announced}. */
+    public boolean followsLoss() {
+        return losses > 0;
+    }
+
+    /** Whether it must hold {@link Reception#lastChance}. */
+    public boolean isLastChance() {
+        return NodeKillers.hasLastChance(losses);
+    }
+
+    /** Notes the attempt in advance, because nobody may be left to do that afterwards. It may begin if its row is due. */
+    public Row announce() {
+        return note(rules().beforeAttempt(losses), NodeKillers.isSuspect(losses));
+    }
+
+    /** Returns the arguments. Runs user code. */
+    public @Nullable Object[] read() throws IOException {
+        content = MessageContent.of(message.content());
+        return content.decode(services.codec());
+    }
+
+    /** Known after {@link #read}. */
+    public MessageContent content() {
+        return Objects.requireNonNull(content);
+    }
+
+    /** Gives this thread the context of the sender, until {@link #leave}. */
+    public void enter(CallerContexts contexts) {
+        leaveContext = contexts.restore(content().headers());
+    }
+
+    /** Begins the meters and the trace, until {@link #ended}. The call begins with its signature. */
+    public void observe(@Nullable Object[] call, String type, long incarnation) {
+        Observing observing = services.observing();
+        if (observing != null) {
+            observer = observing.handling(message.receiver(), content().headers(), call, type, incarnation);
+        }
+    }
+
+    // ---- in the transaction
+
+    /** Lets a transaction commit only together with the deletion of the row, so that its effect happens once. */
+    public void deleteIn(Transaction transaction) {
+        if (!transaction.delete(message)) {
+            throw new NotCommittedException("its durable message was delivered or discarded meanwhile");
+        }
+    }
+
+    // ---- after the method
+
+    public void ended(@Nullable Throwable failure) {
+        if (observer != null) {
+            observer.ended(failure);
+        }
+    }
+
+    /** The method cannot run here, but may after a deployment. This uses up no attempt. */
+    public Row putOff(String cause) {
+        return note(rules().untried(cause), true);
+    }
+
+    /** The receiver does not take the message. */
+    public Row refuse(String cause) {
+        return note(MessageFailure.refusal(message, cause), true);
+    }
+
+    /**
+     * How an attempt has ended that has not taken effect.
+     *
+     * @param thrown null when the method has asked for a rollback
+     * @param cheap whether all that it has done is certainly rolled back, and it has not run into a limit
+     */
+    public record Failure(End end, @Nullable Throwable thrown, String cause, boolean cheap) {
+
+        /** @param more continues the text of the exception */
+        public static Failure of(End end, @Nullable Throwable thrown, String more, boolean cheap) {
+            return new Failure(end, thrown, thrown == null ? ASKED_FOR_ROLLBACK : LogText.explain(thrown) + more, cheap);
+        }
+    }
+
+    /**
+     * Saves when the row is tried again, or that it is a dead letter or set aside.
+     *
+     * @param reportsRetry false when the failure is in the log already
+     */
+    public Row failed(Failure failure, boolean reportsRetry) {
+        MessageFailure next = next(failure, rules());
+        return note(next, reportsRetry || next.status() == FailedMessage.Status.DEAD_LETTER);
+    }
+
+    private MessageFailure next(Failure failure, RetryRules rules) {
+        End end = failure.end();
+        String cause = failure.cause();
+        return switch (TurnRules.decide(ChildKind.TRANSACTIONAL, WorkKind.MESSAGE, end)
+                .retry()) {
+            case NO, SOON -> throw new IllegalArgumentException(end + " is no failure");
+            case BACK_OFF -> backOff(failure, rules);
+            case ATTEMPT -> end == End.FATAL_ERROR ? rules.failedFatally(losses, cause) : rules.crashed(cause);
+            case SET_ASIDE ->
+                failure.thrown() instanceof UncallableException
+                        ? rules.untried(cause)
+                        : MessageFailure.refusal(message, cause);
+            case DEAD_LETTER -> rules.deadLetter(cause);
+        };
+    }
+
+    /** A connection that could not write counts like none. */
+    private MessageFailure backOff(Failure failure, RetryRules rules) {
+        Throwable thrown = failure.thrown();
+        if (failure.end() == End.RETRY_LATER) {
+            return rules.retryLater(
+                    failure.cause(),
+                    thrown instanceof RetryLaterException later
+                            ? later.retryAfter().orElse(null)
+                            : null);
+        }
+        boolean notBegun = failure.end() == End.NO_TRANSACTION
+                || (failure.end() != End.INTERRUPTION
+                        && thrown != null
+                        && transactions.causeOf(thrown) == Transactions.Cause.READ_ONLY);
+        return notBegun ? rules.notBegun(failure.cause()) : rules.failedTransiently(failure.cause(), failure.cheap());
+    }
+
+    private RetryRules rules() {
+        return RetryRules.of(message, Objects.requireNonNull(transactions.messages()), services.time());
+    }
+
+    private Row note(MessageFailure failure, boolean reports) {
+        if (!receiver.save(message, failure)) {
+            return Row.NOT_SAVED;
+        }
+        if (reports) {
+            receiver.report(message, failure);
+        }
+        if (failure.status() == FailedMessage.Status.REFUSED) {
+            return Row.SET_ASIDE;
+        }
+        return failure.dueAt(services.time().epochMillis()) == 0 ? Row.DUE : Row.WAITS;
+    }
+
+    /** The thread leaves the attempt. */
+    public void leave() {
+        try {
+            if (observer != null) {
+                observer.left();
+            }
+        } finally {
+            leaveContext.run();
+        }
+    }
+}
