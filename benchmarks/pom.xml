@@ -92,6 +92,12 @@
       <scope>provided</scope>
     </dependency>
     <dependency>
+      <groupId>io.namastack</groupId>
+      <artifactId>namastack-outbox-starter-jdbc</artifactId>
+      <version>1.6.0</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
       <scope>runtime</scope>
@@ -127,7 +133,21 @@
             </goals>
             <configuration>
               <includeScope>provided</includeScope>
+              <excludeGroupIds>io.namastack,org.jetbrains</excludeGroupIds>
               <outputDirectory>${project.build.directory}/modulith</outputDirectory>
+            </configuration>
+          </execution>
+          <!-- Likewise for WorkBenchmark. -->
+          <execution>
+            <id>namastack</id>
+            <phase>package</phase>
+            <goals>
+              <goal>copy-dependencies</goal>
+            </goals>
+            <configuration>
+              <includeScope>provided</includeScope>
+              <excludeGroupIds>org.springframework.modulith</excludeGroupIds>
+              <outputDirectory>${project.build.directory}/namastack</outputDirectory>
             </configuration>
           </execution>
         </executions>

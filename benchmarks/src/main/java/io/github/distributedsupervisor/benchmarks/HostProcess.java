@@ -1,6 +1,8 @@
 package io.github.distributedsupervisor.benchmarks;
 
+import java.io.File;
 import java.lang.management.ManagementFactory;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -23,6 +25,13 @@ final class HostProcess {
         command.addAll(List.of("-cp", classPath, main.getName()));
         command.addAll(List.of(arguments));
         return new ProcessBuilder(command);
+    }
+
+    /** Adds the jars of a peer that is not in the jar of the benchmarks, because it would configure itself in each of them. */
+    static String classPathWith(String peer) {
+        String own = System.getProperty("java.class.path");
+        Path first = Path.of(own.split(File.pathSeparator, 2)[0]);
+        return own + File.pathSeparator + first.resolveSibling(peer) + "/*";
     }
 
     /** Takes the options like {@code -Dname=value} that a script has appended to the arguments. */

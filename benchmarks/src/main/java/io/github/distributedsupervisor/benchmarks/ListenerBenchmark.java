@@ -2,9 +2,7 @@ package io.github.distributedsupervisor.benchmarks;
 
 import io.github.distributedsupervisor.benchmarks.MailNode.Command;
 import io.github.distributedsupervisor.benchmarks.MailNode.Kind;
-import java.io.File;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -30,13 +28,10 @@ public final class ListenerBenchmark {
         HostProcess.end();
     }
 
-    /** Modulith is not in the jar, because it would configure itself in each benchmark. */
     private static MeasuredCluster start(Kind kind, int nodes, DistantDatabase database, boolean distant)
             throws IOException {
-        String own = System.getProperty("java.class.path");
-        String modulith = File.pathSeparator + Path.of(own).resolveSibling("modulith") + "/*";
         return new MeasuredCluster(
-                kind == Kind.MODULITH ? own + modulith : own,
+                kind == Kind.MODULITH ? HostProcess.classPathWith("modulith") : System.getProperty("java.class.path"),
                 kind,
                 nodes,
                 database.option(distant),

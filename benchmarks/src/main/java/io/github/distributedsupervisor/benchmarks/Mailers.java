@@ -118,14 +118,14 @@ final class Mailers {
             scheduler = start(dataSource, task);
         }
 
-        static Scheduler start(DataSource dataSource, Task<?> task) {
+        static Scheduler start(DataSource dataSource, Task<?>... tasks) {
             DatabaseServer.current().create(new JdbcTemplate(dataSource), """
                     CREATE TABLE scheduled_tasks (task_name TEXT, task_instance TEXT, task_data BYTEA, execution_time TIMESTAMPTZ NOT NULL,
                       picked BOOLEAN NOT NULL, picked_by TEXT, last_success TIMESTAMPTZ, last_failure TIMESTAMPTZ, consecutive_failures INT,
                       last_heartbeat TIMESTAMPTZ, version BIGINT NOT NULL, priority SMALLINT, PRIMARY KEY (task_name, task_instance));
                     CREATE INDEX by_time ON scheduled_tasks (execution_time);
                     CREATE INDEX by_heartbeat ON scheduled_tasks (last_heartbeat)""");
-            Scheduler scheduler = Scheduler.create(new TransactionAwareDataSourceProxy(dataSource), task)
+            Scheduler scheduler = Scheduler.create(new TransactionAwareDataSourceProxy(dataSource), tasks)
                     .threads(THREADS)
                     .pollUsingLockAndFetch(1.0, 4.0)
                     .pollingInterval(Duration.ofMillis(50))
