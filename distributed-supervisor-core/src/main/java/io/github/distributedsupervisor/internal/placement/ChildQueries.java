@@ -7,6 +7,7 @@ import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
 import io.github.distributedsupervisor.internal.host.HostedChild;
+import io.github.distributedsupervisor.internal.host.TypeReplies;
 import io.github.distributedsupervisor.internal.placement.decisions.NodeLoss;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.support.LogText;

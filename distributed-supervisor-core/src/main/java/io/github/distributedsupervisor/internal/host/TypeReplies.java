@@ -1,7 +1,6 @@
-package io.github.distributedsupervisor.internal.placement;
+package io.github.distributedsupervisor.internal.host;
 
 import io.github.distributedsupervisor.SupervisorNode;
-import io.github.distributedsupervisor.internal.host.ChildTypes;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
 import io.github.distributedsupervisor.internal.turn.transactions.Inventory;
 import java.util.HashMap;
@@ -20,7 +19,7 @@ public final class TypeReplies {
 
     private TypeReplies() {}
 
-    static Map<String, Long> of(ChildTypes types) {
+    public static Map<String, Long> of(ChildTypes types) {
         Map<String, Long> numbers = new HashMap<>(Map.of(TELLS, 1L));
         types.known().forEach(type -> numbers.put(ON_DEMAND + type, types.startsOnDemand(type + ":") ? 1L : 0L));
         types.handledEvents().forEach((listener, events) -> numbers.put(HANDLED + listener, events));
