@@ -142,4 +142,21 @@ public interface DurableMessages {
      * @return a sender with this delay
      */
     DurableMessages after(Duration delay);
+
+    /**
+     * Saves the messages and durable events that some code sends in the current transaction with a few statements, when that
+     * code has ended. Until then they are in memory. Their order stays.
+     *
+     * <pre>{@code
+     * supervisor.messages().inBulk(() -> orders.forEach(events::publishEvent));
+     * }</pre>
+     *
+     * <p>If they cannot be saved, this method throws the exception, and the transaction rolls back. Without a transaction, or in
+     * one that the code begins itself, each is saved as usual. The code may use Spring's savepoints, but a rollback to one that
+     * it has set directly on the connection does not take its messages back.
+     *
+     * @param sends runs at once, on this thread
+     * @since 0.7.0
+     */
+    void inBulk(Runnable sends);
 }

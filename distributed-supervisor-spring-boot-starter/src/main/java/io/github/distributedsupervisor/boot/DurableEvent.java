@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.boot;
 
 import io.github.distributedsupervisor.internal.turn.transactions.CurrentEvent;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -12,6 +13,8 @@ import org.jspecify.annotations.Nullable;
 public final class DurableEvent {
 
     private static final ThreadLocal<@Nullable String> GIVEN = new ThreadLocal<>();
+
+    private static final ThreadLocal<@Nullable List<String>> GIVEN_IDS = new ThreadLocal<>();
 
     private DurableEvent() {}
 
@@ -56,9 +59,13 @@ public final class DurableEvent {
      * An id that is the same for each attempt, and differs for each event and listener. Give it to another system as an idempotency key.
      *
      * @return a UUID
-     * @throws IllegalStateException on a thread that is not handling a durable event
+     * @throws IllegalStateException on a thread that is not handling a durable event, or is handling a batch
      */
     public static String id() {
+        if (CurrentEvent.idsOfBatch() != null) {
+            throw new IllegalStateException(
+                    "a batch has no id, because a retry has other events together. Use DurableEvent.ids()");
+        }
         String delivered = CurrentEvent.id();
         String id = delivered != null ? delivered : GIVEN.get();
         if (id == null) {
@@ -68,5 +75,36 @@ public final class DurableEvent {
                             + " or call the method inside DurableEvent.withId");
         }
         return id;
+    }
+
+    /**
+     * The {@link #id} of each event of a {@linkplain DurableEventListener#batchSize batch}.
+     *
+     * @return the ids, in the order of the method's list
+     * @throws IllegalStateException on a thread that is not handling a durable event
+     * @since 0.7.0
+     */
+    public static List<String> ids() {
+        List<String> ids = CurrentEvent.id() != null ? CurrentEvent.idsOfBatch() : GIVEN_IDS.get();
+        return ids != null ? ids : List.of(id());
+    }
+
+    /**
+     * Like {@link #withId}, for the {@link #ids} of a batch.
+     *
+     * @param ids what {@link #ids} returns
+     * @param call calls the listener
+     * @param <E> what the listener throws
+     * @throws E when the listener does
+     * @since 0.7.0
+     */
+    public static <E extends Throwable> void withIds(List<String> ids, Call<E> call) throws E {
+        List<String> outer = GIVEN_IDS.get();
+        GIVEN_IDS.set(List.copyOf(ids));
+        try {
+            call.run();
+        } finally {
+            GIVEN_IDS.set(outer);
+        }
     }
 }

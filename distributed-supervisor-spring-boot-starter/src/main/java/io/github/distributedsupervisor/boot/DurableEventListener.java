@@ -96,6 +96,22 @@ public @interface DurableEventListener {
     String value();
 
     /**
+     * Lets a method whose parameter is a {@code List} get up to so many events in one call, and in one transaction. A
+     * call has the events that are waiting, so none waits for others. After a failed call, each of its events is tried in
+     * a list of its own, and only that counts as an attempt. A {@code RetryLaterException} delays them all.
+     *
+     * <p>The publishers of a batch have the same tenant, user and locale, so that the method runs in their context. It has
+     * their MDC only if that is the same too. An event of more than 16 KB comes alone.
+     *
+     * <p>The {@link #concurrency}, {@link #rate} and {@link #timeout} count calls, and all calls together have at most 4,000
+     * events. The {@link #condition} sees one event. {@link DurableEvent#ids} returns the ids.
+     *
+     * @return from 1 to 1,000; by default the method takes one event
+     * @since 0.7.0
+     */
+    int batchSize() default 0;
+
+    /**
      * How many events it handles at once in the whole cluster, unless {@code distributed-supervisor.messages.types.<name>.concurrency} is set.
      *
      * <p>The listeners that keep the default also share a bound on each node, which leaves connections to requests.

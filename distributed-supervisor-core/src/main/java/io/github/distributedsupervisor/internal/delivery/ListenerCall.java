@@ -11,13 +11,19 @@ import io.github.distributedsupervisor.internal.turn.transactions.MessageTable;
 import io.github.distributedsupervisor.internal.turn.transactions.StoredMessage;
 import java.io.IOException;
 import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
-/** Calls a listener for an {@link Attempt} at an event, on the calling thread. It needs no reader. Any thread. */
+/**
+ * Calls a listener for an {@link Attempt} at an event, or for a batch of them, on the calling thread.
+ * It needs no reader. Any thread.
+ */
 record ListenerCall(ListenerParts parts, Reception reception, RunningMethods methods) {
 
     enum Result {
@@ -25,6 +31,8 @@ record ListenerCall(ListenerParts parts, Reception reception, RunningMethods met
         FINISHED,
         NO_LONGER_DUE,
         DUE_AGAIN,
+        /** Its row is as before, and it must be tried alone. */
+        BATCH_FAILED,
         /** A stop or an outage has come in between. */
         UNCHANGED;
 
@@ -53,14 +61,21 @@ record ListenerCall(ListenerParts parts, Reception reception, RunningMethods met
         }
         Attempt attempt = new Attempt(parts, parts.services(), parts.transactions(), event, suspected);
         if (!attempt.followsLoss()) {
-            return deliver(attempt);
+            return deliver(List.of(attempt));
         }
         return attempt.isLastChance() ? lastChance(attempt, place) : afterLoss(attempt);
     }
 
+    /** Calls the method once for several small events that have not failed before. The result holds for each. */
+    Result runBatch(List<StoredMessage> events) {
+        return deliver(events.stream()
+                .map(event -> new Attempt(parts, parts.services(), parts.transactions(), event, false))
+                .toList());
+    }
+
     /** Such an event is deleted at once, so that the next loss does not count against it. */
     private Result afterLoss(Attempt attempt) {
-        Result result = attempt.announce() == Attempt.Row.DUE ? deliver(attempt) : Result.NO_LONGER_DUE;
+        Result result = attempt.announce() == Attempt.Row.DUE ? deliver(List.of(attempt)) : Result.NO_LONGER_DUE;
         if (result != Result.FINISHED) {
             return result;
         }
@@ -95,25 +110,31 @@ record ListenerCall(ListenerParts parts, Reception reception, RunningMethods met
         return false;
     }
 
-    private Result deliver(Attempt attempt) {
-        Object value;
+    private Result deliver(List<Attempt> attempts) {
+        Attempt first = attempts.get(0);
+        List<Object> values = new ArrayList<>();
         try {
-            value = valueOf(attempt);
-            attempt.enter(parts.services().calls().contexts());
+            for (Attempt attempt : attempts) {
+                values.add(valueOf(attempt));
+            }
+            Map<String, String> common = new HashMap<>(first.content().headers());
+            attempts.forEach(attempt ->
+                    common.entrySet().retainAll(attempt.content().headers().entrySet()));
+            first.enter(parts.services().calls().contexts(), common);
         } catch (IOException | RuntimeException | LinkageError e) {
-            return Result.of(attempt.putOff(LogText.explain(e)));
+            return attempts.size() > 1 ? Result.BATCH_FAILED : Result.of(first.putOff(LogText.explain(e)));
         }
         try {
-            return call(attempt, value);
+            return call(attempts, parts.listener().batchSize() > 0 ? List.copyOf(values) : values.get(0));
         } finally {
-            attempt.leave();
+            first.leave();
         }
     }
 
     private Object valueOf(Attempt attempt) throws IOException {
         @Nullable Object[] values = attempt.read();
         Method method = parts.listener().method();
-        if (values.length != 1 || !method.getParameterTypes()[0].isInstance(values[0])) {
+        if (values.length != 1 || !parts.listener().eventClass().isInstance(values[0])) {
             throw new IllegalArgumentException("it was saved for "
                     + attempt.content().signature() + ", and does not fit " + method
                     + ". Deploy a version that takes it, or discard it");
@@ -121,46 +142,63 @@ record ListenerCall(ListenerParts parts, Reception reception, RunningMethods met
         return Objects.requireNonNull(values[0]);
     }
 
-    private Result call(Attempt attempt, Object value) {
+    private Result call(List<Attempt> attempts, Object value) {
         Object bean = parts.listener().bean();
         RunningMethods.Call running = parts.services().permit().getAsBoolean() ? methods.enter() : null;
         if (running == null) {
             return Result.UNCHANGED; // another node may have the listener
         }
-        ListenerMethod method = new ListenerMethod(parts, attempt, running);
+        ListenerMethod method = new ListenerMethod(parts, attempts, running);
         TransactionOutcome outcome;
         try {
-            attempt.observe(
-                    new Object[] {attempt.content().signature()},
-                    MessageTable.typeOf(parts.name()),
-                    parts.incarnation());
+            observe(attempts);
             outcome = method.run(bean, value);
-            attempt.ended(outcome.failure());
+            attempts.forEach(attempt -> attempt.ended(outcome.failure()));
         } finally {
             methods.leave(running);
         }
         boolean committed = outcome.stage() == TransactionOutcome.Stage.COMMITTED;
         if (committed || (outcome.transaction() == null && outcome.failure() == null)) {
-            parts.type().handled().increment();
+            parts.type().handled().add(attempts.size());
             return committed ? Result.NO_LONGER_DUE : Result.FINISHED;
         }
         if (running.interruption() == RunningMethods.Interruption.STOP) {
             LOG.warn(
                     "{} was interrupted by a stop, so its event {} is going to run again",
                     parts.subject(),
-                    attempt.message().id());
+                    attempts.get(0).message().id());
             return Result.UNCHANGED;
         }
-        return parts.host().outage() != null ? Result.UNCHANGED : failed(attempt, method.failureOf(outcome));
+        return parts.host().outage() != null ? Result.UNCHANGED : failed(attempts, method.failureOf(outcome));
     }
 
-    private Result failed(Attempt attempt, Attempt.Failure failure) {
+    /** Each event has its own observation, and the method runs in that of the first. */
+    private void observe(List<Attempt> attempts) {
+        for (int i = attempts.size() - 1; i >= 0; i--) {
+            Attempt attempt = attempts.get(i);
+            attempt.observe(
+                    new Object[] {attempt.content().signature()},
+                    MessageTable.typeOf(parts.name()),
+                    parts.incarnation());
+            if (i > 0) {
+                attempt.leave();
+            }
+        }
+    }
+
+    private Result failed(List<Attempt> attempts, Attempt.Failure failure) {
         Throwable thrown = failure.thrown();
         try {
             if (thrown != null && failure.end() == TurnRules.End.CRASH) {
                 parts.host().workFailed(parts.name(), parts.subject() + " has failed", thrown);
             }
-            return Result.of(attempt.failed(failure, true));
+            if (attempts.size() == 1) {
+                return Result.of(attempts.get(0).failed(failure, true));
+            }
+            if (failure.end() == TurnRules.End.RETRY_LATER) { // the delay that the method has asked for holds for all
+                attempts.forEach(attempt -> attempt.failed(failure, true));
+            }
+            return Result.BATCH_FAILED;
         } finally {
             Optional.ofNullable(FatalError.of(thrown)).ifPresent(parts.services().fatal());
         }

@@ -20,6 +20,7 @@ import io.github.distributedsupervisor.internal.turn.transactions.ServiceTransac
 import io.github.distributedsupervisor.internal.turn.transactions.Transaction;
 import io.github.distributedsupervisor.internal.turn.transactions.Transactions;
 import io.github.distributedsupervisor.internal.turn.transactions.WorkInterruptedException;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -27,19 +28,19 @@ import org.slf4j.Logger;
 
 /**
  * Runs the method of a listener once, with its advice. If it has a transaction, that commits only together with the deletion
- * of the event.
+ * of its events.
  */
 final class ListenerMethod implements TransactionDriver.Party {
 
     private static final Logger LOG = LogText.logger(ListenerMethod.class);
 
     private final ListenerParts parts;
-    private final Attempt attempt;
+    private final List<Attempt> attempts;
     private final RunningMethods.Call running;
 
-    ListenerMethod(ListenerParts parts, Attempt attempt, RunningMethods.Call running) {
+    ListenerMethod(ListenerParts parts, List<Attempt> attempts, RunningMethods.Call running) {
         this.parts = parts;
-        this.attempt = attempt;
+        this.attempts = attempts;
         this.running = running;
     }
 
@@ -80,8 +81,10 @@ final class ListenerMethod implements TransactionDriver.Party {
         ServiceTransactions services = boundary == null && parts.type().followsPool()
                 ? new ServiceTransactions(parts.transactions(), parts.group())
                 : null;
-        Transactions.Code method = () ->
-                CurrentEvent.during(attempt.content().key().toString(), services, () -> listener.invoke(bean, value));
+        List<String> ids =
+                attempts.stream().map(each -> each.content().key().toString()).toList();
+        Transactions.Code call = () -> CurrentEvent.during(ids.get(0), services, () -> listener.invoke(bean, value));
+        Transactions.Code method = listener.batchSize() > 0 ? () -> CurrentEvent.inBatch(ids, call) : call;
         if (boundary == null) {
             return new TransactionOutcome(Stage.NONE, null, null, thrownBy(method), null, false);
         }
@@ -123,7 +126,7 @@ final class ListenerMethod implements TransactionDriver.Party {
         if (wasInterrupted()) {
             throw new NotCommittedException("it was interrupted before its commit");
         }
-        attempt.deleteIn(open);
+        attempts.forEach(attempt -> attempt.deleteIn(open));
         open.writeWithoutRow(parts.name());
     }
 

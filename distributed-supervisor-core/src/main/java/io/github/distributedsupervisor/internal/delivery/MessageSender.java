@@ -121,6 +121,11 @@ public record MessageSender(SendingNode parts, Duration delay) implements Durabl
     }
 
     @Override
+    public void inBulk(Runnable sends) {
+        parts.table().inBulk(sends);
+    }
+
+    @Override
     public void publish(String listener, Method method, Object event) {
         send(
                 listener + ":" + DurableListener.ID,

@@ -66,6 +66,7 @@ final class ParallelReader implements QueueOwner.Attempts {
     // guarded by this object; times are in nanoseconds
     private final ReadyEvents ready;
     private final ReadAhead readAhead;
+    private final EventBatches batches;
     private final List<StoredMessage> finished = new ArrayList<>();
 
     /** The events that a read must leave out. An id goes only when the change of its row has committed. */
@@ -161,7 +162,9 @@ final class ParallelReader implements QueueOwner.Attempts {
         this.methods = new RunningMethods(parts);
         this.listener = new ListenerCall(parts, reception, methods);
         this.nextPlace = new NextPlace(parts, () -> change(() -> {}));
-        this.batch = BATCH + parts.type().concurrency();
+        this.batches =
+                new EventBatches(parts.listener().batchSize(), parts.type().concurrency());
+        this.batch = BATCH + parts.type().concurrency() * batches.size;
         this.readAhead =
                 new ReadAhead(batch, parts.type().interval(), parts.time().nanos());
         this.failedOverAt = reception.failedOverAt();
@@ -202,7 +205,7 @@ final class ParallelReader implements QueueOwner.Attempts {
             move.run();
         }
         while (mayRun() && nextPlace.ask()) {
-            begin(ready.next());
+            begin(ready.next(batches.size));
         }
         // while nothing can be deleted, each further run might have to be repeated
         if (stage == Stage.OPEN && (mayHaveUntried || mayHaveRetries) && known.size() < 5 * batch) {
@@ -234,7 +237,8 @@ final class ParallelReader implements QueueOwner.Attempts {
     private void readIfNeeded() {
         long now = parts.time().nanos();
         // the first read after a failover must find all suspects
-        int size = failedOverAt > 0 ? batch : readAhead.size(runs.most - runs.underWay, now);
+        int wanted = Math.min(batch, batches.size * readAhead.size(runs.most - runs.underWay, now));
+        int size = failedOverAt > 0 ? batch : wanted;
         boolean withRetries = 2 * ready.retries() < size;
         boolean seeksUntried = mayHaveUntried;
         boolean needed = 2 * ready.untried() < size && (seeksUntried || withRetries);
@@ -260,10 +264,10 @@ final class ParallelReader implements QueueOwner.Attempts {
         return () -> {
             for (StoredMessage event : events) {
                 known.add(event.id());
-                ready.add(event, parts.time().nanos());
                 if (event.dueSince() < failedOverAt) {
                     suspects.add(event.id());
                 }
+                ready.add(event, parts.time().nanos(), suspects.contains(event.id()) ? null : batches.groupOf(event));
             }
             recalled.forEach(this::forget);
             readAhead.readEnded(began, parts.time().nanos());
@@ -296,18 +300,19 @@ final class ParallelReader implements QueueOwner.Attempts {
         deletions.pause(FAILED_DELETIONS.millis(failedDeletions) * MILLI);
     }
 
-    private void begin(StoredMessage event) {
-        boolean suspected = suspects.remove(event.id());
+    /** A suspect comes alone. */
+    private void begin(List<StoredMessage> events) {
+        boolean suspected = suspects.remove(events.get(0).id());
         runs.pause(parts.type().interval().toNanos());
         readAhead.attemptBegins(parts.time().nanos());
         Ticket place = nextPlace.ticket();
-        begun.put(event.id(), event);
+        events.forEach(event -> begun.put(event.id(), event));
         runs.begin(() -> {
-            ListenerCall.Result result = attempt(event, suspected, place);
+            ListenerCall.Result result = attempt(events, suspected, place);
             if (place != null) {
                 place.release();
             }
-            return () -> ended(event, result);
+            return () -> events.forEach(event -> ended(event, result));
         });
         nextPlace.taken();
     }
@@ -321,17 +326,19 @@ final class ParallelReader implements QueueOwner.Attempts {
     private void ended(StoredMessage event, ListenerCall.Result result) {
         begun.remove(event.id());
         ready.ended(event);
+        batches.ended(event, result);
         switch (result) {
             case FINISHED -> finished.add(event);
             case NO_LONGER_DUE -> known.remove(event.id());
             case DUE_AGAIN -> after(AFTER_CONFLICT, () -> readAgain(event));
+            case BATCH_FAILED -> readAgain(event);
             case UNCHANGED -> after(AFTER_FAILURE, () -> readAgain(event));
         }
     }
 
-    private ListenerCall.Result attempt(StoredMessage event, boolean suspected, @Nullable Ticket place) {
+    private ListenerCall.Result attempt(List<StoredMessage> events, boolean suspected, @Nullable Ticket place) {
         try {
-            return listener.run(event, suspected, place);
+            return events.size() == 1 ? listener.run(events.get(0), suspected, place) : listener.runBatch(events);
         } catch (Throwable e) {
             warn(e);
             return ListenerCall.Result.UNCHANGED;

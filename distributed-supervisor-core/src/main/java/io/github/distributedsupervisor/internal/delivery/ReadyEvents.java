@@ -4,13 +4,16 @@ import io.github.distributedsupervisor.internal.turn.transactions.StoredMessage;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.Iterator;
 import java.util.List;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** The events that a listener has read. New ones and retries take turns, and retries leave one place free. It has no clock and no threads. */
 final class ReadyEvents {
 
-    record Ready(StoredMessage event, long readAt) {}
+    /** @param group see {@link EventBatches#groupOf} */
+    record Ready(StoredMessage event, long readAt, @Nullable Object group) {}
 
     private final Deque<Ready> untried = new ArrayDeque<>();
     private final Deque<Ready> retries = new ArrayDeque<>();
@@ -21,8 +24,8 @@ final class ReadyEvents {
         this.placesForRetries = Math.max(1, concurrency - 1);
     }
 
-    void add(StoredMessage event, long readAt) {
-        (event.failure() == null ? untried : retries).add(new Ready(event, readAt));
+    void add(StoredMessage event, long readAt, @Nullable Object group) {
+        (event.failure() == null ? untried : retries).add(new Ready(event, readAt, group));
     }
 
     /** Removes and returns those that were read before a time. */
@@ -54,11 +57,22 @@ final class ReadyEvents {
         return placesForRetries > 0 && !retries.isEmpty();
     }
 
-    StoredMessage next() {
+    /** Returns the events of the next call: one, and later ones of its group. */
+    List<StoredMessage> next(int most) {
         boolean retry = mayRetry() && (retryIsNext || untried.isEmpty());
         retryIsNext = !retry;
         placesForRetries -= retry ? 1 : 0;
-        return (retry ? retries : untried).remove().event();
+        Ready first = (retry ? retries : untried).remove();
+        Object group = first.group();
+        List<StoredMessage> events = new ArrayList<>(List.of(first.event()));
+        for (Iterator<Ready> later = untried.iterator(); group != null && events.size() < most && later.hasNext(); ) {
+            Ready each = later.next();
+            if (group.equals(each.group())) {
+                events.add(each.event());
+                later.remove();
+            }
+        }
+        return events;
     }
 
     void ended(StoredMessage event) {

@@ -18,6 +18,7 @@ import io.github.distributedsupervisor.internal.turn.transactions.Transactions;
 import io.github.distributedsupervisor.operations.FailedMessage;
 import io.github.distributedsupervisor.spi.MessageObserver;
 import java.io.IOException;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -101,9 +102,9 @@ public final class Attempt {
         return Objects.requireNonNull(content);
     }
 
-    /** Gives this thread the context of the sender, until {@link #leave}. */
-    public void enter(CallerContexts contexts) {
-        leaveContext = contexts.restore(content().headers());
+    /** Gives this thread the context of the sender that is in these headers, until {@link #leave}. */
+    public void enter(CallerContexts contexts, Map<String, String> headers) {
+        leaveContext = contexts.restore(headers);
     }
 
     /** Begins the meters and the trace, until {@link #ended}. The call begins with its signature. */
@@ -215,7 +216,7 @@ public final class Attempt {
         return failure.dueAt(services.time().epochMillis()) == 0 ? Row.DUE : Row.WAITS;
     }
 
-    /** The thread leaves the attempt. */
+    /** The thread leaves the attempt, which may end later. */
     public void leave() {
         try {
             if (observer != null) {

@@ -132,7 +132,7 @@ final class MessageTurn implements Work {
     }
 
     private Admission admitReadable(Map<String, String> headers) {
-        attempt.enter(parts.child().contexts());
+        attempt.enter(parts.child().contexts(), headers);
         if (!owner.admits(headers)) {
             return skip(attempt.refuse(RetryRules.ITS_RECEIVER + Tenants.REFUSAL));
         }

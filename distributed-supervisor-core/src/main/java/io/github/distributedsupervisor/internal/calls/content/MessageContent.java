@@ -102,6 +102,15 @@ public record MessageContent(
         }
     }
 
+    /** The headers, for which the beginning of a row may be enough. Null when they cannot be read. */
+    public static @Nullable Map<String, String> headersOf(StoredMessage message) {
+        try {
+            return of(message.content()).headers();
+        } catch (IOException damaged) {
+            return null;
+        }
+    }
+
     private static DataInputStream afterSignature(StoredMessage message) throws IOException {
         DataInputStream in = new DataInputStream(new ByteArrayInputStream(message.content()));
         in.skipNBytes((in.readByte() == FOR_EXISTING ? 4L : 2L) * Long.BYTES);

@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.internal.turn.transactions;
 
 import io.github.distributedsupervisor.internal.support.CurrentChild;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -10,7 +11,23 @@ public final class CurrentEvent {
     private static final ThreadLocal<@Nullable String> ID = new ThreadLocal<>();
     private static final ThreadLocal<@Nullable ServiceTransactions> SERVICES = new ThreadLocal<>();
 
+    private static final ThreadLocal<@Nullable List<String>> BATCH = new ThreadLocal<>();
+
     private CurrentEvent() {}
+
+    /** Null unless the method takes a list of events. Then {@link #id} is that of the first. */
+    public static @Nullable List<String> idsOfBatch() {
+        return BATCH.get();
+    }
+
+    public static @Nullable Object inBatch(List<String> ids, Transactions.Code code) throws Throwable {
+        BATCH.set(ids);
+        try {
+            return code.run();
+        } finally {
+            BATCH.remove();
+        }
+    }
 
     public static @Nullable String id() {
         return ID.get();

@@ -20,8 +20,13 @@ public interface DurableListener {
     /** The class of the bean, without its proxy. */
     Class<?> beanClass();
 
-    /** Has the event as its one parameter. */
+    /** Has the event as its one parameter, or a list of events. */
     Method method();
+
+    /** The most events in such a list; 0 if the method takes one event. */
+    int batchSize();
+
+    Class<?> eventClass();
 
     Object bean();
 

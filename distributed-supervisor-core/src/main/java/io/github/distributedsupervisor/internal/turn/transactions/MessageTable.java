@@ -104,6 +104,11 @@ public interface MessageTable {
      */
     boolean insertInTransaction(NewMessage message, Runnable committed);
 
+    /** Runs some code, whose inserts in the current transaction may wait until its end. */
+    default void inBulk(Runnable sends) {
+        sends.run();
+    }
+
     /** Whether this thread has a transaction. Throws an exception like {@link #insertInTransaction}. */
     boolean hasTransaction(String receiver);
 

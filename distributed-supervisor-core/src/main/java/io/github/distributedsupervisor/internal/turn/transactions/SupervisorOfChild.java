@@ -58,6 +58,11 @@ public final class SupervisorOfChild {
             return inTurn(messages.toExisting(type, id, api), api);
         }
 
+        @Override
+        public void inBulk(Runnable sends) {
+            messages.inBulk(sends);
+        }
+
         private <T> T inTurn(T receiver, Class<T> api) {
             return proxy(api, (proxy, method, arguments) -> {
                 if (method.getDeclaringClass() != Object.class

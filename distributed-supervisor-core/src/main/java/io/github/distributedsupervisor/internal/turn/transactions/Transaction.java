@@ -25,7 +25,7 @@ public interface Transaction {
     boolean write(StoredChild row);
 
     /**
-     * Deletes the durable message that the turn has handled. Returns false when it is no longer due. It may leave both to
+     * Deletes one of the durable messages that were handled. Returns false when it is no longer due. It may leave both to
      * {@link #write}, which then throws a {@link NotCommittedException}.
      */
     default boolean delete(StoredMessage message) {

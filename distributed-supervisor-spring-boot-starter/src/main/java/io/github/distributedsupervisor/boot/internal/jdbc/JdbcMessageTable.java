@@ -75,6 +75,11 @@ public final class JdbcMessageTable implements MessageTable {
 
         void afterCommit(Runnable action);
 
+        /** See {@link MessageTable#inBulk}. */
+        default void inBulk(Runnable sends) {
+            sends.run();
+        }
+
         /** See {@link MessageTable#insertInTransaction}. */
         boolean insert(MessageInserts inserts, NewMessage message, Runnable committed);
     }
@@ -120,6 +125,11 @@ public final class JdbcMessageTable implements MessageTable {
     }
 
     @Override
+    public void inBulk(Runnable sends) {
+        sender.inBulk(sends);
+    }
+
+    @Override
     public boolean hasTransaction(String receiver) {
         return sender.connection(receiver) != null;
     }
@@ -158,9 +168,15 @@ public final class JdbcMessageTable implements MessageTable {
         return Set.copyOf(statements.of(purpose).query(sql, (row, number) -> row.getString(1), values));
     }
 
-    /** In the transaction of the turn that has handled it. */
-    static Sql deletion(TablePlace place, StoredMessage message) {
-        return new Sql(place.dialect.deleteByIds(place.message) + THIS_ONE, keyOf(message));
+    /** In the transaction that has handled them. They have one receiver. */
+    static Sql deletion(TablePlace place, List<StoredMessage> messages) {
+        String delete = place.dialect.deleteByIds(place.message);
+        if (messages.size() == 1) {
+            return new Sql(delete + THIS_ONE, keyOf(messages.get(0)));
+        }
+        return Sql.of(delete + " WHERE receiver = ? AND due_at + 0 = 0", messages.get(0).receiver())
+                .and(place.dialect.hasId(messages.stream().map(StoredMessage::id).toList()))
+                .and(place.dialect.isOneOf(messages));
     }
 
     @Override

@@ -16,6 +16,9 @@ public final class MessageInserts {
 
     static final String INSERTED = " (cluster_name, supervisor_name, receiver, due_at, due_since, content)";
 
+    private static final int ROWS_AT_ONCE = 500;
+    private static final int BYTES_AT_ONCE = 1 << 20;
+
     private final Statements statements;
     private final TablePlace place;
     private final Tables tables;
@@ -58,6 +61,36 @@ public final class MessageInserts {
             }
             throw notSent(message, e.getCause(), e);
         }
+    }
+
+    /** The same for many messages, in their order. The first one shows that the connection reaches the table. */
+    public void inTransactionOf(DataSource dataSource, List<NewMessage> messages) {
+        inTransactionOf(dataSource, messages.get(0));
+        for (int from = 1; from < messages.size(); ) {
+            List<NewMessage> some = nextStatement(messages.subList(from, messages.size()));
+            NewMessage first = some.get(0);
+            List<?> values = some.stream().map(this::valuesOf).toList();
+            JdbcTemplate sql = new Sending(first.receiver());
+            sql.setDataSource(dataSource);
+            try {
+                sql.update(
+                        "INSERT INTO " + place.message + INSERTED + " VALUES "
+                                + Sql.repeated("(?, ?, ?, ?, ?, ?)", some.size()),
+                        statement -> statements.bind(statement, 1, values));
+            } catch (DataAccessException e) {
+                throw notSent(first, e.getCause(), e);
+            }
+            from += some.size();
+        }
+    }
+
+    private static List<NewMessage> nextStatement(List<NewMessage> left) {
+        int rows = 1;
+        int bytes = left.get(0).content().length;
+        while (rows < Math.min(left.size(), ROWS_AT_ONCE) && bytes + left.get(rows).content().length <= BYTES_AT_ONCE) {
+            bytes += left.get(rows++).content().length;
+        }
+        return left.subList(0, rows);
     }
 
     /** Names the receiver in Spring's exceptions. */

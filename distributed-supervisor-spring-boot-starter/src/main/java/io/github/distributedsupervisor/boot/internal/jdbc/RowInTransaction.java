@@ -58,10 +58,10 @@ public record RowInTransaction(
 
     @Override
     public boolean write(
-            Connection connection, String child, @Nullable StoredChild row, @Nullable StoredMessage handled)
+            Connection connection, String child, @Nullable StoredChild row, List<StoredMessage> handled)
             throws SQLException {
         List<Sql> all = new ArrayList<>(2);
-        if (handled != null) {
+        if (!handled.isEmpty()) {
             all.add(JdbcMessageTable.deletion(place, handled));
         }
         if (row != null) {
@@ -72,12 +72,12 @@ public record RowInTransaction(
         connection.clearWarnings();
         try {
             List<Integer> counts = place.dialect.write(connection, this, all, child);
-            if (handled != null && counts.get(0) != 1) {
+            if (!handled.isEmpty() && counts.get(0) != handled.size()) {
                 throw new NotCommittedException("its durable message was delivered or discarded meanwhile");
             }
             return counts.get(counts.size() - 1) == 1;
         } catch (SQLException e) {
-            if (place.hasFailedElsewhere(e, handled == null ? place.child : place.message)) {
+            if (place.hasFailedElsewhere(e, handled.isEmpty() ? place.child : place.message)) {
                 throw otherDatabase(child, e);
             }
             if (SqlFailure.of(e).refusesRow()) {

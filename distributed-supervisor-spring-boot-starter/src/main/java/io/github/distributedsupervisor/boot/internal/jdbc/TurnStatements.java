@@ -6,6 +6,7 @@ import io.github.distributedsupervisor.internal.turn.transactions.StoredMessage;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The statements that the library adds to the transaction of a turn. */
@@ -35,10 +36,10 @@ public interface TurnStatements {
      * Returns whether the row was as expected.
      *
      * @param row null for a listener, which only deletes its event
-     * @param handled the durable message of the turn, which is deleted first. If it is no longer due, this throws a
+     * @param handled the durable messages of the turn, which are deleted first. If one is no longer due, this throws a
      *     {@link NotCommittedException}
      */
-    boolean write(Connection connection, String child, @Nullable StoredChild row, @Nullable StoredMessage handled)
+    boolean write(Connection connection, String child, @Nullable StoredChild row, List<StoredMessage> handled)
             throws SQLException;
 
     default void confirm(Connection connection) throws SQLException {}

@@ -29,6 +29,7 @@ import org.springframework.boot.convert.DurationStyle;
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.event.EventListener;
 import org.springframework.core.MethodIntrospector;
+import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.MergedAnnotation;
 import org.springframework.core.annotation.MergedAnnotations;
@@ -75,7 +76,22 @@ public record BeanListener(
 
     /** The package that its parameter allows for messages. Empty for a class of the JDK. */
     Optional<String> eventPackage() {
-        return Optional.of(method.getParameterTypes()[0].getPackageName()).filter(name -> !name.startsWith("java."));
+        return Optional.of(eventClass().getPackageName()).filter(name -> !name.startsWith("java."));
+    }
+
+    @Override
+    public int batchSize() {
+        return annotation.batchSize();
+    }
+
+    @Override
+    public Class<?> eventClass() {
+        return batchSize() > 0 ? eventType().toClass() : method.getParameterTypes()[0];
+    }
+
+    ResolvableType eventType() {
+        ResolvableType parameter = ResolvableType.forMethodParameter(method, 0, beanClass);
+        return batchSize() > 0 ? parameter.getGeneric() : parameter;
     }
 
     @Override
@@ -113,7 +129,24 @@ public record BeanListener(
                 throw refusal("has the invalid name '" + name + "'", "Use only the characters A-Z a-z 0-9 . _ @ -.");
             }
         }
-        checkEvent(method.getParameterTypes()[0]);
+        checkBatch();
+        checkEvent(eventClass());
+    }
+
+    /** Without a size, a method that was meant for batches would silently get no events. */
+    private void checkBatch() {
+        boolean takesList = method.getParameterTypes()[0] == List.class;
+        if (takesList && batchSize() == 0) {
+            throw refusal(
+                    "takes a List, but has no batchSize",
+                    "Set batchSize to get several events in one call. If one event is a list, declare the parameter as a"
+                            + " Collection, which keeps the waiting events.");
+        }
+        if (batchSize() < 0 || batchSize() > MOST_AT_ONCE || (batchSize() > 0 && !takesList)) {
+            throw refusal(
+                    "has the batchSize " + batchSize(),
+                    "Choose one from 1 to " + MOST_AT_ONCE + ", and let the method take a List of its events.");
+        }
     }
 
     /** What depends on the values is refused when an event is published. */

@@ -10,18 +10,26 @@ import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ApplicationListener;
+import org.springframework.context.PayloadApplicationEvent;
 import org.springframework.context.event.ApplicationListenerMethodAdapter;
 import org.springframework.context.event.EventListenerFactory;
 import org.springframework.context.event.EventListenerMethodProcessor;
 import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.core.ResolvableType;
 
 /** Selects the events of a listener by its parameter and its condition, and passes them to an action instead of to the method. */
 final class EventSelection extends ApplicationListenerMethodAdapter {
 
     private final Consumer<Object> action;
 
+    /** Null unless the method takes a list of its events. */
+    private final @Nullable ResolvableType element;
+
     EventSelection(String beanName, Class<?> type, Method method, Consumer<Object> action) {
         super(beanName, type, method);
+        this.element = method.getParameterTypes()[0] == List.class
+                ? ResolvableType.forMethodParameter(method, 0, type).getGeneric()
+                : null;
         this.action = action;
     }
 
@@ -55,6 +63,28 @@ final class EventSelection extends ApplicationListenerMethodAdapter {
         processor.postProcessBeanFactory(context.getBeanFactory());
         processor.afterSingletonsInstantiated();
         return created.get(0);
+    }
+
+    @Override
+    public boolean supportsEventType(ResolvableType eventType) {
+        return element == null
+                ? super.supportsEventType(eventType)
+                : PayloadApplicationEvent.class.isAssignableFrom(eventType.toClass());
+    }
+
+    /** So the condition of a batch sees one event. */
+    @Override
+    protected @Nullable Object @Nullable [] resolveArguments(ApplicationEvent event) {
+        if (element == null) {
+            return super.resolveArguments(event);
+        }
+        if (!(event instanceof PayloadApplicationEvent<?> published)) {
+            return null;
+        }
+        ResolvableType type = published.getResolvableType().getGeneric();
+        boolean fits = element.toClass().isInstance(published.getPayload())
+                && (!element.hasGenerics() || type.hasUnresolvableGenerics() || element.isAssignableFrom(type));
+        return fits ? new Object[] {published.getPayload()} : null;
     }
 
     @Override

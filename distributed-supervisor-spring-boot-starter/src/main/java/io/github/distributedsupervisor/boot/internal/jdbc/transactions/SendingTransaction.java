@@ -88,6 +88,16 @@ public record SendingTransaction(TransactionManagers managers) implements JdbcMe
     }
 
     @Override
+    public void inBulk(Runnable sends) {
+        if (TransactionSynchronizationManager.isActualTransactionActive()
+                && TransactionSynchronizationManager.isSynchronizationActive()) {
+            Sends.current().inBulk(sends);
+        } else {
+            sends.run();
+        }
+    }
+
+    @Override
     public boolean insert(MessageInserts inserts, MessageTable.NewMessage message, Runnable committed) {
         DataSource source = dataSourceFor(message.receiver());
         if (source != null) {

@@ -34,7 +34,18 @@ final class Sends implements TransactionSynchronization, PriorityOrdered {
     /** Null until the commit begins, and without Hibernate. */
     private @Nullable OrmSession session;
 
-    private record Mark(int actions, @Nullable RuntimeException failure) {}
+    /** The messages that wait for the end of {@link #inBulk}; null outside it. */
+    private @Nullable List<Waiting> bulk;
+
+    private record Waiting(DataSource dataSource, MessageInserts inserts, MessageTable.NewMessage message) {
+
+        boolean goesWith(Waiting other) {
+            return dataSource.equals(other.dataSource) && inserts.equals(other.inserts);
+        }
+    }
+
+    /** @param waiting how many messages of the current bulk have come before */
+    private record Mark(int actions, int waiting, @Nullable RuntimeException failure) {}
 
     static Sends current() {
         if (TransactionSynchronizationManager.getResource(Sends.class) instanceof Sends known) {
@@ -62,7 +73,11 @@ final class Sends implements TransactionSynchronization, PriorityOrdered {
 
     void insert(DataSource dataSource, MessageInserts inserts, MessageTable.NewMessage message, Runnable hint) {
         try {
-            inserts.inTransactionOf(dataSource, message);
+            if (bulk != null) {
+                bulk.add(new Waiting(dataSource, inserts, message));
+            } else {
+                inserts.inTransactionOf(dataSource, message);
+            }
         } catch (RuntimeException e) {
             if (inserts.mustRollBackAfter(e)) {
                 failure = e;
@@ -71,6 +86,64 @@ final class Sends implements TransactionSynchronization, PriorityOrdered {
         }
         if (afterCommit.size() < MOST_HINTS) {
             whenCommitted(hint);
+        }
+    }
+
+    /** Also inserts after an exception, because the application may catch that and commit. */
+    void inBulk(Runnable sends) {
+        if (bulk != null) {
+            sends.run();
+            return;
+        }
+        bulk = new ArrayList<>();
+        try {
+            sends.run();
+        } catch (Throwable e) {
+            try {
+                endBulk();
+            } catch (RuntimeException second) {
+                e.addSuppressed(second);
+            }
+            throw e;
+        }
+        endBulk();
+    }
+
+    private void endBulk() {
+        List<Waiting> all = bulk;
+        if (all == null) {
+            return;
+        }
+        bulk = null;
+        savepoints.replaceAll((savepoint, mark) -> mark.waiting() == 0
+                ? mark
+                : new Mark(
+                        mark.actions(),
+                        0,
+                        new IllegalStateException("the rollback to a savepoint that was set inside inBulk has taken back"
+                                + " messages that were sent before it. Set the savepoint outside inBulk")));
+        try {
+            for (int from = 0; from < all.size(); ) {
+                Waiting first = all.get(from);
+                List<MessageTable.NewMessage> alike = all.subList(from, all.size()).stream()
+                        .takeWhile(first::goesWith)
+                        .map(Waiting::message)
+                        .toList();
+                first.inserts().inTransactionOf(first.dataSource(), alike);
+                from += alike.size();
+            }
+        } catch (RuntimeException e) {
+            failure = e; // only some of them are saved
+            throw e;
+        }
+    }
+
+    /** The code of a bulk may commit the transaction by itself. */
+    @Override
+    public void beforeCommit(boolean readOnly) {
+        endBulk();
+        if (failure != null && !isWatched()) {
+            throw failure;
         }
     }
 
@@ -89,13 +162,16 @@ final class Sends implements TransactionSynchronization, PriorityOrdered {
     @Override
     public void savepoint(Object savepoint) {
         if (!afterCommit.isEmpty() || failure != null) {
-            savepoints.put(savepoint, new Mark(afterCommit.size(), failure));
+            savepoints.put(savepoint, new Mark(afterCommit.size(), bulk == null ? 0 : bulk.size(), failure));
         }
     }
 
     @Override
     public void savepointRollback(Object savepoint) {
-        Mark mark = savepoints.getOrDefault(savepoint, new Mark(0, null));
+        Mark mark = savepoints.getOrDefault(savepoint, new Mark(0, 0, null));
+        if (bulk != null) {
+            bulk.subList(Math.min(bulk.size(), mark.waiting()), bulk.size()).clear();
+        }
         failure = mark.failure();
         afterCommit
                 .subList(Math.min(afterCommit.size(), mark.actions()), afterCommit.size())

@@ -13,6 +13,8 @@ import io.github.distributedsupervisor.internal.turn.transactions.Transaction;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -57,7 +59,7 @@ final class TurnTransaction implements Transaction {
     private @Nullable GuardedConnection guard;
     private @Nullable OrmSession session;
     private @Nullable Steps steps;
-    private @Nullable StoredMessage handled;
+    private final List<StoredMessage> handled = new ArrayList<>(1);
 
     /** What a step of the turn has thrown during the commit, which Hibernate and Spring would wrap. */
     private @Nullable RuntimeException failedStep;
@@ -219,7 +221,7 @@ final class TurnTransaction implements Transaction {
 
     @Override
     public boolean delete(StoredMessage message) {
-        handled = message; // saves a round trip
+        handled.add(message); // saves a round trip
         return true;
     }
 
