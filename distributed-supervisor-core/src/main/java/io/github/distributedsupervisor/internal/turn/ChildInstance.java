@@ -255,16 +255,36 @@ final class ChildInstance {
             return false;
         }
         MessageTurn delivery = new MessageTurn(parts, once, tenant, inbox, next);
-        context.receives(delivery);
-        turns.take(delivery);
-        context.receives(null);
-        used |= delivery.hasRun();
+        boolean waits = take(delivery);
+        while (waits) {
+            Attempt later = inbox.nextToShare();
+            MessageTurn joining = later == null ? null : new MessageTurn(parts, once, tenant, inbox, later);
+            if (joining == null || !turns.mayJoinShared(joining)) {
+                break;
+            }
+            parts.thread().countStep();
+            delivery = joining;
+            waits = take(delivery);
+        }
+        if (turns.commitShared() && waits) {
+            inbox.committed();
+        }
         if (delivery.wasDuplicate() && inbox.hasServedItsCreator()) {
             endIfUnused(inbox);
         } else if (delivery.wasDuplicate()) {
             inbox.decideAtNextRead();
         }
         return true;
+    }
+
+    /** Returns whether the message waits for a {@link SharedCommit}. */
+    private boolean take(MessageTurn message) {
+        int before = turns.shared.size();
+        context.receives(message);
+        turns.take(message);
+        context.receives(null);
+        used |= message.hasRun();
+        return turns.shared.size() > before;
     }
 
     /** A message that has ended its receiver may create it again: if two nodes have found it, or if its key is sent once more. */

@@ -107,6 +107,11 @@ final class MessageTurn implements Work {
     }
 
     @Override
+    public boolean mayShareCommit() {
+        return turn != null && receipt == null && reader.mayShareCommit();
+    }
+
+    @Override
     public void putBack() {
         reader.putBack();
     }

@@ -34,6 +34,9 @@ final class OrderedReader implements Attempt.Receiver {
     /** After this time a batch ends early, so that slow receivers take turns, and a pause takes effect. */
     private static final long BATCH_MILLIS = 1_000;
 
+    /** The most messages that share a commit. */
+    private static final int MOST_SHARED = 50;
+
     final Reception reception;
 
     private final MessageTable table;
@@ -46,6 +49,13 @@ final class OrderedReader implements Attempt.Receiver {
 
     private final List<Delivery> served = new ArrayList<>(1);
     private boolean more;
+
+    /** How many of the next messages have passed without their commit. */
+    private int shared;
+
+    /** So many messages commit alone after a failure or a lost node, because any of a shared commit may be the cause. */
+    private int alone;
+
     private boolean mailboxIsNext;
     private boolean createdForNothing;
     private boolean mayBeCreated;
@@ -103,6 +113,7 @@ final class OrderedReader implements Attempt.Receiver {
             mailboxIsNext = false;
             return null;
         }
+        shared = 0;
         if (batch.isEmpty()) {
             read();
         }
@@ -114,6 +125,9 @@ final class OrderedReader implements Attempt.Receiver {
         long failedOverAt = reception.failedOverAt(); // only a message that was due before it can have caused it
         boolean hostWasLost = next.dueSince() < failedOverAt && !next.holdsBack(failedOverAt);
         Attempt attempt = new Attempt(this, parts.services(), transactions, next, hostWasLost);
+        if (hostWasLost || next.failure() != null) {
+            alone = MOST_SHARED;
+        }
         if (lastChance == null && attempt.isLastChance()) {
             Ticket asked = reception.lastChance(parts.thread()::wake);
             lastChance = asked;
@@ -195,10 +209,35 @@ final class OrderedReader implements Attempt.Receiver {
         }
     }
 
+    /** Whether the commit of the next message may wait, because another one follows it or waits already. */
+    boolean mayShareCommit() {
+        return alone == 0 && (shared > 0 || batch.size() > 1);
+    }
+
+    /** The next message waits for a shared commit. Returns the attempt that may join it now; null for none. */
+    @Nullable
+    Attempt nextToShare() {
+        batch.remove();
+        StoredMessage next = batch.peek();
+        boolean mayJoin = ++shared < MOST_SHARED
+                && next != null
+                && next.failure() == null
+                && next.dueSince() >= reception.failedOverAt()
+                && !parts.mailbox().hasNext()
+                && parts.services().permit().getAsBoolean();
+        return next != null && mayJoin ? new Attempt(this, parts.services(), transactions, next, false) : null;
+    }
+
     /** The next message has taken effect, or was set aside. */
     void handled() {
-        mailboxIsNext = true;
         batch.remove();
+        alone = Math.max(0, alone - 1);
+        committed();
+    }
+
+    /** The messages that have passed have their commit. */
+    void committed() {
+        mailboxIsNext = true;
         if (batch.isEmpty() || lastChance != null || parts.services().time().millis() - readAtMillis > BATCH_MILLIS) {
             endBatch(more || !batch.isEmpty() ? MORE : DONE);
         }

@@ -4,6 +4,7 @@ import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.turn.transactions.NotCommittedException;
 import io.github.distributedsupervisor.internal.turn.transactions.Transaction;
 import io.github.distributedsupervisor.internal.turn.transactions.UnknownCommitException;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -26,14 +27,14 @@ class RowCommit implements TransactionDriver.Party {
     private final InstanceParts parts;
     private final TurnChanges changes;
     private final Commits commits;
-    private final @Nullable Attempt received;
+    private final List<Attempt> received;
     private ChildChange change = ChildChange.NONE;
     private @Nullable HeldRecord record;
 
     /** Whether the row has another version than the one that this instance has confirmed last. */
     private boolean replaced;
 
-    RowCommit(InstanceParts parts, TurnChanges changes, Commits commits, @Nullable Attempt received) {
+    RowCommit(InstanceParts parts, TurnChanges changes, Commits commits, List<Attempt> received) {
         this.parts = parts;
         this.changes = changes;
         this.commits = commits;
@@ -51,9 +52,7 @@ class RowCommit implements TransactionDriver.Party {
 
     @Override
     public void write(Transaction open) {
-        if (received != null) {
-            received.deleteIn(open);
-        }
+        received.forEach(attempt -> attempt.deleteIn(open));
         change = collect();
         record = hold();
         replaced = !record.write(change, open);

@@ -33,6 +33,7 @@ final class Turns {
     final Commits commits;
     final OpenTurns open;
     final TransactionQueue queue;
+    final SharedCommit shared;
 
     private final InstanceParts parts;
     private final TurnEnds ends;
@@ -52,6 +53,9 @@ final class Turns {
     /** Null unless SQL is reported that a transactional child commits by itself. */
     private @Nullable Runnable endOfWatch;
 
+    /** When the method of the current durable message has begun, in nanoseconds. */
+    private long beganAt;
+
     Turns(InstanceParts parts, InstanceState state, Reminders reminders, TurnEnds ends) {
         this.parts = parts;
         this.ends = ends;
@@ -62,6 +66,7 @@ final class Turns {
         this.commits = new Commits(parts, changes);
         this.open = new OpenTurns(parts);
         this.queue = new TransactionQueue(parts);
+        this.shared = new SharedCommit(parts, changes, commits, queue);
     }
 
     void take(Work work) {
@@ -121,6 +126,7 @@ final class Turns {
         Throwable failure = null;
         try {
             work.begins(false);
+            beganAt = work.attempt() == null ? 0 : parts.services().time().nanos();
             result = work.run();
             if (result instanceof CompletionStage<?> stage) {
                 keepOpen(work, stage.toCompletableFuture());
@@ -178,7 +184,7 @@ final class Turns {
         private @Nullable EndOfTurn turn;
 
         OfMethod(Work work, Boundary ofMethod) {
-            super(parts, changes, commits, work.attempt());
+            super(parts, changes, commits, attemptsOf(work));
             this.work = work;
             this.ofMethod = ofMethod;
         }
@@ -258,6 +264,9 @@ final class Turns {
             return;
         }
         sent.clear();
+        if (!commitEarlier(work)) {
+            return;
+        }
         ends.warnOf(work, turn);
         Instance instance = turn.outcome().instance();
         if (instance != Instance.CONTINUES && (instance != Instance.NEW_IF_CHANGED || changes.any())) {
@@ -282,7 +291,9 @@ final class Turns {
     private void save(Work work) {
         Transactions transactions = open.any() ? null : parts.owner().transactions();
         if (transactions != null && (work.attempt() != null || !sent.isEmpty())) {
-            commitWithMessages(work, transactions.afterMethod());
+            if (!sharesCommit(work) && commitEarlier(work)) {
+                commitWithMessages(work, transactions.afterMethod());
+            }
         } else if (work.commits() || transactions != null) { // a rollback must find no earlier change
             commitAndFinish(work);
         } else {
@@ -290,11 +301,53 @@ final class Turns {
         }
     }
 
+    private boolean sharesCommit(Work work) {
+        Attempt attempt = work.attempt();
+        return attempt != null
+                && work.mayShareCommit()
+                && boundary == null
+                && sent.isEmpty()
+                && !reminders.anyUncommitted()
+                && shared.takes(attempt, parts.services().time().nanos() - beganAt);
+    }
+
+    /** Commits the messages that have waited for this one. Returns false when they are lost, and so this turn is too. */
+    private boolean commitEarlier(Work work) {
+        Throwable failure = shared.commit();
+        if (failure != null) {
+            sent.clear();
+            attemptsOf(work).forEach(attempt -> attempt.ended(failure));
+        }
+        return failure == null;
+    }
+
+    /** Whether a durable message can follow those that wait for their commit. */
+    boolean mayJoinShared(Work work) {
+        Method method = work.method();
+        Transactions transactions = Objects.requireNonNull(parts.owner().transactions());
+        return method != null && transactions.boundaryOf(child.get(), child.type(), method) == null;
+    }
+
+    /** Commits them outside a turn. Returns whether that has succeeded. */
+    boolean commitShared() {
+        CurrentChild current = CurrentChild.enter(child.name, List.of());
+        try {
+            return shared.commit() == null;
+        } finally {
+            current.leave();
+        }
+    }
+
+    private static List<Attempt> attemptsOf(Work work) {
+        Attempt attempt = work.attempt();
+        return attempt == null ? List.of() : List.of(attempt);
+    }
+
     /** A short transaction follows a method without one that has received or sent durable messages. */
     private void commitWithMessages(Work work, Boundary after) {
         boundary = after;
         queue.awaitToFinish(after.gate());
-        RowCommit row = new RowCommit(parts, changes, commits, work.attempt());
+        RowCommit row = new RowCommit(parts, changes, commits, attemptsOf(work));
         TransactionOutcome outcome = new TransactionDriver(child.name, after, row).commit(() -> {
             sent.forEach(Runnable::run);
             sent.clear();

@@ -36,6 +36,11 @@ interface Work {
         return null;
     }
 
+    /** Whether its commit may wait for that of the next durable message. Asked when its method has returned. */
+    default boolean mayShareCommit() {
+        return false;
+    }
+
     /** The method of the child that it calls; null for none. A transactional child asks before {@link #admit}. */
     default @Nullable Method method() {
         return null;

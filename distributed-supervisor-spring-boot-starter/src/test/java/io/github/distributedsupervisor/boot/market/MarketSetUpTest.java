@@ -79,6 +79,21 @@ class MarketSetUpTest {
         void on(String event) {}
     }
 
+    static class ListWithoutSize {
+        @DurableEventListener("a")
+        void on(List<String> events) {}
+    }
+
+    static class SizeWithoutList {
+        @DurableEventListener(value = "a", batchSize = 10)
+        void on(String event) {}
+    }
+
+    static class BatchOfStreams {
+        @DurableEventListener(value = "a", batchSize = 10)
+        void on(List<Upload> events) {}
+    }
+
     static class Twice {
         @DurableEventListener("a")
         void on(String event) {}
@@ -100,6 +115,9 @@ class MarketSetUpTest {
                 Arguments.of(ForAll.class, "ApplicationEvent"),
                 Arguments.of(WithBadRate.class, "invalid rate '50'"),
                 Arguments.of(WithBadTimeout.class, "invalid timeout '30'"),
+                Arguments.of(ListWithoutSize.class, "has no batchSize"),
+                Arguments.of(SizeWithoutList.class, "has the batchSize 10"),
+                Arguments.of(BatchOfStreams.class, "field 'content' cannot be saved"),
                 Arguments.of(Twice.class, "has the name 'a', and so has"),
                 Arguments.of(NamedLikeAChild.class, "so has a type of children"));
     }
