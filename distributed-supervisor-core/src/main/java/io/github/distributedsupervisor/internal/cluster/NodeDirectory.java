@@ -165,6 +165,11 @@ public class NodeDirectory {
         return isMember(id) || partitions.clients().contains(id);
     }
 
+    /** Whether each other member has announced that it reads this format. A node of an earlier release can join later. */
+    public boolean allRead(int format) {
+        return otherMembers().map(known::of).allMatch(other -> other != null && other.format() >= format);
+    }
+
     /** Whether another member takes part. */
     public boolean knowsActiveNode() {
         return known.others().stream().anyMatch(other -> other.state() != NodeState.ABSENT && isMember(other.node()));

@@ -32,6 +32,9 @@ final class Releases {
     /** It would keep out nodes of 0.6.0 too, so it is announced only while a node that is too old is a member. */
     private static final String REFUSAL = "release=0.7.0 or later (" + REMEDY + ")\n";
 
+    /** What nodes of 0.6.0 announce. */
+    private static final int OLDEST_FORMAT = 11;
+
     private Releases() {}
 
     /**
@@ -51,6 +54,6 @@ final class Releases {
     }
 
     static boolean isTooOld(Announcement other) {
-        return other.format() < Announcement.FORMAT;
+        return other.format() < OLDEST_FORMAT;
     }
 }

@@ -34,8 +34,8 @@ public record Announcement(
         @Nullable Standing standing,
         String bottleneck) {
 
-    /** What this node announces: the newest format of durable messages. Nodes of 0.6.0 need this number. */
-    public static final int FORMAT = 11;
+    /** What this node announces: the newest format that it reads. Nodes of 0.6.0 announce 11. */
+    public static final int FORMAT = 12;
 
     /** A shorter copy for a receiver that knows the electorate already. It changes nothing in that of the receiver. */
     public Announcement withoutElectorate() {

@@ -1,5 +1,6 @@
 -- The tables of distributed-supervisor, also on MariaDB. Keep the engine, the collation and the names of the indexes.
--- The script creates only the tables that are missing. If supervised_child has no column due_at, run upgrade-mysql.sql instead.
+-- The script creates only the tables that are missing. For those of an earlier release, run upgrade-0.7-mysql.sql instead,
+-- or upgrade-mysql.sql if supervised_child has no column due_at.
 
 CREATE TABLE IF NOT EXISTS supervised_child (
   cluster_name    VARCHAR(255) NOT NULL,
@@ -49,8 +50,27 @@ CREATE TABLE IF NOT EXISTS supervised_message (
   retry_at        BIGINT       DEFAULT 0 NOT NULL,
   failure         VARCHAR(1000),
   content         LONGBLOB     NOT NULL,
+  event_key       BIGINT,
+  message_name    VARCHAR(64),
   INDEX supervised_message_due (cluster_name, supervisor_name, due_at, receiver, id),
   INDEX supervised_message_ready (cluster_name, supervisor_name, due_at, retry_at, receiver, id),
   INDEX supervised_message_awaited (receiver, due_at),
-  INDEX supervised_message_failed (failure(1))
+  INDEX supervised_message_failed (failure(1)),
+  INDEX supervised_message_keyed (receiver, due_at, event_key, id),
+  INDEX supervised_message_holding (event_key, retry_at),
+  INDEX supervised_message_named (message_name, id)
+) ENGINE = InnoDB ROW_FORMAT = DYNAMIC CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
+
+-- The receipts of request keys. Their times are in epoch milliseconds.
+CREATE TABLE IF NOT EXISTS supervised_receipt (
+  cluster_name    VARCHAR(255) NOT NULL,
+  supervisor_name VARCHAR(200) NOT NULL,
+  child_name      VARCHAR(200) NOT NULL,
+  key_hash        BINARY(16)   NOT NULL,
+  expires_at      BIGINT       NOT NULL,
+  recent_until    BIGINT       NOT NULL,
+  content         BLOB         NOT NULL,
+  CONSTRAINT supervised_receipt_pk PRIMARY KEY (cluster_name, supervisor_name, child_name, key_hash),
+  INDEX supervised_receipt_expiry (cluster_name, supervisor_name, expires_at),
+  INDEX supervised_receipt_recent (child_name, recent_until)
 ) ENGINE = InnoDB ROW_FORMAT = DYNAMIC CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;

@@ -38,8 +38,8 @@ abstract class SetUpContract {
     static final String NEVER = "distributed-supervisor.store.initialize-schema=never";
     static final String UNCHECKED = "without having checked";
     static final String SHARES = "shares the connections of the application";
-    static final List<String> TABLES =
-            List.of("supervised_child", "supervisor_group", "supervisor_member", "supervised_message");
+    static final List<String> TABLES = List.of(
+            "supervised_child", "supervisor_group", "supervisor_member", "supervised_message", "supervised_receipt");
 
     /** A database with all tables, for a user who may do everything. */
     TestDatabase admin;

@@ -45,8 +45,8 @@ import org.springframework.transaction.annotation.Transactional;
         })
 class ResetTest {
 
-    private static final List<String> TABLES =
-            List.of("supervised_child", "supervised_message", "supervisor_group", "supervisor_member");
+    private static final List<String> TABLES = List.of(
+            "supervised_child", "supervised_message", "supervised_receipt", "supervisor_group", "supervisor_member");
 
     @Autowired
     DistributedSupervisor supervisor;

@@ -189,8 +189,7 @@ class MarketSetUpTest {
     @Test
     @Tag("slow")
     void aListenerWithoutItsTableStopsTheStartUntilTheNamedScriptHasRun() {
-        assertThatThrownBy(() -> startAfterScripts(
-                                "earlier-scripts/schema", "earlier-scripts/cluster", "earlier-scripts/records")
+        assertThatThrownBy(() -> startAfterScripts(SchemaScript.FOLDER + "schema", "without-messages")
                         .close())
                 .hasStackTraceContaining("needs the table 'supervised_message'")
                 .satisfies(failure -> assertThat(actionOf(failure))

@@ -66,7 +66,7 @@ class TablesTest {
     void scriptCreatesWhatAllScriptsOfTheLastReleaseCreate() throws SQLException {
         database.createTablesOf("96f325e4");
 
-        assertThat(ofTheScript()).isEqualTo(structureOf(database)).hasSizeGreaterThan(50);
+        assertThat(structureOf(database)).isSubsetOf(ofTheScript()).hasSizeGreaterThan(50);
     }
 
     @ParameterizedTest
@@ -80,7 +80,7 @@ class TablesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "3d7459f", "2260b4f0"})
+    @ValueSource(strings = {"", "3d7459f", "2260b4f0", "96f325e4"})
     void replicasMayStartAtTheSameMoment(String release) throws Exception {
         for (int round = 0; round < (database.platform().equals("h2") ? 10 : 2); round++) {
             startReplicas(newDatabase(), release);
@@ -122,7 +122,7 @@ class TablesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "3d7459f", "2260b4f0", "bf1dc271"})
+    @ValueSource(strings = {"", "3d7459f", "2260b4f0", "bf1dc271", "96f325e4"})
     void failureNamesOneScriptThatSuffices(String release) throws SQLException {
         if (!release.isEmpty()) {
             database.createTablesOf(release);
@@ -177,10 +177,13 @@ class TablesTest {
     /** The first has no table for messages, and the others lack optional indexes. */
     @ParameterizedTest
     @ValueSource(strings = {"bf1dc271", "129bf865", "ee0d7997", "96f325e4"})
-    void tablesOnWhichTheLastReleaseRanNeedNoScript(String release) throws SQLException {
+    void tablesOnWhichTheLastReleaseRanNeedOnlyTheUpgrade(String release) throws SQLException {
         database.createTablesOf(release);
-        Set<String> before = structureOf(database);
         addFlywayFor(database);
+        String upgrade = SchemaScript.FOLDER + "upgrade-0.7-" + database.platform() + ".sql";
+        assertThat(onlyScriptIn(refusalOf(schema(null)))).isEqualTo(upgrade);
+        database.run(upgrade);
+        Set<String> before = structureOf(database);
 
         assertThatCode(schema(null)::prepare).doesNotThrowAnyException();
 
@@ -198,11 +201,12 @@ class TablesTest {
                     .update(insert + "SELECT cluster_name, supervisor_name, receiver, due_at, due_since, content"
                             + " FROM supervised_message");
         }
-        Set<String> before = structureOf(database);
 
         schema(null).prepare();
 
-        assertThat(structureOf(database)).isEqualTo(before).isNotEqualTo(ofTheScript());
+        Set<String> missing = ofTheScript();
+        missing.removeAll(structureOf(database));
+        assertThat(missing).isNotEmpty().allMatch(line -> line.matches(".* supervised_message_(awaited|untried|ready) .*"));
     }
 
     @ParameterizedTest
@@ -241,7 +245,7 @@ class TablesTest {
         new StoreSchema(database.dataSource(), own, null, beans).prepare();
 
         assertThat(structureOf(database)).isEmpty();
-        for (String table : List.of(own.child(), own.group(), own.member(), own.message())) {
+        for (String table : List.of(own.child(), own.group(), own.member(), own.message(), own.receipt())) {
             assertThat(database.sql().queryForList("SELECT * FROM " + table)).isEmpty();
         }
     }

@@ -141,7 +141,8 @@ final class Indexes {
         Map<String, List<String>> lacking = new TreeMap<>(Map.of(
                 tables.child(), List.of("cluster_name", "supervisor_name", "child_name"),
                 tables.group(), List.of("cluster_name", "supervisor_name"),
-                tables.member(), List.of("cluster_name", "process_id")));
+                tables.member(), List.of("cluster_name", "process_id"),
+                tables.receipt(), List.of("cluster_name", "supervisor_name", "child_name", "key_hash")));
         // H2 shows the table that another node is creating before it has its key
         for (int look = 0; look < LOOKS_FOR_KEYS && !lacking.isEmpty(); look++) {
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(look == 0 ? 0 : 200));

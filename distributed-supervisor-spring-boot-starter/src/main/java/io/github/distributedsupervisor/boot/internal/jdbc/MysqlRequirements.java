@@ -25,7 +25,8 @@ record MysqlRequirements(String need, TransactionDialect.Lookup server) {
 
     void check(Tables tables) {
         checkSettings(server.pairs(Sql.of(SETTINGS)));
-        List.of(tables.child(), tables.group(), tables.message()).forEach(this::checkEngine);
+        List.of(tables.child(), tables.group(), tables.message(), tables.receipt())
+                .forEach(this::checkEngine);
         String collation = inCatalog("column_name, COALESCE(collation_name, 'binary')", "columns", tables.message())
                 .getOrDefault("receiver", "");
         if (collation.endsWith("_ci")) {

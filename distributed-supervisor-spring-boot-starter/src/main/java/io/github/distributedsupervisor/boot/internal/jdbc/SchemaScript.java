@@ -24,7 +24,7 @@ public record SchemaScript(String path) {
 
     /** The name of a table, or the beginning of the names of the key and the indexes of the children's table. */
     private static final Pattern NAME =
-            Pattern.compile("supervised_child_?|(supervisor_group|supervisor_member|supervised_message)\\b");
+            Pattern.compile("supervised_child_?|(supervisor_group|supervisor_member|supervised_message|supervised_receipt)\\b");
 
     /** The script for a new database, and for one that lacks whole tables. */
     public static SchemaScript of(Dialect dialect) {
@@ -34,6 +34,11 @@ public record SchemaScript(String path) {
     /** MySQL cannot add a column only if it is missing, so that takes a script of its own. */
     static SchemaScript of(Dialect dialect, boolean lacksColumn) {
         return dialect == Dialect.MYSQL && lacksColumn ? new SchemaScript(FOLDER + "upgrade-mysql.sql") : of(dialect);
+    }
+
+    /** The script for the tables of 0.3.0 to 0.6.0. It takes no lock on the table of the children. */
+    static SchemaScript upgrading(Dialect dialect) {
+        return new SchemaScript(FOLDER + "upgrade-0.7-" + dialect.name().toLowerCase(Locale.ROOT) + ".sql");
     }
 
     /** Returns the statements about one of the tables, with the names that they have in this application. */

@@ -9,6 +9,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -35,6 +37,9 @@ public final class StoreSchema {
     private static final long PAUSE_MILLIS = 200;
 
     private static final String OF_MEMBERS = "cluster_name, process_id, hazelcast_name, address, seen_at";
+
+    private static final String OF_MESSAGES = "id, event_key, message_name";
+    private static final Pattern ADDS_KEYS = Pattern.compile("(?s)(?!CREATE TABLE).*(event_key|message_name).*");
 
     private static final Set<String> NO_TABLE = Set.of("42P01", "42S02", "42S03", "42S04");
     private static final Set<String> NO_COLUMN = Set.of("42703", "42S22");
@@ -88,9 +93,11 @@ public final class StoreSchema {
                 "cluster_name, supervisor_name, term, beat, nodes, wait_millis, lease_millis, tolerance_millis");
         require(tables.member(), OF_MEMBERS);
         checkCase();
+        require(tables.receipt(), "key_hash, expires_at, recent_until, content");
         Indexes indexes = new Indexes(dataSource, dialect, tables, this::mayCreate, always);
         indexes.check();
         if (complete(tables.message(), "id") == null) {
+            require(tables.message(), OF_MESSAGES);
             indexes.completeMessages();
         }
     }
@@ -139,11 +146,8 @@ public final class StoreSchema {
         if (dialect == Dialect.H2 && !exists && H2Upgrade.isUnderWay(dataSource, table)) {
             return null;
         }
-        List<String> statements = SchemaScript.of(dialect, exists).statementsAbout(table, tables).stream()
-                .filter(statement -> statement.startsWith(exists ? "ALTER TABLE" : "CREATE"))
-                .toList();
         try {
-            for (String statement : statements) {
+            for (String statement : statementsFor(table, exists)) {
                 if (dialect == Dialect.H2 && exists) {
                     require(tables.member(), OF_MEMBERS);
                     H2Upgrade.runAlone(dataSource, tables, statement);
@@ -157,10 +161,38 @@ public final class StoreSchema {
         }
     }
 
+    /** On PostgreSQL, they share a transaction, so that a node that dies leaves nothing without its indexes. */
+    private List<String> statementsFor(String table, boolean exists) {
+        boolean addsKeys = exists && table.equals(tables.message());
+        SchemaScript script = addsKeys ? SchemaScript.upgrading(dialect) : SchemaScript.of(dialect, exists);
+        List<String> statements = script.statementsAbout(table, tables).stream()
+                .filter(addsKeys ? ADDS_KEYS.asMatchPredicate() : sql -> sql.startsWith(exists ? "ALTER" : "CREATE"))
+                .toList();
+        return dialect == Dialect.POSTGRESQL ? List.of(String.join("; ", statements)) : statements;
+    }
+
+    /** The one script that adds all that is missing. */
+    private SchemaScript neededScript() {
+        if (lacksColumn(tables.child(), "due_at")) {
+            return SchemaScript.of(dialect, true);
+        }
+        boolean hasCluster = Stream.of(tables.child(), tables.group(), tables.member())
+                .allMatch(table -> whyUnreadable(table, "cluster_name") == null);
+        boolean isEarlier =
+                lacksColumn(tables.message(), OF_MESSAGES) || whyUnreadable(tables.receipt(), "key_hash") != null;
+        // on MySQL, the upgrade fails where the columns exist
+        return hasCluster && isEarlier && whyUnreadable(tables.message(), OF_MESSAGES) != null
+                ? SchemaScript.upgrading(dialect)
+                : SchemaScript.of(dialect);
+    }
+
+    private boolean lacksColumn(String table, String columns) {
+        SQLException gap = whyUnreadable(table, columns);
+        return gap != null && isColumn(gap);
+    }
+
     private InvalidSupervisorSetupException refusal(String need, SQLException why) {
-        SQLException ofChildren = whyUnreadable(tables.child(), "due_at");
-        String run = SchemaScript.of(dialect, ofChildren != null && isColumn(ofChildren))
-                .howToRun(tables);
+        String run = neededScript().howToRun(tables);
         String reason = NestedExceptionUtils.getMostSpecificCause(why).getMessage();
         if (isMissing(why) && !mayCreate()) {
             return new InvalidSupervisorSetupException(

@@ -34,4 +34,9 @@ public record Tables(String child) {
     public String message() {
         return prefix() + "supervised_message";
     }
+
+    /** The table with the receipts of request keys. */
+    public String receipt() {
+        return prefix() + "supervised_receipt";
+    }
 }

@@ -14,6 +14,8 @@ import org.springframework.aop.framework.ProxyFactory;
 /** The set-ups of MySQL and MariaDB in which an application with transactional children does not start. */
 abstract class MysqlRefusalCases {
 
+    private static final String KEYS = "event_key bigint, message_name varchar(64)";
+
     private final Database database = new Database();
 
     @AfterEach
@@ -23,14 +25,14 @@ abstract class MysqlRefusalCases {
 
     @Test
     void anotherEngine() {
-        database.sql.execute("create table supervised_message (id bigint) engine = MyISAM");
+        database.sql.execute("create table supervised_message (id bigint, " + KEYS + ") engine = MyISAM");
 
         assertRefused(pool("do 1"), "'supervised_message' has the engine MyISAM");
     }
 
     @Test
     void receiversThatIgnoreCase() {
-        database.sql.execute("create table supervised_message (id bigint, receiver varchar(200))");
+        database.sql.execute("create table supervised_message (id bigint, receiver varchar(200), " + KEYS + ")");
 
         assertRefused(pool("do 1"), "ignores case");
     }
