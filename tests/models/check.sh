@@ -90,4 +90,10 @@ check fails LISTENER TRANSACTION NO_DELETION_CHECK # a method commits although i
 check fails LISTENER DELETES_BATCH                 # events are deleted when they are read
 check fails LISTENER ORDERLY READS_FINISHED        # a read does not leave out what waits for its deletion
 check fails LISTENER ORDERLY STOP_FORGETS          # a stop does not delete what has finished
+check holds KEYED
+check holds KEYED TRANSACTION
+check fails KEYED CURSOR                           # a key is read only above its last id
+check fails KEYED PASS_FAILED                      # the first due event runs although an earlier one is put off
+check fails KEYED HOLDER_READ_LATER                # a second statement looks for that earlier one
+check fails KEYED NEXT_BEFORE_DELETION             # the next event begins before the last one is deleted
 exit $wrong

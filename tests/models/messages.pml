@@ -29,9 +29,71 @@ active [2] proctype sender() {
 #define waiting table
 #endif
 
-#ifdef LISTENER
+#if defined(KEYED)
 /*
- * The events of a listener have no order. Two instances may overlap, because one that was replaced can still commit. With TRANSACTION, a
+ * The events have one key. A failed event is put off, so that it is not due, and holds back those with higher ids. An instance takes the
+ * first due event, and reads again when the change of its row has committed. With TRANSACTION, two instances overlap. Otherwise an event
+ * may run again after a kill, but not after one that follows it.
+ */
+#ifdef TRANSACTION
+#define INSTANCES 2
+#else
+#define INSTANCES 1
+#endif
+byte putOff, failed;
+hidden byte later, other;
+#define due (waiting & ~putOff)
+#define findFirst(set) head = 0; do :: (set) & bitOf(head) -> break :: else -> head++ od
+
+inline takeEffect(event) {
+  findFirst(event);
+  inOrder = !(earlier[head] & ~applied); assert(inOrder);
+  later = 0;
+  for (other : 0 .. 3) { later = later | (earlier[other] & event -> bitOf(other) : 0) }
+  inOrder = !(later & applied); assert(inOrder);
+  applied = applied | event
+}
+
+active [INSTANCES] proctype listener() {
+  byte first, ready, finished;
+end:
+  do
+#if defined(HOLDER_READ_LATER)
+  :: d_step { !first && !ready && !finished && due -> findFirst(due); first = bitOf(head) }
+  :: d_step { first -> ready = (failed & (first - 1) -> 0 : first); first = 0 }
+#elif defined(NEXT_BEFORE_DELETION)
+  :: d_step { !ready && due & ~finished -> findFirst(due & ~finished); ready = (failed & (bitOf(head) - 1) -> 0 : bitOf(head)) }
+#elif defined(PASS_FAILED)
+  :: d_step { !ready && !finished && due -> findFirst(due); ready = bitOf(head) }
+#else
+  :: d_step { !ready && !finished && due -> findFirst(due); ready = (failed & (bitOf(head) - 1) -> 0 : bitOf(head)) }
+#endif
+  :: d_step { ready ->
+#ifdef TRANSACTION
+       if
+       :: table & ~putOff & ready ->
+          once = !(applied & ready); assert(once); takeEffect(ready); table = table & ~ready; failed = failed & ~ready
+       :: else -> skip
+       fi;
+#else
+       takeEffect(ready); finished = finished | ready;
+#endif
+#ifdef CURSOR
+       findFirst(ready); cursor = head + 1;
+#endif
+       ready = 0
+     }
+  :: d_step { ready -> putOff = putOff | (ready & table); failed = failed | (ready & table); ready = 0 }
+  :: d_step { finished -> table = table & ~finished; failed = failed & ~finished; finished = 0 }
+  :: putOff = 0 /* the time of the retry has come */
+  :: d_step { putOff = 0; failed = 0 } /* an operator repeats it */
+  :: d_step { first = 0; ready = 0; finished = 0 } /* a new instance */
+  :: d_step { !senders && !waiting -> complete = (applied == committed); assert(complete) }
+  od
+}
+#elif defined(LISTENER)
+/*
+ * The events of a listener without a key have no order. Two instances may overlap, because one that was replaced can still commit. With TRANSACTION, a
  * method commits with the deletion of its event. Otherwise its effect comes first, and a later statement deletes all that have finished.
  * ORDERLY has one instance at a time, which stops only in order.
  */
