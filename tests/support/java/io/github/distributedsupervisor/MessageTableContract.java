@@ -7,15 +7,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.distributedsupervisor.internal.calls.content.MessageContent;
 import io.github.distributedsupervisor.internal.turn.transactions.EventRows;
+import io.github.distributedsupervisor.internal.turn.transactions.KeyRows;
+import io.github.distributedsupervisor.internal.turn.transactions.KeyRows.First;
+import io.github.distributedsupervisor.internal.turn.transactions.KeyRows.Scope;
+import io.github.distributedsupervisor.internal.turn.transactions.MessageFailure;
 import io.github.distributedsupervisor.internal.turn.transactions.MessageTable.Head;
 import io.github.distributedsupervisor.internal.turn.transactions.MessageTable.NewMessage;
 import io.github.distributedsupervisor.internal.turn.transactions.MessageTable.Position;
 import io.github.distributedsupervisor.internal.turn.transactions.StoredMessage;
 import io.github.distributedsupervisor.operations.MessageBacklog;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
@@ -188,5 +194,120 @@ public abstract class MessageTableContract extends MessageDeliveryContract {
         assertThat(table().deleteAll("a:2")).isFalse();
         assertThat(table().deleteAll("a:1")).isTrue();
         assertThat(table().hasAny()).isFalse();
+    }
+
+    // ---- keys
+
+    private static final Scope ORDERED = new Scope("hook:events", List.of(), 1);
+
+    private KeyRows keys() {
+        return table().events().keys();
+    }
+
+    private StoredMessage publish(String receiver, long key) {
+        commit(new NewMessage(receiver, 7, false, new byte[1], key));
+        List<StoredMessage> all = table().events().due(receiver, Set.of(), true, 999);
+        return all.get(all.size() - 1);
+    }
+
+    private void putOff(StoredMessage event, long retryAt) {
+        assertThat(table().events().putOff(event, new MessageFailure(1, retryAt, "down"), 10))
+                .isTrue();
+    }
+
+    /** Walks through all keys in small pages, and checks that a lookup finds the same. */
+    private List<First> firstOfEachKey(Scope scope) {
+        List<First> rows = new ArrayList<>();
+        for (long last = KeyRows.NONE; last < KeyRows.HIGHEST; ) {
+            KeyRows.Page page = keys().after(scope, last, 2);
+            rows.addAll(page.rows());
+            last = page.last();
+        }
+        List<Long> found = rows.stream().map(First::key).distinct().toList();
+        assertThat(keys().of(scope, found.isEmpty() ? List.of(1L) : found)).isEqualTo(rows);
+        return rows;
+    }
+
+    @Test
+    void eachKeyGivesItsFirstEventsWhateverItsBacklog() {
+        Map<Long, List<Long>> published = new TreeMap<>();
+        for (int round = 0; round < 12; round++) {
+            for (long key : round == 0 ? List.of(KeyRows.HIGHEST, 9L, 3L, 4L, 8L) : List.of(4L, 9L)) {
+                published
+                        .computeIfAbsent(key, any -> new ArrayList<>())
+                        .add(publish("hook:events", key).id());
+            }
+        }
+        publish("other:events", 5);
+
+        for (int perKey : List.of(1, 3)) {
+            assertThat(firstOfEachKey(new Scope("hook:events", List.of(), perKey)))
+                    .extracting(First::id)
+                    .isEqualTo(published.values().stream()
+                            .flatMap(ids -> ids.stream().limit(perKey))
+                            .toList());
+        }
+    }
+
+    @Test
+    void aFailedEventComesBeforeTheLaterOnesOfItsKeyUntilItIsGone() {
+        StoredMessage failed = publish("hook:events", 1);
+        long next = publish("hook:events", 1).id();
+        First other = new First(2, publish("hook:events", 2).id(), false, false);
+        Scope unordered = new Scope("hook:events", List.of(), 2);
+
+        putOff(failed, 50);
+        assertThat(firstOfEachKey(ORDERED)).containsExactly(new First(1, next, false, true), other);
+        assertThat(firstOfEachKey(unordered)).containsExactly(new First(1, next, false, true), other);
+        assertThat(keys().behind("hook:events", failed.id(), 9)).isOne();
+        assertThat(ids(keys().withIds("hook:events", List.of(failed.id(), next))))
+                .containsExactly(next);
+        table().releaseDelayed(50);
+        assertThat(firstOfEachKey(ORDERED)).containsExactly(new First(1, failed.id(), true, false), other);
+        putOff(failed, NEVER);
+        assertThat(firstOfEachKey(ORDERED)).containsExactly(new First(1, next, false, true), other);
+        assertThat(firstOfEachKey(unordered)).containsExactly(new First(1, next, false, false), other);
+        table().discard(List.of(failed.id()));
+        assertThat(firstOfEachKey(ORDERED)).containsExactly(new First(1, next, false, false), other);
+    }
+
+    @Test
+    void aDelayedEventAndOneOfAnotherListenerHoldNoKey() {
+        commit(new NewMessage("hook:events", 50, true, new byte[1], 1));
+        putOff(publish("other:events", 1), NEVER);
+        long id = publish("hook:events", 1).id();
+
+        assertThat(firstOfEachKey(ORDERED)).containsExactly(new First(1, id, false, false));
+    }
+
+    @Test
+    void anEventUnderAFormerNameHoldsItsKey() {
+        Scope renamed = new Scope("hook:events", List.of("old:events"), 1);
+        long first = publish("old:events", 1).id();
+        long second = publish("hook:events", 1).id();
+
+        assertThat(firstOfEachKey(renamed)).containsExactly(new First(1, second, false, true));
+        table().events().rename("old:events", "hook:events");
+        assertThat(firstOfEachKey(renamed)).containsExactly(new First(1, first, false, false));
+    }
+
+    @Test
+    void eventsWithoutAKeyGetOneEach() {
+        long one = publish("hook:events", KeyRows.NONE).id();
+        long two = publish("hook:events", KeyRows.NONE).id();
+        assertThat(firstOfEachKey(ORDERED)).isEmpty();
+
+        assertThat(keys().adopt("hook:events")).isTrue();
+
+        assertThat(keys().adopt("hook:events")).isFalse();
+        assertThat(firstOfEachKey(ORDERED)).extracting(First::id).containsExactly(one, two);
+    }
+
+    @Test
+    void aPausedListenerGetsNoEventOfAKey() {
+        long id = publish("hook:events", 1).id();
+        table().setPaused("hook", true);
+
+        assertThat(keys().withIds("hook:events", List.of(id))).isEmpty();
     }
 }

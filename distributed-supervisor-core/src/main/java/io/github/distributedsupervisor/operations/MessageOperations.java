@@ -78,6 +78,17 @@ public interface MessageOperations {
     Map<Long, Instant> nextAttempts(FailedPage page);
 
     /**
+     * Tells how many later events of the same key wait for failed events. They go on when the failed event has succeeded,
+     * or is {@linkplain #discard discarded}.
+     *
+     * @param page the messages
+     * @return numbers from 1 to 1,000, by the ids of the events that hold others back. It has only the listeners that this
+     *     node has
+     * @since 0.7.0
+     */
+    Map<Long, Long> heldBack(FailedPage page);
+
+    /**
      * Counts the failed messages that will be retried. A backlog counts them as due.
      *
      * @return the numbers for the types that have some

@@ -19,8 +19,19 @@ import org.springframework.core.annotation.AliasFor;
  * }</pre>
  *
  * <p>The method returns {@code void}, and its one parameter selects the events as for an {@link EventListener}. With {@code @Transactional},
- * its SQL takes effect exactly once. Without it, the method runs at least once and holds no connection. Events have no order, and are
- * retried like {@linkplain io.github.distributedsupervisor.DurableMessages durable messages}. A listener runs on one node at a time.
+ * its SQL takes effect exactly once. Without it, the method runs at least once and holds no connection. Events are retried like
+ * {@linkplain io.github.distributedsupervisor.DurableMessages durable messages}. A listener runs on one node at a time.
+ *
+ * <h2>Keys</h2>
+ *
+ * <p>Only the events of one {@link #key} have an order. An event follows those that its transaction has published before,
+ * and those that were committed by then. It begins when they are deleted, so after a crash only the last event of a key
+ * can run again. A method that ignores the interruption on a paused or cut-off node can still overlap with later events,
+ * unless it is {@code @Transactional}.
+ *
+ * <p>A waiting event keeps the key with which it was published. One that was published without a key is handled without
+ * an order, and so are all events while a version without the key runs the listener. During a renaming, the old nodes do
+ * not wait for the events of the new name.
  *
  * <h2>Transactions and connections</h2>
  *
@@ -64,7 +75,7 @@ import org.springframework.core.annotation.AliasFor;
  * </ul>
  *
  * <p>The events of a renamed listener move when the last node with the old name has left. Until then, each name has its
- * own limits. Retries alternate with new events, and leave one slot to them.
+ * own limits. Retries alternate with new events, and take at most half of the concurrency.
  *
  * <p>A process that has the method but no bean of its class, for example because of {@code @Profile}, saves its events if
  * a node of the cluster has had such a bean within thirty days. The {@link #condition} is evaluated in that process.
@@ -96,6 +107,26 @@ public @interface DurableEventListener {
     String value();
 
     /**
+     * Gives the events with equal keys an order, and lets the keys take turns. It is evaluated on the thread of the
+     * publisher, which gets an {@link io.github.distributedsupervisor.exception.InvalidMessageException} if the result is null or has
+     * more than 1,000 characters. Keys are equal if their {@code toString()} is.
+     *
+     * @return an expression such as {@code #event.endpoint}, in which {@code #event} is the parameter; by default events
+     *     have no key
+     * @since 0.7.0
+     */
+    String key() default "";
+
+    /**
+     * How many events of one {@link #key} it handles at once in the whole cluster. With more than one, they have no order,
+     * and a failed event holds back no other. One key always leaves a place of the {@link #concurrency} to the others.
+     *
+     * @return from 1 to 1,000
+     * @since 0.7.0
+     */
+    int concurrencyPerKey() default 1;
+
+    /**
      * Lets a method whose parameter is a {@code List} get up to so many events in one call, and in one transaction. A
      * call has the events that are waiting, so none waits for others. After a failed call, each of its events is tried in
      * a list of its own, and only that counts as an attempt. A {@code RetryLaterException} delays them all.
@@ -104,7 +135,8 @@ public @interface DurableEventListener {
      * their MDC only if that is the same too. An event of more than 16 KB comes alone.
      *
      * <p>The {@link #concurrency}, {@link #rate} and {@link #timeout} count calls, and all calls together have at most 4,000
-     * events. The {@link #condition} sees one event. {@link DurableEvent#ids} returns the ids.
+     * events. The {@link #condition} and the {@link #key} see one event, and a list has only one event of an ordered key.
+     * {@link DurableEvent#ids} returns the ids.
      *
      * @return from 1 to 1,000; by default the method takes one event
      * @since 0.7.0

@@ -10,6 +10,8 @@ import io.github.distributedsupervisor.internal.host.FailureReports;
 import io.github.distributedsupervisor.internal.placement.decisions.FailedStarts;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Phase;
+import io.github.distributedsupervisor.internal.turn.transactions.DurableListener;
+import io.github.distributedsupervisor.internal.turn.transactions.KeyRows;
 import io.github.distributedsupervisor.internal.turn.transactions.MessageFailure;
 import io.github.distributedsupervisor.internal.turn.transactions.MessageTable;
 import io.github.distributedsupervisor.internal.turn.transactions.RetryRules;
@@ -98,7 +100,20 @@ record LocalDelivery(LocalChildren children, ChildTypes types, MessageRows rows,
                 .filter(head -> !paused.contains(MessageTable.typeOf(head.receiver())))
                 .filter(head -> head.retryAt() <= now() && types.knows(MessageTable.typeOf(head.receiver())))
                 .map(MessageTable.Head::receiver)
+                .filter(receiver -> !hasOnlyHeldEvents(receiver))
                 .toList();
+    }
+
+    /** Whether each due event of a listener waits for a failed one with its key. */
+    private boolean hasOnlyHeldEvents(String receiver) {
+        DurableListener listener = types.listenerOf(MessageTable.typeOf(receiver));
+        if (listener == null || listener.concurrencyPerKey() != 1) {
+            return false;
+        }
+        KeyRows keys = table().events().keys();
+        return !keys.adopt(receiver)
+                && keys.after(KeyRows.Scope.of(listener), KeyRows.NONE, Integer.MAX_VALUE).rows().stream()
+                        .allMatch(KeyRows.First::follows);
     }
 
     private void hint(String receiver) {

@@ -137,6 +137,22 @@ public record DefaultMessages(
     }
 
     @Override
+    public Map<Long, Long> heldBack(FailedPage page) {
+        Map<Long, Long> counts = new TreeMap<>();
+        for (FailedMessage event : page.messages()) {
+            DurableListener listener = parts.types().listenerOf(MessageTable.typeOf(event.receiver()));
+            if (listener != null
+                    && listener.concurrencyPerKey() == 1
+                    && event.status() != FailedMessage.Status.REFUSED) {
+                long count = ask(() -> parts.table().events().keys().behind(event.receiver(), event.id(), MOST_AT_ONCE));
+                counts.put(event.id(), count);
+            }
+        }
+        counts.values().removeIf(count -> count == 0);
+        return counts;
+    }
+
+    @Override
     public Map<String, Long> retryingByType() {
         return ask(parts.table()::retrying, Map.of());
     }

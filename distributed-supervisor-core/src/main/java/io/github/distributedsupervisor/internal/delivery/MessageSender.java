@@ -24,6 +24,7 @@ import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.turn.Observing;
 import io.github.distributedsupervisor.internal.turn.classes.ChildClass;
 import io.github.distributedsupervisor.internal.turn.transactions.DurableListener;
+import io.github.distributedsupervisor.internal.turn.transactions.KeyRows;
 import io.github.distributedsupervisor.internal.turn.transactions.MessageTable;
 import io.github.distributedsupervisor.spi.MessageObserver;
 import java.lang.reflect.Method;
@@ -126,13 +127,14 @@ public record MessageSender(SendingNode parts, Duration delay) implements Durabl
     }
 
     @Override
-    public void publish(String listener, Method method, Object event) {
+    public void publish(String listener, Method method, Object event, @Nullable String key) {
         send(
                 listener + ":" + DurableListener.ID,
                 method,
                 new Object[] {event},
                 null,
-                Map.of(MessageContent.PUBLISHER, owner()));
+                Map.of(MessageContent.PUBLISHER, owner()),
+                key == null ? KeyRows.NONE : KeyRows.hashOf(key));
     }
 
     @Override
@@ -165,7 +167,8 @@ public record MessageSender(SendingNode parts, Duration delay) implements Durabl
                                 method,
                                 arguments == null ? new Object[0] : arguments,
                                 onlyFor(receiver, creates),
-                                owner.isEmpty() ? Map.of() : Map.of(MessageContent.SENDER, owner));
+                                owner.isEmpty() ? Map.of() : Map.of(MessageContent.SENDER, owner),
+                                KeyRows.NONE);
                         return null;
                     }
                     return switch (method.getName()) {
@@ -236,7 +239,8 @@ public record MessageSender(SendingNode parts, Duration delay) implements Durabl
             Method method,
             @Nullable Object[] arguments,
             @Nullable UUID onlyFor,
-            Map<String, String> origin) {
+            Map<String, String> origin,
+            long key) {
         String signature = ChildMethods.signatureOf(method);
         if (method.getReturnType() != void.class) {
             throw new IllegalArgumentException(
@@ -256,7 +260,8 @@ public record MessageSender(SendingNode parts, Duration delay) implements Durabl
                             receiver,
                             parts.time().epochMillis() + delay.toMillis(),
                             !delay.isZero(),
-                            new MessageContent(UUID.randomUUID(), signature, headers, encoded, onlyFor).toBytes()),
+                            new MessageContent(UUID.randomUUID(), signature, headers, encoded, onlyFor).toBytes(),
+                            key),
                     onlyFor == null);
         } catch (RuntimeException e) {
             ended(sending, e);

@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.internal.delivery;
 
 import io.github.distributedsupervisor.internal.calls.content.MessageContent;
+import io.github.distributedsupervisor.internal.delivery.EventReads.Event;
 import io.github.distributedsupervisor.internal.support.BackOff;
 import io.github.distributedsupervisor.internal.support.LimitedWarnings;
 import io.github.distributedsupervisor.internal.support.LogText;
@@ -8,6 +9,7 @@ import io.github.distributedsupervisor.internal.turn.QueueOwner;
 import io.github.distributedsupervisor.internal.turn.Reception;
 import io.github.distributedsupervisor.internal.turn.transactions.EventRows;
 import io.github.distributedsupervisor.internal.turn.transactions.Gate.Ticket;
+import io.github.distributedsupervisor.internal.turn.transactions.KeyRows;
 import io.github.distributedsupervisor.internal.turn.transactions.StoredMessage;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -34,9 +36,9 @@ final class ParallelReader implements QueueOwner.Attempts {
     private static final int BATCH = 200;
     private static final long MILLI = 1_000_000;
 
-    /** While events keep coming, reads and deletions wait for a moment, so that more of them share a statement. */
-    private static final long READ_PAUSE = 10 * MILLI;
+    private static final int MOST_SUSPECTS = 20_000;
 
+    /** While events keep coming, a deletion waits for a moment, so that more of them share a statement. */
     private static final long DELETE_PAUSE = 50 * MILLI;
 
     /** An event that has waited longer is read again, because an operator may have paused its listener or discarded it. */
@@ -64,13 +66,14 @@ final class ParallelReader implements QueueOwner.Attempts {
     private final int batch;
 
     // guarded by this object; times are in nanoseconds
-    private final ReadyEvents ready;
+    private final EventReads source;
+    private final ReadyEvents ready = new ReadyEvents();
     private final ReadAhead readAhead;
     private final EventBatches batches;
-    private final List<StoredMessage> finished = new ArrayList<>();
+    private final List<Event> finished = new ArrayList<>();
 
-    /** The events that a read must leave out. An id goes only when the change of its row has committed. */
-    private final Set<Long> known = new HashSet<>();
+    /** The keys of the events that a read must leave out. An id goes only when the change of its row has committed. */
+    private final Map<Long, Long> known = new HashMap<>();
 
     /** Those that may have been running when the last host was lost. */
     private final Set<Long> suspects = new HashSet<>();
@@ -85,9 +88,8 @@ final class ParallelReader implements QueueOwner.Attempts {
     private final Step runs;
     private final Step deletions;
     private int failedDeletions;
-    private long failedOverAt;
-    private boolean mayHaveUntried;
-    private boolean mayHaveRetries;
+    private final long failedOverAt;
+    private boolean hasRead;
     private Stage stage = Stage.OPEN;
 
     /** Begins the move that waits for the attempts; null when none waits. */
@@ -156,8 +158,10 @@ final class ParallelReader implements QueueOwner.Attempts {
         Reception reception =
                 parts.host().receptionOf(parts.name(), parts.table().policies());
         this.parts = parts;
-        this.ready = new ReadyEvents(parts.type().concurrency());
         this.rows = parts.table().events();
+        this.source = parts.listener().concurrencyPerKey() == 0
+                ? new OldestFirst(rows, parts.name())
+                : new KeysInTurn(rows.keys(), KeyRows.Scope.of(parts.listener()), parts.time()::nanos);
         this.warnings = new LimitedWarnings(LOG, parts.time(), 1, Duration.ofMinutes(1));
         this.methods = new RunningMethods(parts);
         this.listener = new ListenerCall(parts, reception, methods);
@@ -177,10 +181,7 @@ final class ParallelReader implements QueueOwner.Attempts {
     }
 
     void hinted() {
-        change(() -> {
-            mayHaveUntried = true;
-            mayHaveRetries = true;
-        });
+        change(source::hinted);
     }
 
     private synchronized void change(Runnable change) {
@@ -205,14 +206,14 @@ final class ParallelReader implements QueueOwner.Attempts {
             move.run();
         }
         while (mayRun() && nextPlace.ask()) {
-            begin(ready.next(batches.size));
+            begin(ready.next(places(), batches.size));
         }
         // while nothing can be deleted, each further run might have to be repeated
-        if (stage == Stage.OPEN && (mayHaveUntried || mayHaveRetries) && known.size() < 5 * batch) {
+        if (stage == Stage.OPEN && source.mayFind(true) && known.size() < 5 * batch) {
             readIfNeeded();
         }
         if (stage != Stage.OVER && !finished.isEmpty() && deletions.mayBegin()) {
-            List<StoredMessage> events = List.copyOf(finished);
+            List<Event> events = List.copyOf(finished);
             deletions.begin(() -> delete(events));
         }
         // events that have waited long for their place are read again, and keep it
@@ -222,7 +223,11 @@ final class ParallelReader implements QueueOwner.Attempts {
     }
 
     private boolean mayRun() {
-        return stage == Stage.OPEN && ready.hasNext() && runs.mayBeginAfter(pauseForMove());
+        return stage == Stage.OPEN && ready.hasNext(places()) && runs.mayBeginAfter(pauseForMove());
+    }
+
+    private int places() {
+        return runs.most;
     }
 
     private long pauseForMove() {
@@ -238,49 +243,43 @@ final class ParallelReader implements QueueOwner.Attempts {
         long now = parts.time().nanos();
         // the first read after a failover must find all suspects
         int wanted = Math.min(batch, batches.size * readAhead.size(runs.most - runs.underWay, now));
-        int size = failedOverAt > 0 ? batch : wanted;
+        int size = failedOverAt > 0 && !hasRead ? batch : wanted;
         boolean withRetries = 2 * ready.retries() < size;
-        boolean seeksUntried = mayHaveUntried;
-        boolean needed = 2 * ready.untried() < size && (seeksUntried || withRetries);
+        boolean needed = 2 * ready.untried() < size && source.mayFind(withRetries);
         // an event would expire during a long interval, whose end comes back here
         if (needed && (runs.notBefore - now <= FRESH / 2 || runs.mayBegin()) && reads.mayBegin()) {
-            Set<Long> except = Set.copyOf(known);
             recalled.clear();
-            mayHaveUntried = false;
-            mayHaveRetries = mayHaveRetries && !withRetries;
-            reads.begin(() -> read(except, withRetries, seeksUntried, size));
+            EventReads.Read read = source.plan(new EventReads.Need(Map.copyOf(known), size, withRetries, places()), now);
+            reads.begin(() -> read(read));
         }
     }
 
-    private Runnable read(Set<Long> except, boolean withRetries, boolean seeksUntried, int size) {
+    private Runnable read(EventReads.Read read) {
         long began = parts.time().nanos();
-        List<StoredMessage> events = new ArrayList<>(
-                parts.isPausedUnderFormerName() ? List.of() : rows.due(parts.name(), except, withRetries, size));
-        boolean full = events.size() == size;
-        boolean readsTwice = full && seeksUntried && events.stream().allMatch(event -> event.failure() != null);
-        if (readsTwice) {
-            events.addAll(rows.due(parts.name(), except, false, size)); // retries keep their low ids
+        if (parts.isPausedUnderFormerName()) {
+            return () -> {};
         }
+        read.run();
         return () -> {
-            for (StoredMessage event : events) {
-                known.add(event.id());
-                if (event.dueSince() < failedOverAt) {
-                    suspects.add(event.id());
-                }
-                ready.add(event, parts.time().nanos(), suspects.contains(event.id()) ? null : batches.groupOf(event));
+            long now = parts.time().nanos();
+            EventReads.Found found = read.end(now - began);
+            if (failedOverAt > 0 && suspects.size() < MOST_SUSPECTS) {
+                suspects.addAll(found.firstSeen());
+            }
+            for (Event event : found.events()) {
+                known.put(event.id(), event.key());
+                ready.add(event, now, event.isRetry() || isSuspect(event) ? null : batches.groupOf(event.row()));
             }
             recalled.forEach(this::forget);
-            readAhead.readEnded(began, parts.time().nanos());
-            failedOverAt = 0;
-            mayHaveUntried |= seeksUntried && events.size() == (readsTwice ? 2 * size : size);
-            mayHaveRetries |= withRetries && full;
-            reads.pause(events.size() > 1 && !full ? READ_PAUSE : 0);
+            readAhead.readEnded(began, now);
+            hasRead = true;
+            reads.pause(found.pause());
         };
     }
 
-    private Runnable delete(List<StoredMessage> events) {
+    private Runnable delete(List<Event> events) {
         try {
-            rows.delete(events);
+            rows.delete(events.stream().map(Event::row).toList());
         } catch (RuntimeException e) {
             warn(e);
             boolean outage = parts.host().outage() != null;
@@ -289,8 +288,8 @@ final class ParallelReader implements QueueOwner.Attempts {
         return () -> {
             failedDeletions = 0;
             finished.subList(0, events.size()).clear();
-            events.forEach(event -> known.remove(event.id()));
-            deletions.pause(events.size() < batch ? DELETE_PAUSE : 0);
+            events.forEach(this::gone);
+            deletions.pause(events.size() < batch && !source.awaitsDeletions() ? DELETE_PAUSE : 0);
         };
     }
 
@@ -300,15 +299,22 @@ final class ParallelReader implements QueueOwner.Attempts {
         deletions.pause(FAILED_DELETIONS.millis(failedDeletions) * MILLI);
     }
 
+    private boolean isSuspect(Event event) {
+        return suspects.contains(event.id()) && event.row().dueSince() < failedOverAt;
+    }
+
     /** A suspect comes alone. */
-    private void begin(List<StoredMessage> events) {
-        boolean suspected = suspects.remove(events.get(0).id());
+    private void begin(List<Event> events) {
+        boolean suspected = isSuspect(events.get(0));
         runs.pause(parts.type().interval().toNanos());
         readAhead.attemptBegins(parts.time().nanos());
+        for (Event event : events) {
+            suspects.remove(event.id());
+            begun.put(event.id(), event.row());
+        }
         Ticket place = nextPlace.ticket();
-        events.forEach(event -> begun.put(event.id(), event));
         runs.begin(() -> {
-            ListenerCall.Result result = attempt(events, suspected, place);
+            ListenerCall.Result result = attempt(events.stream().map(Event::row).toList(), suspected, place);
             if (place != null) {
                 place.release();
             }
@@ -317,19 +323,23 @@ final class ParallelReader implements QueueOwner.Attempts {
         nextPlace.taken();
     }
 
-    private void readAgain(StoredMessage event) {
+    private void readAgain(Event event) {
         known.remove(event.id());
-        mayHaveUntried |= event.failure() == null;
-        mayHaveRetries = true;
+        source.returned(event);
     }
 
-    private void ended(StoredMessage event, ListenerCall.Result result) {
+    private void gone(Event event) {
+        known.remove(event.id());
+        source.gone(event.id(), event.key());
+    }
+
+    private void ended(Event event, ListenerCall.Result result) {
         begun.remove(event.id());
         ready.ended(event);
-        batches.ended(event, result);
+        batches.ended(event.row(), result);
         switch (result) {
             case FINISHED -> finished.add(event);
-            case NO_LONGER_DUE -> known.remove(event.id());
+            case NO_LONGER_DUE -> gone(event);
             case DUE_AGAIN -> after(AFTER_CONFLICT, () -> readAgain(event));
             case BATCH_FAILED -> readAgain(event);
             case UNCHANGED -> after(AFTER_FAILURE, () -> readAgain(event));
@@ -397,7 +407,7 @@ final class ParallelReader implements QueueOwner.Attempts {
     }
 
     private void forget(String publisher) {
-        ready.remove(event -> isOf(publisher, event)).forEach(this::readAgain);
+        ready.remove(event -> isOf(publisher, event.row())).forEach(this::readAgain);
     }
 
     private static boolean isOf(String publisher, StoredMessage event) {
@@ -434,6 +444,6 @@ final class ParallelReader implements QueueOwner.Attempts {
             }
         }
         stage = Stage.OVER;
-        return List.copyOf(finished);
+        return finished.stream().map(Event::row).toList();
     }
 }

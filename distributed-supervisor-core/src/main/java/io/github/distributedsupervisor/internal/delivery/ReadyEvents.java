@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.internal.delivery;
 
-import io.github.distributedsupervisor.internal.turn.transactions.StoredMessage;
+import io.github.distributedsupervisor.internal.delivery.EventReads.Event;
+import io.github.distributedsupervisor.internal.turn.transactions.Shares;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -9,28 +10,24 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The events that a listener has read. New ones and retries take turns, and retries leave one place free. It has no clock and no threads. */
+/** The events that a listener has read. New ones and retries take turns, and retries get at most half of the places. It has no clock and no threads. */
 final class ReadyEvents {
 
     /** @param group see {@link EventBatches#groupOf} */
-    record Ready(StoredMessage event, long readAt, @Nullable Object group) {}
+    record Ready(Event event, long readAt, @Nullable Object group) {}
 
     private final Deque<Ready> untried = new ArrayDeque<>();
     private final Deque<Ready> retries = new ArrayDeque<>();
-    private int placesForRetries;
+    private int runningRetries;
     private boolean retryIsNext;
 
-    ReadyEvents(int concurrency) {
-        this.placesForRetries = Math.max(1, concurrency - 1);
-    }
-
-    void add(StoredMessage event, long readAt, @Nullable Object group) {
-        (event.failure() == null ? untried : retries).add(new Ready(event, readAt, group));
+    void add(Event event, long readAt, @Nullable Object group) {
+        (event.isRetry() ? retries : untried).add(new Ready(event, readAt, group));
     }
 
     /** Removes and returns those that were read before a time. */
-    List<StoredMessage> removeOlder(long nanos) {
-        List<StoredMessage> old = new ArrayList<>(0);
+    List<Event> removeOlder(long nanos) {
+        List<Event> old = new ArrayList<>(0);
         for (Deque<Ready> each : List.of(untried, retries)) {
             while (!each.isEmpty() && each.element().readAt() - nanos < 0) {
                 old.add(each.remove().event());
@@ -40,8 +37,8 @@ final class ReadyEvents {
     }
 
     /** Removes and returns some events. */
-    List<StoredMessage> remove(Predicate<StoredMessage> which) {
-        List<StoredMessage> removed = new ArrayList<>(0);
+    List<Event> remove(Predicate<Event> which) {
+        List<Event> removed = new ArrayList<>(0);
         for (Deque<Ready> each : List.of(untried, retries)) {
             each.stream().map(Ready::event).filter(which).forEach(removed::add);
             each.removeIf(ready -> which.test(ready.event()));
@@ -49,22 +46,23 @@ final class ReadyEvents {
         return removed;
     }
 
-    boolean hasNext() {
-        return !untried.isEmpty() || mayRetry();
+    /** @param places how many attempts may run at once */
+    boolean hasNext(int places) {
+        return !untried.isEmpty() || mayRetry(places);
     }
 
-    private boolean mayRetry() {
-        return placesForRetries > 0 && !retries.isEmpty();
+    private boolean mayRetry(int places) {
+        return runningRetries < Shares.forRetries(places) && !retries.isEmpty();
     }
 
     /** Returns the events of the next call: one, and later ones of its group. */
-    List<StoredMessage> next(int most) {
-        boolean retry = mayRetry() && (retryIsNext || untried.isEmpty());
+    List<Event> next(int places, int most) {
+        boolean retry = mayRetry(places) && (retryIsNext || untried.isEmpty());
         retryIsNext = !retry;
-        placesForRetries -= retry ? 1 : 0;
+        runningRetries += retry ? 1 : 0;
         Ready first = (retry ? retries : untried).remove();
         Object group = first.group();
-        List<StoredMessage> events = new ArrayList<>(List.of(first.event()));
+        List<Event> events = new ArrayList<>(List.of(first.event()));
         for (Iterator<Ready> later = untried.iterator(); group != null && events.size() < most && later.hasNext(); ) {
             Ready each = later.next();
             if (group.equals(each.group())) {
@@ -75,8 +73,8 @@ final class ReadyEvents {
         return events;
     }
 
-    void ended(StoredMessage event) {
-        placesForRetries += event.failure() == null ? 0 : 1;
+    void ended(Event event) {
+        runningRetries -= event.isRetry() ? 1 : 0;
     }
 
     int untried() {

@@ -31,6 +31,20 @@
  *
  * <p>{@code messages.pml} checks the first two rules with {@code LISTENER}.
  *
+ * <h2>Keys</h2>
+ *
+ * <p>The row of an event has a hash of its key. {@code KeysInTurn} goes round the keys in an index, and {@code KeyChoice}
+ * picks among their first events. Nothing is written for a key, so operators and nodes of 0.6.0 cannot leave one locked.
+ *
+ * <ul>
+ *   <li><b>Each read of a key begins at its lowest id</b>, and looks for a failed event before that in the same statement.
+ *   <li><b>The next event waits for the deletion of the last one</b>, so a kill repeats no event after its successor.
+ *   <li><b>A key that is held back costs a step in each round.</b> A key whose event has ended is looked up directly.
+ *   <li><b>After a failover, the first events of all keys are suspects</b>, because any of them may have been running.
+ * </ul>
+ *
+ * <p>{@code messages.pml} checks the first two with {@code KEYED}.
+ *
  * <h2>Outbox</h2>
  *
  * <p>The outbox of durable messages and events: inserts them, notifies their receivers, and polls for those that are due.
@@ -46,7 +60,7 @@
  *       its statements between those of the application, and so change what {@code last_insert_id()}, {@code lastval()}
  *       and {@code ROW_COUNT()} return.
  *   <li><b>No cursor.</b> Ids commit out of order, so {@code OrderedReader} always reads the lowest ones that remain.
- *       The order needs a sequence without a cache. Only a listener, whose events have no order, begins its reads near
+ *       The order needs a sequence without a cache. Only a listener without a key begins its reads near
  *       the last one, and relies on the sweep for what comes late.
  *   <li><b>Notifications have no content.</b> After the commit, {@code MessageDispatcher} tells the receiver only that
  *       it should read. A notification with the message could overtake one that was lost. {@code LISTEN} would fail

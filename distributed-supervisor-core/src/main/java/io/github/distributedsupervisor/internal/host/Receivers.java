@@ -28,6 +28,8 @@ public final class Receivers {
     /** Null until the first message. */
     private @Nullable Gate places;
 
+    private @Nullable Gate retries;
+
     /** When the sweeps will have made room for the children that have woken so far. */
     private long roomAtNanos;
 
@@ -54,10 +56,19 @@ public final class Receivers {
         Gate shared = places == null ? new Gate(Shares.ofReceivers(parts.settings(), policies)) : places;
         Group type = Group.ofTurns(MessageTable.typeOf(child.name));
         places = shared;
+        Gate ofRetries = retries == null
+                ? new Gate(Shares.ofReceivers(parts.settings(), policies).ofRetries())
+                : retries;
+        retries = ofRetries;
         return new Reception() {
             @Override
             public Ticket place(Runnable granted) {
                 return shared.ticket(type, any -> granted.run());
+            }
+
+            @Override
+            public Ticket retry(Runnable granted) {
+                return ofRetries.ticket(type, any -> granted.run());
             }
 
             @Override

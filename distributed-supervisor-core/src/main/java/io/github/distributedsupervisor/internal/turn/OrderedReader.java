@@ -14,6 +14,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -69,6 +70,9 @@ final class OrderedReader implements Attempt.Receiver {
 
     private volatile @Nullable Ticket lastChance;
 
+    /** While it waits for this, it holds no place and may sleep, because each sweep hints again. */
+    private volatile @Nullable Ticket retry;
+
     OrderedReader(InstanceParts parts, MessageTable table) {
         this.parts = parts;
         this.table = table;
@@ -85,7 +89,7 @@ final class OrderedReader implements Attempt.Receiver {
     }
 
     private void askForPlace() {
-        if (place == null && !unread.isEmpty()) {
+        if (place == null && (!unread.isEmpty() || mayRetry())) {
             Ticket asked = reception.place(parts.thread()::wake);
             place = asked;
             asked.acquire();
@@ -96,12 +100,18 @@ final class OrderedReader implements Attempt.Receiver {
     boolean isActive() {
         Ticket own = place;
         Ticket last = lastChance;
-        return own != null && own.isGranted() && (last == null || last.isGranted());
+        return own == null ? mayRetry() : own.isGranted() && (last == null || last.isGranted());
+    }
+
+    private boolean mayRetry() {
+        Ticket own = retry;
+        return own != null && own.isGranted();
     }
 
     /** A child that waits for a place may sleep when its hint has expired, because the dispatcher then wakes another. Any thread. */
     boolean keepsAwake() {
         return isActive()
+                || mayRetry()
                 || (place != null
                         && (hintExpiresAtNanos - parts.services().time().nanos() > 0 || reception.failedOverAt() > 0));
     }
@@ -109,7 +119,8 @@ final class OrderedReader implements Attempt.Receiver {
     /** The attempt at the next message, which stays until it is {@link #handled}. Null when there is none, or the mailbox has its turn. */
     @Nullable
     Attempt next() {
-        if (!isActive() || (mailboxIsNext && parts.mailbox().hasNext())) {
+        askForPlace();
+        if (place == null || !isActive() || (mailboxIsNext && parts.mailbox().hasNext())) {
             mailboxIsNext = false;
             return null;
         }
@@ -120,6 +131,10 @@ final class OrderedReader implements Attempt.Receiver {
         StoredMessage next = batch.peek();
         if (next == null || next.holdsBack(parts.services().time().epochMillis())) {
             endBatch(DONE);
+            return null;
+        }
+        if (next.isDelayedRetry() && !takeRetry()) {
+            yieldPlace(DONE);
             return null;
         }
         long failedOverAt = reception.failedOverAt(); // only a message that was due before it can have caused it
@@ -134,6 +149,17 @@ final class OrderedReader implements Attempt.Receiver {
             return asked.acquire() ? attempt : null;
         }
         return attempt;
+    }
+
+    private boolean takeRetry() {
+        Ticket asked = Objects.requireNonNullElseGet(retry, () -> reception.retry(parts.thread()::wake));
+        retry = asked;
+        return asked.acquire();
+    }
+
+    private void endRetry() {
+        Optional.ofNullable(retry).ifPresent(Ticket::release);
+        retry = null;
     }
 
     /** Returns whether the attempt may begin. Only the first one after a failover counts the lost node. */
@@ -238,6 +264,7 @@ final class OrderedReader implements Attempt.Receiver {
     /** The messages that have passed have their commit. */
     void committed() {
         mailboxIsNext = true;
+        endRetry();
         if (batch.isEmpty() || lastChance != null || parts.services().time().millis() - readAtMillis > BATCH_MILLIS) {
             endBatch(more || !batch.isEmpty() ? MORE : DONE);
         }
@@ -259,7 +286,7 @@ final class OrderedReader implements Attempt.Receiver {
 
     /** Can be called on any thread, for an instance whose method may never return. */
     void freePlaces() {
-        Stream.of(place, lastChance).filter(Objects::nonNull).forEach(Ticket::release);
+        Stream.of(place, lastChance, retry).filter(Objects::nonNull).forEach(Ticket::release);
     }
 
     /** This instance takes no message for now, and asks for another hint. */
@@ -270,10 +297,15 @@ final class OrderedReader implements Attempt.Receiver {
     }
 
     private void endBatch(Reply reply) {
+        endRetry();
+        yieldPlace(reply);
+    }
+
+    private void yieldPlace(Reply reply) {
         List<Delivery> answered = List.copyOf(served);
         served.clear();
         batch.clear();
-        freePlaces();
+        Stream.of(place, lastChance).filter(Objects::nonNull).forEach(Ticket::release);
         place = null;
         lastChance = null;
         askForPlace();

@@ -9,6 +9,9 @@ public interface Reception {
     /** Must be held while the child reads and handles messages. */
     Ticket place(Runnable granted);
 
+    /** Must also be held for a retry after a delay, so that the messages which keep hanging leave places to the others. */
+    Ticket retry(Runnable granted);
+
     /** Must also be held for the last attempt of a message that may kill its node, so that no other one is blamed with it. */
     Ticket lastChance(Runnable granted);
 

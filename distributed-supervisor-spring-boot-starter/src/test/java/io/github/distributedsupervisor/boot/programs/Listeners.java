@@ -14,7 +14,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
-/** One durable listener gets the events of all programs, and the others take their steps. */
+/** One durable listener gets the events of all programs, and the others take their steps, with and without keys. */
 class Listeners {
 
     /** The context of each node, by a bean that each attempt has. */
@@ -39,7 +39,7 @@ class Listeners {
     }
 
     @Transactional
-    @DurableEventListener("hearer")
+    @DurableEventListener(value = "hearer", key = "#event.program")
     void hear(Happened event) {
         Stage.insert(jdbc, event.program(), Aspect.HEARD, event.mark());
     }
@@ -51,19 +51,23 @@ class Listeners {
     }
 
     @Transactional
-    @DurableEventListener(value = "booker1", condition = "#a0.listener == 'booker1'")
+    @DurableEventListener(value = "booker1", key = "#a0.program", condition = "#a0.listener == 'booker1'")
     void booker1(Go event) throws Exception {
         act(event);
     }
 
     @Transactional
-    @DurableEventListener(value = "booker2", condition = "#a0.listener == 'booker2'")
+    @DurableEventListener(
+            value = "booker2",
+            key = "#a0.listener",
+            concurrencyPerKey = 3,
+            condition = "#a0.listener == 'booker2'")
     void booker2(Go event) throws Exception {
         act(event);
     }
 
     @Transactional
-    @DurableEventListener(value = "booker3", condition = "#a0.listener == 'booker3'")
+    @DurableEventListener(value = "booker3", key = "#a0.program", condition = "#a0.listener == 'booker3'")
     void booker3(Go event) throws Exception {
         act(event);
     }
@@ -79,17 +83,21 @@ class Listeners {
         act(event);
     }
 
-    @DurableEventListener(value = "mailer1", condition = "#a0.listener == 'mailer1'")
+    @DurableEventListener(value = "mailer1", key = "#a0.program", condition = "#a0.listener == 'mailer1'")
     void mailer1(Go event) throws Exception {
         act(event);
     }
 
-    @DurableEventListener(value = "mailer2", condition = "#a0.listener == 'mailer2'")
+    @DurableEventListener(
+            value = "mailer2",
+            key = "#a0.listener",
+            concurrencyPerKey = 3,
+            condition = "#a0.listener == 'mailer2'")
     void mailer2(Go event) throws Exception {
         act(event);
     }
 
-    @DurableEventListener(value = "mailer3", condition = "#a0.listener == 'mailer3'")
+    @DurableEventListener(value = "mailer3", key = "#a0.program", condition = "#a0.listener == 'mailer3'")
     void mailer3(Go event) throws Exception {
         act(event);
     }

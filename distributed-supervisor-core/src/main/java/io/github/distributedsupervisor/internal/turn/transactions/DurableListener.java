@@ -28,6 +28,9 @@ public interface DurableListener {
 
     Class<?> eventClass();
 
+    /** How many events of one key may run at once; 0 if the events have no key. */
+    int concurrencyPerKey();
+
     Object bean();
 
     /** Calls the method with its advice. */
@@ -44,7 +47,9 @@ public interface DurableListener {
 
     /** Saves an event for a listener, by the rules for sending a message. */
     interface Publisher {
-        void publish(String listener, Method method, Object event);
+
+        /** @param key null if the listener has none */
+        void publish(String listener, Method method, Object event, @Nullable String key);
 
         /** Allows the package of a listener's events, although only other nodes have that listener. */
         void allow(String packageName);

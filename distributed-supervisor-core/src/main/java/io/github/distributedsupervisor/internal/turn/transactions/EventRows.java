@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The table of durable messages as a listener uses it, for which they have no order. Any thread; the methods block. */
+/** The table of durable messages as a listener uses it. Any thread; the methods block. */
 public interface EventRows {
 
     /**
@@ -12,6 +12,9 @@ public interface EventRows {
      * An event far before those of the last read may be left out, until a sweep of this node has found the listener.
      */
     List<StoredMessage> due(String receiver, Set<Long> except, boolean withRetries, int limit);
+
+    /** Does not block. */
+    KeyRows keys();
 
     /** Reads the rest, if there is any. Null when the event is gone. */
     @Nullable

@@ -20,9 +20,18 @@ public interface MessageTable {
     /** The size of a batch, unless it is one message. */
     int BATCH_BYTES = 65_536;
 
-    /** A message that is being sent. A delayed one waits until {@code dueSince}. */
+    /**
+     * A message that is being sent. A delayed one waits until {@code dueSince}.
+     *
+     * @param key see {@link KeyRows#hashOf}
+     */
     @SuppressWarnings("ArrayRecordComponent") // messages are not compared
-    record NewMessage(String receiver, long dueSince, boolean delayed, byte[] content) {}
+    record NewMessage(String receiver, long dueSince, boolean delayed, byte[] content, long key) {
+
+        public NewMessage(String receiver, long dueSince, boolean delayed, byte[] content) {
+            this(receiver, dueSince, delayed, content, KeyRows.NONE);
+        }
+    }
 
     /** The first due message of a receiver, and when it may be tried. */
     record Head(String receiver, long retryAt) {}

@@ -50,6 +50,11 @@ public enum NoMessages implements MessageOperations {
     }
 
     @Override
+    public Map<Long, Long> heldBack(FailedPage page) {
+        return Map.of();
+    }
+
+    @Override
     public Map<Long, Instant> nextAttempts(FailedPage page) {
         return Map.of();
     }

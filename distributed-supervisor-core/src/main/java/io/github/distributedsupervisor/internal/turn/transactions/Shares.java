@@ -97,6 +97,21 @@ public record Shares(int places, int forCalls, int forFirst, int forTurns, ToInt
                 half + forFirst, 0, forFirst, 0, type -> policies.of(type).concurrency());
     }
 
+    /** Of those, the receivers that retry a message get half. */
+    public Shares ofRetries() {
+        return new Shares(
+                forRetries(places - forFirst) + forFirst / 2,
+                0,
+                forFirst / 2,
+                0,
+                type -> forRetries(ofGroup.applyAsInt(type)));
+    }
+
+    /** A retry may well hang again, so retries leave the other half of some places to new work. */
+    public static int forRetries(int places) {
+        return Math.max(1, places / 2);
+    }
+
     public static int mostReceivers(Settings settings) {
         return settings.virtualThreads() ? Integer.MAX_VALUE : Math.max(1, settings.childThreads() / 2);
     }

@@ -20,6 +20,11 @@ public record StoredMessage(
         return failure == null ? 0 : failure.attempts();
     }
 
+    /** Whether its last attempt has failed in a way that was worth a delay. */
+    public boolean isDelayedRetry() {
+        return failure != null && failure.retryAt() > 1;
+    }
+
     /** Whether it must wait, and with it the later messages of its receiver. */
     public boolean holdsBack(long now) {
         return failure != null && failure.retryAt() > now;

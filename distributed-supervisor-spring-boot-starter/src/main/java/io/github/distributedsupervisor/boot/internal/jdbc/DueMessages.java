@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.boot.internal.jdbc;
 
 import io.github.distributedsupervisor.internal.turn.transactions.EventRows;
+import io.github.distributedsupervisor.internal.turn.transactions.KeyRows;
 import io.github.distributedsupervisor.internal.turn.transactions.MessageFailure;
 import io.github.distributedsupervisor.internal.turn.transactions.MessageTable;
 import io.github.distributedsupervisor.internal.turn.transactions.StoredMessage;
@@ -48,18 +49,31 @@ record DueMessages(
     private List<StoredMessage> due(String receiver, long from, Set<Long> except, boolean withRetries, int limit) {
         Sql range = range(receiver, from);
         Sql excepted = dialect().hasId(except);
-        return hints.run(() -> query(
-                BEGINNING,
-                (withRetries ? byDueTime() + DUE : untried()) + " AND " + range.text()
-                        + " AND (SELECT MIN(receiver) FROM " + byDueTime() + DUE + " AND " + OF_RECEIVER + ") IS NULL"
-                        + (except.isEmpty() ? "" : " AND NOT (" + excepted.text() + ")")
-                        + inOrder()
-                        + limit(limit),
-                owner.key(),
-                range.values(),
+        return hints.run(() -> {
+            Sql which = range.and(unpaused(receiver));
+            return query(
+                    BEGINNING,
+                    (withRetries ? byDueTime() + DUE : untried()) + " AND " + which.text()
+                            + (except.isEmpty() ? "" : " AND NOT (" + excepted.text() + ")")
+                            + inOrder()
+                            + limit(limit),
+                    owner.key(),
+                    which.values(),
+                    except.isEmpty() ? List.of() : excepted.values());
+        });
+    }
+
+    /** The condition that the type of a receiver is not paused. Use it inside {@link IndexHints#run}. */
+    Sql unpaused(String receiver) {
+        return Sql.of(
+                "(SELECT MIN(receiver) FROM " + byDueTime() + DUE + " AND " + OF_RECEIVER + ") IS NULL",
                 pauses.key(),
-                Collections.nCopies(2, MessageTable.typeOf(receiver)),
-                except.isEmpty() ? List.of() : excepted.values()));
+                Collections.nCopies(2, MessageTable.typeOf(receiver)));
+    }
+
+    @Override
+    public KeyRows keys() {
+        return new KeyedMessages(this);
     }
 
     /** Only a comparison of rows lets PostgreSQL begin at an id within the range. */

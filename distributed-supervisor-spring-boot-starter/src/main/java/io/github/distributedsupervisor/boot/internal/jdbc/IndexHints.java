@@ -24,6 +24,12 @@ final class IndexHints {
     static final Index READY = Index.needed(
             "supervised_message_ready", "", "cluster_name", "supervisor_name", "due_at", "retry_at", "receiver", "id");
 
+    /** The due events by their keys, on MySQL and H2. */
+    static final Index KEYED = Index.needed("supervised_message_keyed", "", "receiver", "due_at", "event_key", "id");
+
+    /** The failed events of a key, on MySQL and H2. */
+    static final Index HOLDING = Index.needed("supervised_message_holding", "", "event_key", "retry_at");
+
     /** An optional index on PostgreSQL. */
     static final Index UNTRIED = Index.needed(
             "supervised_message_untried",

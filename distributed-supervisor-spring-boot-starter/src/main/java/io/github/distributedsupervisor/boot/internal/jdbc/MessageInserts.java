@@ -2,9 +2,11 @@ package io.github.distributedsupervisor.boot.internal.jdbc;
 
 import io.github.distributedsupervisor.exception.SupervisorException;
 import io.github.distributedsupervisor.internal.records.rows.StoreBusyException;
+import io.github.distributedsupervisor.internal.turn.transactions.KeyRows;
 import io.github.distributedsupervisor.internal.turn.transactions.MessageTable.NewMessage;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.stream.Collectors;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataAccessException;
@@ -15,6 +17,8 @@ import org.springframework.jdbc.core.JdbcTemplate;
 public final class MessageInserts {
 
     static final String INSERTED = " (cluster_name, supervisor_name, receiver, due_at, due_since, content)";
+
+    private static final String WITH_KEY = INSERTED.replace(")", ", event_key)");
 
     private static final int ROWS_AT_ONCE = 500;
     private static final int BYTES_AT_ONCE = 1 << 20;
@@ -29,6 +33,8 @@ public final class MessageInserts {
     /** Inserts nothing in another database. */
     private final String inTransaction;
 
+    private final String inTransactionWithKey;
+
     /** A node that only sends is not checked at its start. Until a send has succeeded, the table may still be created. */
     private volatile boolean hasSent;
 
@@ -39,8 +45,9 @@ public final class MessageInserts {
         this.table = tables.message();
         this.owner = owner;
         this.dialect = statements.dialect();
-        this.inTransaction = "INSERT INTO " + place.message + INSERTED + " SELECT ?, ?, ?, ?, ?, ?"
-                + place.dialect.sendingIf(place.condition());
+        String guard = place.dialect.sendingIf(place.condition());
+        this.inTransaction = "INSERT INTO " + place.message + INSERTED + " SELECT ?, ?, ?, ?, ?, ?" + guard;
+        this.inTransactionWithKey = "INSERT INTO " + place.message + WITH_KEY + " SELECT ?, ?, ?, ?, ?, ?, ?" + guard;
     }
 
     /** Inserts a message in this thread's transaction, within the timeout of that transaction. */
@@ -74,14 +81,21 @@ public final class MessageInserts {
             sql.setDataSource(dataSource);
             try {
                 sql.update(
-                        "INSERT INTO " + place.message + INSERTED + " VALUES "
-                                + Sql.repeated("(?, ?, ?, ?, ?, ?)", some.size()),
+                        "INSERT INTO " + place.message + rowsOf(some),
                         statement -> statements.bind(statement, 1, values));
             } catch (DataAccessException e) {
                 throw notSent(first, e.getCause(), e);
             }
             from += some.size();
         }
+    }
+
+    /** The columns and the marks for {@link #valuesOf}. */
+    private static String rowsOf(List<NewMessage> messages) {
+        boolean anyKey = messages.stream().anyMatch(MessageInserts::hasKey);
+        return messages.stream()
+                .map(message -> "(?, ?, ?, ?, ?, ?" + (hasKey(message) ? ", ?)" : anyKey ? ", NULL)" : ")"))
+                .collect(Collectors.joining(", ", (anyKey ? WITH_KEY : INSERTED) + " VALUES ", ""));
     }
 
     private static List<NewMessage> nextStatement(List<NewMessage> left) {
@@ -124,7 +138,8 @@ public final class MessageInserts {
 
     private boolean insert(JdbcTemplate sql, NewMessage message) {
         List<?> values = List.of(valuesOf(message), place.database());
-        return sql.update(inTransaction, statement -> statements.bind(statement, 1, values)) != 0;
+        String insert = hasKey(message) ? inTransactionWithKey : inTransaction;
+        return sql.update(insert, statement -> statements.bind(statement, 1, values)) != 0;
     }
 
     private boolean reachesTable(JdbcTemplate sql) {
@@ -136,9 +151,8 @@ public final class MessageInserts {
             requireSafeServer(message, statements.of(Purpose.READ)::query);
         }
         try {
-            statements
-                    .once(Purpose.WRITE)
-                    .writeOrFail("INSERT INTO " + table + INSERTED + " VALUES (?, ?, ?, ?, ?, ?)", valuesOf(message));
+            String row = rowsOf(List.of(message));
+            statements.once(Purpose.WRITE).writeOrFail("INSERT INTO " + table + row, valuesOf(message));
             hasSent = true;
         } catch (DataAccessException | StoreBusyException e) {
             if (e.getCause() instanceof SQLException cause
@@ -160,7 +174,12 @@ public final class MessageInserts {
                 message.receiver(),
                 message.delayed() ? message.dueSince() : 0L,
                 message.dueSince(),
-                message.content());
+                message.content(),
+                hasKey(message) ? message.key() : List.of());
+    }
+
+    private static boolean hasKey(NewMessage message) {
+        return message.key() != KeyRows.NONE;
     }
 
     private RuntimeException notSent(NewMessage message, @Nullable Throwable cause, RuntimeException otherwise) {

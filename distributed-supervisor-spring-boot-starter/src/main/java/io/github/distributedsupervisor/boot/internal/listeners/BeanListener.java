@@ -95,6 +95,11 @@ public record BeanListener(
     }
 
     @Override
+    public int concurrencyPerKey() {
+        return annotation.key().isEmpty() ? 0 : annotation.concurrencyPerKey();
+    }
+
+    @Override
     public Object bean() {
         return instance.get();
     }
@@ -128,6 +133,12 @@ public record BeanListener(
             } catch (IllegalArgumentException e) {
                 throw refusal("has the invalid name '" + name + "'", "Use only the characters A-Z a-z 0-9 . _ @ -.");
             }
+        }
+        int perKey = annotation.concurrencyPerKey();
+        if (perKey < 1 || perKey > MOST_AT_ONCE || (perKey > 1 && annotation.key().isEmpty())) {
+            throw refusal(
+                    "has the concurrencyPerKey " + perKey,
+                    "Choose one from 1 to " + MOST_AT_ONCE + ", and give the listener a key.");
         }
         checkBatch();
         checkEvent(eventClass());

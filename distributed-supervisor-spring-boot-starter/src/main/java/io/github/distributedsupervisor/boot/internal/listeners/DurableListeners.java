@@ -18,8 +18,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -57,6 +59,9 @@ public final class DurableListeners
 
     private final ListenersElsewhere elsewhere;
 
+    /** The keys, by the names of the listeners that have one. */
+    private final Map<String, KeyExpression> expressions = new ConcurrentHashMap<>();
+
     /** The events from before the supervisor exists, when the listeners of other nodes are not known yet. */
     private final List<ApplicationEvent> earlyEvents = new CopyOnWriteArrayList<>();
 
@@ -85,6 +90,7 @@ public final class DurableListeners
         }
         for (BeanListener listener : found) {
             listener.check();
+            var unused = keyOf(listener);
             if (!beanFactory.isSingleton(listener.beanName())) {
                 throw listener.refusal(
                         "belongs to a child or a prototype",
@@ -92,6 +98,13 @@ public final class DurableListeners
             }
         }
         return found;
+    }
+
+    private Optional<KeyExpression> keyOf(BeanListener listener) {
+        return listener.concurrencyPerKey() == 0
+                ? Optional.empty()
+                : Optional.of(expressions.computeIfAbsent(
+                        listener.annotation().value(), name -> new KeyExpression(listener, beanFactory)));
     }
 
     private @Nullable Class<?> classOf(String name) {
@@ -202,9 +215,14 @@ public final class DurableListeners
             throw tooEarly(listener, event);
         }
         String name = listener.annotation().value();
-        DurableListener.Publisher publisher = publisher(name);
-        listener.eventPackage().ifPresent(publisher::allow);
-        publisher.publish(name, listener.method(), event);
+        listener.eventPackage().ifPresent(publisher(name)::allow);
+        save(listener, listener.method(), event);
+    }
+
+    private void save(BeanListener listener, Method method, Object event) {
+        String name = listener.annotation().value();
+        String key = keyOf(listener).map(expression -> expression.of(event)).orElse(null);
+        publisher(name).publish(name, method, event, key);
     }
 
     @Override
@@ -227,17 +245,16 @@ public final class DurableListeners
         String name = Objects.requireNonNull(AnnotatedElementUtils.findMergedAnnotation(
                         AopUtils.getMostSpecificMethod(method, type), DurableEventListener.class))
                 .value();
-        if (all().stream()
-                .noneMatch(each -> each.beanName().equals(beanName)
-                        && each.annotation().value().equals(name))) {
-            throw new InvalidSupervisorSetupException(
-                    "The durable listener '" + name + "' is found too late, because the definition of the bean '"
-                            + beanName + "' does not tell its class.",
-                    "Let its @Bean method return " + type.getName() + ".");
-        }
+        BeanListener listener = all().stream()
+                .filter(each -> each.beanName().equals(beanName)
+                        && each.annotation().value().equals(name))
+                .findFirst()
+                .orElseThrow(() -> new InvalidSupervisorSetupException(
+                        "The durable listener '" + name + "' is found too late, because the definition of the bean '"
+                                + beanName + "' does not tell its class.",
+                        "Let its @Bean method return " + type.getName() + "."));
         registered = true;
-        return new EventSelection(
-                beanName, type, method, event -> publisher(name).publish(name, method, event));
+        return new EventSelection(beanName, type, method, event -> save(listener, method, event));
     }
 
     private DurableListener.Publisher publisher(String listener) {

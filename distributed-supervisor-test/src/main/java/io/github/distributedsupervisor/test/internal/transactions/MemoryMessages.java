@@ -4,6 +4,7 @@ import io.github.distributedsupervisor.internal.records.rows.RowTable.Head;
 import io.github.distributedsupervisor.internal.transport.Batch;
 import io.github.distributedsupervisor.internal.turn.transactions.DurableListener;
 import io.github.distributedsupervisor.internal.turn.transactions.EventRows;
+import io.github.distributedsupervisor.internal.turn.transactions.KeyRows;
 import io.github.distributedsupervisor.internal.turn.transactions.MessageFailure;
 import io.github.distributedsupervisor.internal.turn.transactions.MessagePolicies;
 import io.github.distributedsupervisor.internal.turn.transactions.MessageTable;
@@ -108,6 +109,11 @@ public record MemoryMessages(
                 .filter(row -> !except.contains(row.id()) && (withRetries || row.failure() == null))
                 .limit(limit)
                 .toList();
+    }
+
+    @Override
+    public KeyRows keys() {
+        return new MemoryKeys(rows);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.test.internal.transactions;
 
 import io.github.distributedsupervisor.internal.calls.content.MessageContent;
+import io.github.distributedsupervisor.internal.turn.transactions.KeyRows;
 import io.github.distributedsupervisor.internal.turn.transactions.MessageFailure;
 import io.github.distributedsupervisor.internal.turn.transactions.MessageTable;
 import io.github.distributedsupervisor.internal.turn.transactions.MessageTable.Head;
@@ -10,9 +11,11 @@ import io.github.distributedsupervisor.operations.FailedMessage.Status;
 import io.github.distributedsupervisor.operations.MessageBacklog;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -29,6 +32,7 @@ public final class MessageRows {
 
     private final Map<Long, StoredMessage> rows = new TreeMap<>();
     private final Set<Long> delayed = new HashSet<>();
+    private final Map<Long, Long> keys = new HashMap<>();
     private final Set<String> paused = new HashSet<>();
     private final Consumer<NewMessage> inserted;
     private long lastId;
@@ -45,6 +49,7 @@ public final class MessageRows {
         MessageRows copy = new MessageRows(inserted);
         copy.rows.putAll(rows);
         copy.delayed.addAll(delayed);
+        copy.keys.putAll(keys);
         copy.paused.addAll(paused);
         copy.lastId = lastId;
         return copy;
@@ -61,6 +66,26 @@ public final class MessageRows {
         if (message.delayed()) {
             delayed.add(lastId);
         }
+        if (message.key() != KeyRows.NONE) {
+            keys.put(lastId, message.key());
+        }
+    }
+
+    record Keyed(StoredMessage event, long key, boolean isDue) {}
+
+    /** The events that have a key, by their ids. */
+    synchronized List<Keyed> keyed() {
+        keys.keySet().retainAll(rows.keySet());
+        return rows.values().stream()
+                .filter(row -> keys.containsKey(row.id()))
+                .map(row -> new Keyed(row, Objects.requireNonNull(keys.get(row.id())), isDue(row)))
+                .toList();
+    }
+
+    synchronized boolean adopt(String receiver) {
+        int before = keys.size();
+        due().filter(row -> row.receiver().equals(receiver)).forEach(row -> keys.putIfAbsent(row.id(), row.id()));
+        return keys.size() > before;
     }
 
     private Stream<StoredMessage> due() {

@@ -2,6 +2,8 @@ package io.github.distributedsupervisor.multijvm.bookings;
 
 import io.github.distributedsupervisor.boot.DurableEvent;
 import io.github.distributedsupervisor.boot.DurableEventListener;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -18,6 +20,9 @@ class OrderListeners {
 
     record Placed(String key) {}
 
+    /** Some requests publish three of these, which must arrive in their order. Many requests share a lane. */
+    record Stepped(String request, int lane, int step) {}
+
     OrderListeners(JdbcTemplate sql, Traps traps, ApplicationEventPublisher events) {
         this.sql = sql;
         this.traps = traps;
@@ -29,6 +34,9 @@ class OrderListeners {
     long publish(String key, boolean rollsBack) {
         if (BookingSql.insertUnlessPresent(sql, "into sent (request) values (?)", key)) {
             events.publishEvent(new Placed(key));
+            if (key.hashCode() % 8 == 0) {
+                IntStream.range(0, 3).forEach(step -> events.publishEvent(new Stepped(key, key.hashCode() % 25, step)));
+            }
             if (!rollsBack) {
                 book("sender", key);
             }
@@ -54,5 +62,26 @@ class OrderListeners {
     @DurableEventListener("mail")
     void mail(Placed event) {
         sql.update("insert into mailed values (?, ?)", event.key(), DurableEvent.id());
+    }
+
+    @Transactional
+    @DurableEventListener(value = "ledger", key = "#event.lane")
+    void enter(Stepped event) {
+        step("ledger", event);
+    }
+
+    @DurableEventListener(value = "webhook", key = "#event.lane", concurrency = 6)
+    void post(Stepped event) {
+        step("webhook", event);
+    }
+
+    /** The first step is the slowest, so that the others would pass it. */
+    private void step(String listener, Stepped event) {
+        LockSupport.parkNanos(event.step() == 0 ? 30_000_000 : 0);
+        sql.update(
+                "insert into stepped (listener, request, step) values (?, ?, ?)",
+                listener,
+                event.request(),
+                event.step());
     }
 }

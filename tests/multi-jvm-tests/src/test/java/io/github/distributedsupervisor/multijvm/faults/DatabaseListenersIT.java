@@ -17,7 +17,7 @@ import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 
-/** Each committed event has one effect of a transactional listener and at least one run of a plain one, and no other event arrives. */
+/** Each committed event has one effect of a transactional listener and at least one run of a plain one, and no other event arrives. Keys keep their order. */
 class DatabaseListenersIT {
 
     private static final int EVENTS = Integer.getInteger("faults.keyed", 20_000);
@@ -34,6 +34,20 @@ class DatabaseListenersIT {
               (select count(*) from got) + (select count(*) from supervised_message where receiver = 'booking:events')
             union all select 'quarantined: ' || child_name from supervised_child where phase = 'QUARANTINED'
             order by 1 desc limit 10""";
+
+    /** Only the plain listener may repeat a step. It does so late if its node was paused in the method. */
+    private static final String DISORDERS = """
+            with seen as (select listener, request, step, min(id) as id, count(*) as runs from stepped group by 1, 2, 3)
+            select concat('passed: ', s.listener, ' ', s.request) from seen s left join seen p
+              on p.listener = s.listener and p.request = s.request and p.step = s.step - 1
+              where s.step > 0 and (p.id is null or p.id > s.id)
+            union all select concat('twice: ', request) from seen where listener = 'ledger' and runs > 1
+            union all select 'missing steps' from (select 1) one where (select count(*) from seen) <>
+              6 * greatest(1, (select count(distinct request) from seen))
+            limit 10""";
+
+    private static final String REPEATED_STEPS =
+            "select count(*) - count(distinct concat(listener, request, ' ', step)) from stepped";
 
     private static void start(Bookings bookings) throws Exception {
         bookings.cluster.addOption("-D" + BookingApplication.WITH_LISTENERS + "=true");
@@ -77,13 +91,17 @@ class DatabaseListenersIT {
             }
             bystanders.endFailures();
             judge(bookings, cluster.database::query, call -> true);
+            assertThat(cluster.database.query(DISORDERS)).isEmpty();
             long repeated = bookings.number(REPEATED_RUNS);
+            long repeatedSteps = bookings.number(REPEATED_STEPS);
 
             bookings.clients.startEvents();
             faults.update();
 
             judge(bookings, cluster.database::query, call -> true);
             assertThat(bookings.number(REPEATED_RUNS)).isEqualTo(repeated);
+            assertThat(cluster.database.query(DISORDERS)).isEmpty();
+            assertThat(bookings.number(REPEATED_STEPS)).isEqualTo(repeatedSteps);
         }
     }
 

@@ -1,0 +1,251 @@
+package io.github.distributedsupervisor.internal.delivery;
+
+import io.github.distributedsupervisor.internal.turn.transactions.KeyRows;
+import io.github.distributedsupervisor.internal.turn.transactions.KeyRows.First;
+import io.github.distributedsupervisor.internal.turn.transactions.StoredMessage;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+
+/**
+ * Reads the events of a listener with a key. A cursor goes round the keys, and each read continues where the last one was
+ * full, so the keys take turns. After a hint, it goes round once. The table alone decides which event is the first of its
+ * key, so this class needs no memory for a key, and a new instance needs nothing from the last one.
+ */
+final class KeysInTurn implements EventReads {
+
+    /** Bound the time of a read that meets many keys which are held back. */
+    private static final int MOST_PAGES = 4;
+
+    private static final int LARGEST_PAGE = 1_000;
+    private static final int MOST_LOOKUPS = 200;
+    private static final int MOST_OPEN = 2_000;
+
+    /** The search for events without a key may pass the whole backlog, so it gets only a small part of the time. */
+    private static final long ADOPTION_PAUSE = 1_000_000_000;
+
+    private static final int PAUSES_PER_ADOPTION = 50;
+
+    private final KeyRows rows;
+    private final KeyRows.Scope scope;
+    private final LongSupplier nanos;
+
+    /** The keys whose events have had to wait so long that they are read again. They keep their turn. */
+    private final Set<Long> owed = new LinkedHashSet<>();
+
+    /** The keys that may have another event now. They are looked up, so that they need not wait for a round. */
+    private final Set<Long> open = new LinkedHashSet<>();
+
+    /** The ids of the events with which keys have begun their turns. */
+    private final Set<Long> openers = new HashSet<>();
+
+    private long cursor = KeyRows.NONE;
+
+    /** How far the cursor has to go until it has seen all that has changed. */
+    private long left;
+
+    private boolean isFirstRound = true;
+    private boolean hasLeftRetries;
+    private boolean mayLackKeys;
+    private long adoptsAt;
+
+    KeysInTurn(KeyRows rows, KeyRows.Scope scope, LongSupplier nanos) {
+        this.rows = rows;
+        this.scope = scope;
+        this.nanos = nanos;
+        this.adoptsAt = nanos.getAsLong();
+    }
+
+    @Override
+    public void hinted() {
+        left = KeyRows.HIGHEST;
+        mayLackKeys = true;
+    }
+
+    @Override
+    public void returned(Event event) {
+        (openers.remove(event.id()) ? owed : open).add(event.key());
+    }
+
+    @Override
+    public void gone(long id, long key) {
+        openers.remove(id);
+        open.add(key);
+    }
+
+    @Override
+    public boolean mayFind(boolean withRetries) {
+        return left > 0 || !owed.isEmpty() || !open.isEmpty() || (withRetries && hasLeftRetries);
+    }
+
+    @Override
+    public boolean awaitsDeletions() {
+        return true;
+    }
+
+    @Override
+    public Read plan(Need need, long now) {
+        if (open.size() > MOST_OPEN || (need.withRetries() && hasLeftRetries)) {
+            left = KeyRows.HIGHEST;
+            hasLeftRetries = hasLeftRetries && !need.withRetries();
+        }
+        if (open.size() > MOST_OPEN) {
+            open.clear();
+        }
+        Round round = new Round(need, mayLackKeys && now - adoptsAt >= 0);
+        mayLackKeys = mayLackKeys && !round.adopts;
+        left = 0;
+        owed.clear();
+        open.clear();
+        return round;
+    }
+
+    /** Works on copies, because hints and the ends of attempts go on meanwhile. */
+    private final class Round implements Read {
+        private final KeyChoice choice;
+        private final int size;
+        private final boolean adopts;
+        private final Set<Long> first = new LinkedHashSet<>(owed);
+        private final Set<Long> last = new LinkedHashSet<>(open);
+        private final List<Long> firstSeen = new ArrayList<>();
+        private final List<Event> events = new ArrayList<>();
+        private long at = cursor;
+        private long toGo = left;
+        private boolean hasWrapped = !isFirstRound;
+        private boolean hasAdopted;
+        private long nextAdoption = adoptsAt;
+        private List<KeyChoice.Pick> picks = List.of();
+
+        Round(Need need, boolean adopts) {
+            this.choice = new KeyChoice(scope, need);
+            this.size = need.size();
+            this.adopts = adopts;
+        }
+
+        @Override
+        public void run() {
+            if (adopts) {
+                adopt();
+            }
+            boolean isWholeRound = toGo == KeyRows.HIGHEST;
+            lookUp(first);
+            walk();
+            if (choice.isFull() && toGo > 0) {
+                toGo = KeyRows.HIGHEST;
+                last.clear();
+            } else if (isWholeRound && toGo <= 0) {
+                last.clear();
+            }
+            lookUp(last);
+            picks = choice.picks(last);
+            fetch();
+        }
+
+        private void adopt() {
+            long began = nanos.getAsLong();
+            hasAdopted = rows.adopt(scope.receiver());
+            long now = nanos.getAsLong();
+            nextAdoption = hasAdopted ? now : now + Math.max(ADOPTION_PAUSE, PAUSES_PER_ADOPTION * (now - began));
+            toGo = hasAdopted ? KeyRows.HIGHEST : toGo;
+        }
+
+        /** Removes the keys that it has offered. */
+        private void lookUp(Set<Long> keys) {
+            keys.removeIf(choice::wasOffered);
+            if (keys.isEmpty() || choice.isFull()) {
+                return;
+            }
+            List<Long> some = keys.stream().limit(MOST_LOOKUPS).toList();
+            Map<Long, List<First>> found = byKey(rows.of(scope, some));
+            for (int i = 0; i < some.size() && !choice.isFull(); i++) {
+                choice.offer(some.get(i), found.getOrDefault(some.get(i), List.of()));
+                keys.remove(some.get(i));
+            }
+        }
+
+        private void walk() {
+            int keys = size + 8;
+            for (int pages = 0; pages < MOST_PAGES && toGo > 0 && !choice.isFull(); pages++) {
+                KeyRows.Page page = rows.after(scope, at, keys);
+                for (Map.Entry<Long, List<First>> key : byKey(page.rows()).entrySet()) {
+                    if (choice.isFull()) {
+                        return;
+                    }
+                    if (!hasWrapped) {
+                        key.getValue().stream()
+                                .filter(row -> !(scope.isOrdered() && row.follows()))
+                                .forEach(row -> firstSeen.add(row.id()));
+                    }
+                    choice.offer(key.getKey(), key.getValue());
+                    moveTo(key.getKey());
+                }
+                moveTo(page.last());
+                if (at == KeyRows.HIGHEST) {
+                    at = KeyRows.NONE;
+                    hasWrapped = true;
+                }
+                keys = Math.max(keys, Math.min(LARGEST_PAGE, 4 * keys));
+            }
+        }
+
+        private void moveTo(long key) {
+            toGo = Math.max(0, toGo - (key - at));
+            at = key;
+        }
+
+        private void fetch() {
+            if (picks.isEmpty()) {
+                return;
+            }
+            List<Long> ids = picks.stream().map(KeyChoice.Pick::id).toList();
+            Map<Long, StoredMessage> due = rows.withIds(scope.receiver(), ids).stream()
+                    .collect(Collectors.toMap(StoredMessage::id, row -> row));
+            for (KeyChoice.Pick pick : picks) {
+                StoredMessage row = due.get(pick.id());
+                if (row != null) {
+                    events.add(new Event(row, pick.key(), pick.isRetry()));
+                }
+            }
+        }
+
+        @Override
+        public Found end(long duration) {
+            adoptsAt = nextAdoption;
+            if (events.isEmpty() && !picks.isEmpty()) {
+                return new Found(List.of(), List.of(), duration); // it is paused, and a sweep hints again
+            }
+            mayLackKeys |= hasAdopted;
+            isFirstRound = !hasWrapped;
+            cursor = at;
+            left = Math.max(left, hasAdopted ? KeyRows.HIGHEST : toGo);
+            hasLeftRetries |= choice.hasLeftRetries();
+            if (toGo == 0 && choice.hasLeftRetries()) {
+                // each new event has had its turn, so the next round can begin with the retries that have not
+                events.stream().filter(Event::isRetry).forEach(event -> cursor = event.key());
+            }
+            putInFront(owed, first);
+            putInFront(open, last);
+            Set<Long> found = events.stream().map(Event::id).collect(Collectors.toSet());
+            picks.stream()
+                    .filter(pick -> pick.opensTurn() && found.contains(pick.id()))
+                    .forEach(pick -> openers.add(pick.id()));
+            return new Found(events, firstSeen, events.isEmpty() && toGo > 0 ? duration : 0);
+        }
+    }
+
+    private static Map<Long, List<First>> byKey(List<First> rows) {
+        return rows.stream().collect(Collectors.groupingBy(First::key, TreeMap::new, Collectors.toList()));
+    }
+
+    private static void putInFront(Set<Long> keys, Set<Long> earlier) {
+        earlier.addAll(keys);
+        keys.clear();
+        keys.addAll(earlier);
+    }
+}
