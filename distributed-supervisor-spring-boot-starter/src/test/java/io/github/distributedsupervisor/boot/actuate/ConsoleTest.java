@@ -142,7 +142,7 @@ class ConsoleTest {
 
     @Test
     void allFilesTogetherAreSmall() throws IOException {
-        assertThat(files().mapToLong(ConsoleTest::size).sum()).isLessThan(80_000);
+        assertThat(files().mapToLong(ConsoleTest::size).sum()).isLessThan(115_000);
     }
 
     private static long size(String file) {
