@@ -1,6 +1,9 @@
+export const get = (path) => send('GET', path);
+export const post = (path) => send('POST', path);
+
 /** Sends a request that only this page can send; answers what the server says. */
-export async function post(path) {
-  const answer = await fetch(path, { method: 'POST', headers: { 'X-Ticker-Wall': '1' } });
+async function send(method, path) {
+  const answer = await fetch(path, { method, headers: { 'X-Ticker-Wall': '1' } });
   const text = await answer.text();
   const content = text ? JSON.parse(text) : {};
   if (!answer.ok) {

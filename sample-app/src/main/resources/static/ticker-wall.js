@@ -1,15 +1,15 @@
-import { ask, post } from './actions.js';
+import { ask, get, post } from './actions.js';
 import { ownerColour } from './colours.js';
 import { guide } from './guide.js';
 import { Tile } from './tile.js';
 import { showTrading } from './trading.js';
 
-const PATIENCE_MILLIS = 60_000;
+const SLOW_MILLIS = 30_000;
+const LOOK_MILLIS = 1_000;
 const tiles = new Map();
 const element = (id) => document.getElementById(id);
 let lastWall = { node: '', nodes: [] };
 let awaitedNodes = 0;
-let awaitedTimer = 0;
 
 function show(wall) {
   if (!awaitedNodes && wall.nodes.length > lastWall.nodes.length) {
@@ -86,7 +86,7 @@ function showNode(card, node) {
     words.push('this page');
   }
   if (node.draining) {
-    words.push('leaving');
+    words.push('takes no feeds'); // it was drained, or it is stopping
   }
   const detail = words.join(' · ');
   const text = card.querySelector('.node-detail');
@@ -136,16 +136,30 @@ async function addNode() {
 function awaitNode(started) {
   awaitedNodes = Math.max(awaitedNodes, lastWall.nodes.length) + 1;
   notice(`A node starts as process ${started.pid}; it takes some seconds. Its log: ${started.log}`);
-  clearTimeout(awaitedTimer);
-  awaitedTimer = setTimeout(() => {
+  watchStart(started, Date.now());
+}
+
+/** A start has failed only when its process has ended, however long it takes. */
+async function watchStart(started, since) {
+  await new Promise((resolve) => setTimeout(resolve, LOOK_MILLIS));
+  const process = awaitedNodes && (await get(`api/processes/${started.pid}`).catch(() => ({ alive: true })));
+  if (!awaitedNodes) {
+    return;
+  }
+  if (!process.alive) {
     awaitNoNode();
-    notice(`The node has not come. Why is in its log: ${started.log}`);
-  }, PATIENCE_MILLIS);
+    notice(`Process ${started.pid} has ended before it joined. Its log says why: ${started.log}`);
+    return;
+  }
+  const slow = `Process ${started.pid} is still starting, perhaps because the machine is busy. Its log: ${started.log}`;
+  if (Date.now() - since > SLOW_MILLIS && element('notice').textContent !== slow) {
+    notice(slow);
+  }
+  watchStart(started, since);
 }
 
 function awaitNoNode() {
   awaitedNodes = 0;
-  clearTimeout(awaitedTimer);
 }
 
 async function tell(request) {

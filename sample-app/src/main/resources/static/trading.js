@@ -36,8 +36,10 @@ function show(view) {
   element('confirmed').textContent = confirmed;
   if (inStates !== inTable || confirmed > inTable) {
     say('wrong', 'The counts differ.');
+  } else if (view.discarded > 0) {
+    say('good', `States and rows agree. Confirmations that an operator has discarded: ${view.discarded}.`);
   } else if (confirmed < inTable) {
-    say('waiting', `States and rows agree. Confirmations that wait: ${inTable - confirmed}.`);
+    say('waiting', `States and rows agree. Confirmations that wait: ${view.waiting}.`);
   } else {
     say('good', 'All three counts agree.');
   }

@@ -34,7 +34,7 @@ public record WallView(
      * @param port the port of its page; 0 when it is not known
      * @param children how many feeds it runs
      * @param local whether it is the node that serves the page
-     * @param draining whether it is about to leave
+     * @param draining whether it was drained or is about to leave
      */
     public record Node(String id, String name, int port, int children, boolean local, boolean draining) {}
 

@@ -55,6 +55,16 @@ public class NodeLauncher {
         return node;
     }
 
+    /**
+     * Tells whether a process that was started here still runs.
+     *
+     * @param pid its process id
+     * @return false for any other process
+     */
+    public boolean isAlive(long pid) {
+        return launched.keySet().stream().anyMatch(process -> process.pid() == pid && process.isAlive());
+    }
+
     @EventListener(ContextClosedEvent.class)
     void tellWhatGoesOn() {
         launched.forEach((process, node) -> {

@@ -30,6 +30,15 @@ public class Confirmations {
                 .update();
     }
 
+    /** Counts the first trades of a portfolio that have no confirmation. */
+    long missing(String portfolio, long trades) {
+        return trades
+                - jdbc.sql("select count(*) from confirmation where portfolio = ? and number <= ?")
+                        .params(portfolio, trades)
+                        .query(Long.class)
+                        .single();
+    }
+
     boolean isProviderDown() {
         return jdbc.sql("select count(*) from provider_outage")
                         .query(Long.class)

@@ -11,6 +11,7 @@ import io.github.distributedsupervisor.sample.trading.Confirmations;
 import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.annotation.Value;
@@ -18,6 +19,7 @@ import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ProblemDetail;
 import org.springframework.web.bind.annotation.ExceptionHandler;
+import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.ModelAttribute;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -86,6 +88,12 @@ class ControlController {
             throw new ResponseStatusException(HttpStatus.CONFLICT, MOST_NODES + " nodes are enough for one machine");
         }
         return launcher.launch();
+    }
+
+    @GetMapping("/processes/{pid}")
+    @ResponseStatus(HttpStatus.OK)
+    Map<String, Boolean> process(@PathVariable long pid) {
+        return Map.of("alive", launcher.isAlive(pid));
     }
 
     @PostMapping("/nodes/{id}/stop")
