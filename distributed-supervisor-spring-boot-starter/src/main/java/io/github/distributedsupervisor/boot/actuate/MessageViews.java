@@ -62,7 +62,12 @@ final class MessageViews {
         }
     }
 
-    /** @param id as text, because JavaScript rounds large numbers */
+    /**
+     * A failed message.
+     *
+     * @param id as text, because JavaScript rounds large numbers
+     * @param heldBack how many later events of its key wait for it, up to 1,000
+     */
     record Failed(
             String id,
             String receiver,
@@ -72,7 +77,8 @@ final class MessageViews {
             int attempts,
             String cause,
             String dueSince,
-            @Nullable String nextAttempt) {}
+            @Nullable String nextAttempt,
+            long heldBack) {}
 
     /** The messages of one receiver. */
     record Inbox(long due, long delayed, long deadLetters, long refused, long oldestDueMillis, List<Failed> failed) {}
@@ -116,8 +122,9 @@ final class MessageViews {
 
     private static List<Failed> viewsOf(MessageOperations messages, FailedPage page) {
         Map<Long, Instant> nextAttempts = messages.nextAttempts(page);
+        Map<Long, Long> heldBack = messages.heldBack(page);
         return page.messages().stream()
-                .map(each -> viewOf(each, nextAttempts.get(each.id())))
+                .map(each -> viewOf(each, nextAttempts.get(each.id()), heldBack.getOrDefault(each.id(), 0L)))
                 .toList();
     }
 
@@ -141,7 +148,7 @@ final class MessageViews {
         };
     }
 
-    private static Failed viewOf(FailedMessage message, @Nullable Instant nextAttempt) {
+    private static Failed viewOf(FailedMessage message, @Nullable Instant nextAttempt, long heldBack) {
         return new Failed(
                 Long.toString(message.id()),
                 message.receiver(),
@@ -151,7 +158,8 @@ final class MessageViews {
                 message.attempts(),
                 message.cause(),
                 message.dueSince().toString(),
-                nextAttempt == null ? null : nextAttempt.toString());
+                nextAttempt == null ? null : nextAttempt.toString(),
+                heldBack);
     }
 
     /** Has no names and no causes, like the other details. */

@@ -9,6 +9,7 @@ let changed = () => {};
 function fromAddress() {
   const query = new URLSearchParams(location.search);
   NAMES.forEach((name) => (state[name] = query.get(name) ?? ''));
+  state.status = state.status.toUpperCase();
 }
 
 /** The address of this page with some changes; other filters begin on the first page. */
@@ -33,7 +34,7 @@ export const trail = () => history.state?.trail ?? [];
 
 export const isFiltered = () => FILTERS.some((name) => state[name]);
 
-export const clearFilters = () => go(Object.fromEntries(FILTERS.map((name) => [name, ''])));
+export const clearFilters = () => go(Object.fromEntries([...FILTERS, 'sort', 'after'].map((name) => [name, ''])));
 
 export function onChange(listener) {
   changed = listener;

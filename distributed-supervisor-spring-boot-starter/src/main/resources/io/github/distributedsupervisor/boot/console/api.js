@@ -1,6 +1,6 @@
 import { state } from './address.js';
 
-/** What went wrong, in words for people. */
+/** What went wrong, in words for people. It has a status only if the application has refused the request. */
 export class Problem extends Error {
   constructor(text, status) {
     super(text);
@@ -12,19 +12,25 @@ const query = (parameters) =>
   new URLSearchParams(Object.entries({ supervisor: state.supervisor, ...parameters }).filter(([, value]) => value));
 
 async function request(path, parameters, options) {
-  const answer = await fetch(`data/${path}?${query(parameters)}`, options);
-  if (!answer.headers.get('Content-Type')?.includes('json')) {
-    throw new Problem(
-      answer.status === 403 ? 'Your role does not permit this.' : 'You are no longer logged in. Load the page again.',
-      answer.status === 403 ? 403 : 401,
-    );
+  const answer = await fetch(`data/${path}?${query(parameters)}`, { redirect: 'manual', ...options }).catch(() => {
+    throw new Problem('No connection to the node');
+  });
+  const isJson = answer.headers.get('Content-Type')?.includes('json');
+  const content = isJson ? await answer.json().catch(() => null) : null;
+  if (answer.ok && content) {
+    return content;
   }
-  const content = await answer.json();
-  if (!answer.ok) {
-    const reason = content.problem ?? content.message ?? content.detail;
-    throw new Problem(reason ?? `The application answered with status ${answer.status}`, answer.status);
+  if (content?.problem) {
+    throw new Problem(content.problem, answer.status);
   }
-  return content;
+  if (answer.type === 'opaqueredirect' || answer.status === 401 || (answer.ok && !isJson)) {
+    throw new Problem('You are no longer logged in. Load the page again', 401);
+  }
+  if (answer.status === 403) {
+    throw new Problem('Your role does not permit this', 403);
+  }
+  throw new Problem(answer.status === 500 ? 'The node has failed to answer (status 500). See its log'
+    : `No connection to the node${answer.ok ? '' : ` (status ${answer.status})`}`);
 }
 
 export const read = (path, parameters, signal) => request(path, parameters, { signal });

@@ -1,87 +1,82 @@
-const SVG = 'http://www.w3.org/2000/svg';
+const SHAPES = ['svg', 'use', 'path'];
+const HANDLERS = ['onclick', 'onchange'];
 
 export const byId = (id) => document.getElementById(id);
 
+const isThere = (value) => value !== null && value !== undefined && value !== false;
+
+/** Lets a long name wrap after its punctuation, so that no line ends inside a word. */
+const wrappable = (text) => text.split(/(\S{20,})/).flatMap((part, i) => i % 2 === 0 ? [part]
+  : part.match(/[^.:/_$(,=]*[.:/_$(,=]*/g).filter(Boolean).flatMap((piece) => [piece, document.createElement('wbr')]));
+
+const nodesOf = (content, wraps = true) => content.flat(Infinity).filter(isThere)
+  .flatMap((each) => (wraps && typeof each === 'string' ? wrappable(each) : [each]))
+  .filter((each) => each !== '').map((each) => (each instanceof Node ? each : new Text(each)));
+
 /** Makes an element. Text is always text, whatever it contains. */
 export function make(tag, attributes = {}, ...content) {
-  const element = document.createElement(tag);
-  for (const [name, value] of Object.entries(attributes)) {
-    if (name.startsWith('on')) {
-      element.addEventListener(name.slice(2), value);
-    } else if (value === true) {
-      element.setAttribute(name, '');
-    } else if (value !== false && value !== null && value !== undefined) {
-      element.setAttribute(name, value);
-    }
-  }
-  element.append(...content.filter((each) => each !== null && each !== undefined && each !== false));
+  const element = SHAPES.includes(tag) ? document.createElementNS('http://www.w3.org/2000/svg', tag) : document.createElement(tag);
+  Object.entries(attributes).filter(([, value]) => isThere(value)).forEach(([name, value]) => set(element, name, value));
+  element.append(...nodesOf(content, tag !== 'option'));
   return element;
 }
 
-export function icon(name) {
-  const svg = document.createElementNS(SVG, 'svg');
-  svg.setAttribute('class', 'icon');
-  svg.setAttribute('aria-hidden', 'true');
-  const use = document.createElementNS(SVG, 'use');
-  use.setAttribute('href', `#${name}`);
-  svg.append(use);
-  return svg;
-}
-
-/** Writes only what is new, so that a selection and a screen reader are left in peace. */
-export function write(element, text) {
-  if (element.textContent !== text) {
-    element.textContent = text;
+function set(element, name, value) {
+  if (HANDLERS.includes(name)) {
+    element[name] = value;
+  } else if (name === 'style') {
+    element.style.cssText = value; // the policy of the page forbids the attribute
+  } else {
+    element.setAttribute(name, value === true ? '' : value);
   }
 }
 
 /**
- * Makes the children of an element match a list. An element of the same key stays, with its focus.
- *
- * @param create makes the element of an item
- * @param update brings it up to date
+ * Gives an element this content, and changes only what differs, so that the focus and a selection stay. Elements are
+ * matched by their tag, class and `data-key`. One with `data-fixed` is never changed.
  */
-export function sync(parent, items, key, create, update) {
-  const known = new Map([...parent.children].map((element) => [element.dataset.key, element]));
-  items.forEach((item, index) => {
-    const id = String(key(item));
-    let element = known.get(id);
-    known.delete(id);
-    if (!element) {
-      element = create(item);
-      element.dataset.key = id;
-    }
-    update(element, item);
-    if (parent.children[index] !== element) {
-      parent.insertBefore(element, parent.children[index] ?? null);
+export function show(parent, ...content) {
+  const focused = document.activeElement;
+  patch(parent, nodesOf(content));
+  if (focused !== document.activeElement && focused?.isConnected) {
+    focused.focus({ preventScroll: true }); // it has changed its place
+  }
+}
+
+function patch(parent, wanted) {
+  const keyOf = (node) => `${node.nodeName} ${node.getAttribute?.('class')} ${node.dataset?.key}`;
+  const present = new Map();
+  parent.childNodes.forEach((node) => present.set(keyOf(node), [...(present.get(keyOf(node)) ?? []), node]));
+  const kept = wanted.map((node) => present.get(keyOf(node))?.shift());
+  [...present.values()].flat().forEach((node) => node.remove());
+  wanted.forEach((fresh, i) => {
+    const node = kept[i] ? update(kept[i], fresh) : fresh;
+    if (parent.childNodes[i] !== node) {
+      parent.insertBefore(node, parent.childNodes[i] ?? null);
     }
   });
-  known.forEach((element) => element.remove());
 }
 
-/** Gives a select its options and its value, which stays even when there is no such option any more. */
-export function choose(select, options, value) {
-  const all = options.some(([each]) => each === value) ? options : [...options, [value, value]];
-  const key = JSON.stringify(all);
-  if (select.dataset.options !== key) {
-    select.dataset.options = key;
-    select.replaceChildren(...all.map(([each, text]) => make('option', { value: each }, text)));
+function update(node, fresh) {
+  if (node instanceof Text) {
+    if (node.data !== fresh.data) {
+      node.data = fresh.data;
+    }
+  } else if (!node.hasAttribute('data-fixed')) {
+    const { value } = fresh;
+    for (const name of new Set([...node.getAttributeNames(), ...fresh.getAttributeNames()])) {
+      const wanted = fresh.getAttribute(name);
+      if (name !== 'open' && wanted !== node.getAttribute(name)) { // the user opens and closes details
+        wanted === null ? node.removeAttribute(name) : set(node, name, wanted);
+      }
+    }
+    HANDLERS.forEach((name) => (node[name] = fresh[name]));
+    patch(node, [...fresh.childNodes]);
+    if (node.tagName === 'SELECT' && node.value !== value) {
+      node.value = value;
+    }
   }
-  if (select.value !== value) {
-    select.value = value;
-  }
-}
-
-/** The same colour for the same node, as on other pages. Neighbouring names get different ones. */
-export function colour(node) {
-  const sum = [...(node ?? '')].reduce((total, character) => total + character.codePointAt(0), 0);
-  return node ? `var(--node-${(sum + 5) % 8})` : 'var(--control-line)';
-}
-
-export function swatch(node) {
-  const element = make('span', { class: 'swatch', 'aria-hidden': 'true' });
-  element.style.setProperty('--owner', colour(node));
-  return element;
+  return node;
 }
 
 /** Browsers have no clipboard for pages without TLS, except on this machine. */

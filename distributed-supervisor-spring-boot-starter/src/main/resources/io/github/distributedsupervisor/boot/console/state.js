@@ -1,6 +1,6 @@
 import { read } from './api.js';
-import { make, write } from './dom.js';
-import { count } from './words.js';
+import { make, show } from './dom.js';
+import { count } from './format.js';
 
 const WITHHELD = {
   HIDDEN: 'hidden',
@@ -16,9 +16,10 @@ export function stateSection(name) {
   button.addEventListener('click', async () => {
     const shown = await read('state', { name }).then(showState, (problem) => [note(`The state was not read: ${problem.message}`, 'bad')]);
     content.replaceChildren(...shown.filter(Boolean));
-    write(button, 'Read again');
+    show(button, 'Read again');
   });
-  return [make('div', { class: 'bar' }, make('h3', {}, 'Saved state'), button), content];
+  return make('section', { class: 'state', 'data-key': name, 'data-fixed': true },
+    make('div', { class: 'bar' }, make('h3', {}, 'Saved state'), button), content);
 }
 
 const note = (text, tone) => make('p', { 'data-tone': tone, role: tone && 'alert' }, text);

@@ -1,106 +1,87 @@
-import { address, clearFilters, go, isFiltered, state, trail } from './address.js';
-import { byId, icon, make, swatch, sync, write } from './dom.js';
-import { follow } from './overview.js';
-import { STATUSES, count } from './words.js';
+import { clearFilters, go, isFiltered, state, trail } from './address.js';
+import { byId, make, show } from './dom.js';
+import { children, number, sentence } from './format.js';
+import { link, panel, select, statusLabel, swatch } from './parts.js';
+import { PAGE } from './sources.js';
+import { STATUSES, conditionOf, kindOf } from './statuses.js';
 
 const COLUMNS = { name: 'Name', status: 'Status', type: 'Type', node: 'Node', restarts: 'Restarts' };
-
-let next = null;
-
-export function showColumns(sort) {
-  const columns = byId('columns');
-  sync(
-    columns,
-    Object.keys(COLUMNS),
-    (column) => column,
-    (column) => make('th', { scope: 'col', 'data-column': column },
-      make('button', { type: 'button', onclick: () => turn(column) }, COLUMNS[column], make('span', { 'aria-hidden': 'true' }))),
-    (cell, column) => {
-      const order = sort === column ? 'ascending' : sort === `-${column}` ? 'descending' : 'none';
-      cell.setAttribute('aria-sort', order);
-      write(cell.querySelector('span'), { ascending: ' ▲', descending: ' ▼', none: '' }[order]);
-    },
-  );
-}
-
-/** Whoever sorts by restarts looks for the most. */
-function turn(column) {
-  const [first, second] = column === 'restarts' ? [`-${column}`, column] : [column, `-${column}`];
-  go({ sort: (state.sort || 'name') === first ? second : first });
-}
-
-export function statusLabel(status) {
-  const [label, symbol, tone] = STATUSES[status] ?? [status, 'waits', 'warn'];
-  return make('span', { class: 'status', 'data-tone': tone }, icon(symbol), label);
-}
-
-export function showRows({ role, items, total, sort, after }) {
-  next = after;
-  showColumns(sort);
-  sync(
-    byId('rows'),
-    items,
-    (child) => child.name,
-    (child) => {
-      const open = () => ({ child: child.name });
-      const name = make('a', { href: address(open()) }, child.name);
-      const row = make('tr', {}, make('th', { scope: 'row', 'data-column': 'name' }, name, make('small')),
-        ...['status', 'type', 'node', 'restarts'].map((column) => make('td', { 'data-column': column })));
-      row.addEventListener('click', (event) => {
-        if (event.target === name || !getSelection().toString()) {
-          follow(event, open);
-        }
-      });
-      return row;
-    },
-    showRow,
-  );
-  const asked = state.sort || 'name';
-  const capped = asked !== sort ? ' In the order of their names, because more than 1,000 match.' : '';
-  write(byId('matches'), total ? `${count(total, 'child', 'children')}${isFiltered() ? ' found' : ''}, page ${trail().length + 1} of ${Math.max(1, Math.ceil(total / 50))}.${capped}` : '');
-  byId('none').hidden = items.length > 0;
-  write(byId('none'), role?.kind === 'STANDBY' ? 'A standby does not know the children. Open this page on an active node.'
-    : isFiltered() ? 'No child matches these filters.' : 'There are no children.');
-  byId('clear').hidden = !isFiltered();
-  byId('previous').disabled = !state.after;
-  byId('next').disabled = !after;
-}
-
-function showRow(row, child) {
-  row.querySelector('a').href = address({ child: child.name });
-  const shown = JSON.stringify([child.status, child.type, child.node?.name, child.restarts]);
-  if (row.dataset.shown === shown) {
-    return;
-  }
-  const [name, status, type, node, restarts] = row.children;
-  const isNew = !row.dataset.shown;
-  row.dataset.shown = shown;
-  write(name.querySelector('small'), [child.type, child.node?.name].filter(Boolean).join(' on '));
-  status.replaceChildren(statusLabel(child.status));
-  write(type, child.type);
-  node.replaceChildren(...(child.node ? [swatch(child.node.name), child.node.name] : ['–']));
-  write(restarts, child.restarts.toLocaleString('en'));
-  if (!isNew) {
-    row.classList.remove('changed');
-    void row.offsetWidth; // lets the animation begin anew
-    row.classList.add('changed');
-  }
-}
+const ARROWS = { ascending: ' ▲', descending: ' ▼', none: '' };
 
 export function startTable() {
-  showColumns(state.sort || 'name');
-  byId('next').addEventListener('click', () => go({ after: next }, { trail: [...trail(), state.after] }));
-  byId('previous').addEventListener('click', () => go({ after: trail().at(-1) ?? '' }, { trail: trail().slice(0, -1) }));
-  byId('clear').addEventListener('click', () => {
-    byId('search').value = '';
-    clearFilters();
-    byId('search').focus();
-  });
-  byId('type').addEventListener('change', (event) => go({ type: event.target.value }));
-  byId('node').addEventListener('change', (event) => go({ node: event.target.value }));
   let typing = 0;
   byId('search').addEventListener('input', (event) => {
     clearTimeout(typing);
     typing = setTimeout(() => go({ search: event.target.value.trim() }, { replace: true }), 200);
   });
+}
+
+export function showTable(model) {
+  const summary = model.cluster.value;
+  const typeName = (type) => (kindOf(type, model) === 'JOB' ? `job ${type.slice(type.indexOf(':') + 1)}` : type);
+  const types = [...(summary?.census?.byType.keys() ?? [])].sort().map((type) => [type, typeName(type)]);
+  show(byId('filters'),
+    select('type', 'Type', [['', 'All types'], ...types], state.type, (type) => go({ type })),
+    select('node', 'Node', [['', 'All nodes'], ...(summary?.nodes ?? []).map(({ name }) => [name, name])], state.node, (node) => go({ node })),
+    (isFiltered() || Boolean(summary?.refusal)) && make('button', { id: 'clear', type: 'button', onclick: clear }, 'Clear filters'));
+  panel('children', model, [], !summary ? [] : [
+    make('table', { 'aria-labelledby': 'children-title' },
+      make('thead', {}, make('tr', {}, Object.keys(COLUMNS).map((column) => heading(column, summary.sort)))),
+      make('tbody', { id: 'rows' }, summary.items.map((child) => row(child, model)))),
+    summary.items.length === 0 && make('p', { id: 'none', class: 'none' }, whyNone(summary)),
+    pages(summary),
+  ]);
+}
+
+function clear() {
+  byId('search').value = '';
+  clearFilters();
+  byId('search').focus();
+}
+
+/** Whoever sorts by restarts looks for the most. */
+function heading(column, sort) {
+  const [first, second] = column === 'restarts' ? [`-${column}`, column] : [column, `-${column}`];
+  const order = sort === column ? 'ascending' : sort === `-${column}` ? 'descending' : 'none';
+  return make('th', { scope: 'col', 'data-column': column, 'aria-sort': order },
+    make('button', { type: 'button', onclick: () => go({ sort: (state.sort || 'name') === first ? second : first }) },
+      COLUMNS[column], make('span', { 'aria-hidden': 'true' }, ARROWS[order])));
+}
+
+function row(child, model) {
+  const { name, node, restarts } = child;
+  const kind = kindOf(child.type, model);
+  const type = kind === 'JOB' || kind === 'LISTENER' ? kind.toLowerCase() : [child.type, kind?.toLowerCase()].filter(Boolean).join(' ');
+  const cell = (column, ...content) => make('td', { 'data-column': column }, content);
+  return make('tr', { 'data-key': name, onclick: () => void (getSelection().toString() || go({ child: name })) },
+    make('th', { scope: 'row', 'data-column': 'name' }, link({ child: name }, name),
+      make('small', {}, type, node && ` on ${node.name}`, restarts > 0 && `, restarts: ${number(restarts)}`)),
+    cell('status', statusLabel(conditionOf(child, model))),
+    cell('type', type),
+    cell('node', node ? [swatch(node.name), node.name] : '–'),
+    cell('restarts', number(restarts)));
+}
+
+function whyNone({ role, refusal, nodes }) {
+  if (role?.kind === 'STANDBY') {
+    return 'A standby does not know the children. Open this page on an active node.';
+  }
+  if (!refusal) {
+    return isFiltered() ? 'No child matches these filters.' : 'There are no children.';
+  }
+  const why = state.status && !STATUSES[state.status] ? `There is no status “${state.status}”.`
+    : state.node && !nodes.some(({ name }) => name === state.node) ? `The node ${state.node} is not in the cluster. It may have left.`
+      : `This link does not work any more. ${sentence(refusal)}`;
+  return `${why} Clear the filters to see all children.`;
+}
+
+function pages({ total: counted, sort, after, census }) {
+  const total = isFiltered() || !counted ? counted : census.total;
+  const capped = (state.sort || 'name') !== sort ? ' In the order of their names, because more than 1,000 match.' : '';
+  const button = (id, label, disabled, onclick) => make('button', { id, type: 'button', disabled, onclick }, label);
+  return make('div', { class: 'pages' },
+    make('p', { id: 'matches', role: 'status' },
+      total > 0 && `${children(total)}${isFiltered() ? ' found' : ''}, page ${trail().length + 1} of ${Math.ceil(total / PAGE)}.${capped}`),
+    button('previous', 'Previous', !state.after, () => go({ after: trail().at(-1) ?? '' }, { trail: trail().slice(0, -1) })),
+    button('next', 'Next', !after, () => go({ after }, { trail: [...trail(), state.after] })));
 }

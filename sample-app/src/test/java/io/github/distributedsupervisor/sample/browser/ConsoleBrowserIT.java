@@ -11,6 +11,7 @@ import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.SupervisedChild;
+import io.github.distributedsupervisor.SupervisorNode;
 import io.github.distributedsupervisor.sample.TickerWallApplication;
 import io.github.distributedsupervisor.sample.feed.Crash;
 import java.io.IOException;
@@ -122,8 +123,39 @@ class ConsoleBrowserIT {
         browser.click("footer a[href='supervisor/']");
 
         browser.awaitText("#link", "Live");
-        browser.awaitText("#verdict", "children run");
+        browser.awaitText("#verdict", "Everything runs");
         assertThat(browser.text("#nodes")).contains("writer", "reader");
+    }
+
+    @Test
+    void wallDoesNotCallADrainedNodeLeaving() {
+        SupervisorNode node = supervisor.nodes().stream()
+                .filter(each -> !each.local())
+                .findFirst()
+                .orElseThrow();
+        browser.open(address(writer, "/"));
+
+        supervisor.operations().drain(node);
+
+        browser.awaitText("#nodes", "0 feeds · takes no feeds");
+        await().ignoreExceptions().untilAsserted(() -> supervisor.operations().undrain(node));
+    }
+
+    /** The page is told of this process instead of a new one, and its clock is set forward. */
+    @Test
+    void wallTellsASlowStartFromAFailedOne() {
+        browser.open(address(writer, "/"));
+        browser.awaitText("#running", "24");
+        browser.run("window.alive = true; const ask = fetch; window.fetch = (path, ...rest) => path.startsWith('api/')"
+                + " && path !== 'api/trading' ? Promise.resolve(Response.json({pid: 1, log: 'the-log', alive})) : ask(path, ...rest)");
+        browser.click("#add-node");
+        browser.awaitText("#notice", "it takes some seconds");
+
+        browser.run("const now = Date.now; Date.now = () => now() + 600000");
+        browser.awaitText("#notice", "is still starting");
+
+        browser.run("alive = false");
+        browser.awaitText("#notice", "has ended before it joined. Its log says why: the-log");
     }
 
     @Test
@@ -226,6 +258,7 @@ class ConsoleBrowserIT {
         tabTo("guest-42");
         browser.press(ENTER);
         browser.awaitText("#drawer .actions", "Terminate");
+        browser.awaitText("#drawer .facts", "a worker");
         tabTo("Terminate …");
         browser.press(ENTER);
         browser.awaitText("#confirm-text", "It ends for good");

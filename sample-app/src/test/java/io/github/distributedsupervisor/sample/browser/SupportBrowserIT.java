@@ -95,7 +95,7 @@ class SupportBrowserIT {
                 .isZero();
         assertThat(browser.run("return document.title").asString()).doesNotContain("harmed");
         assertThat(browser.text("body")).doesNotContain(PAYMENT.card());
-        for (int width : List.of(390, 1280)) {
+        for (int width : List.of(320, 1280)) {
             browser.preferColours(width < 700 ? "dark" : "light");
             browser.resize(width, 900);
             browser.run("document.querySelector(arguments[0]).scrollIntoView({block: 'center'})", part);
@@ -184,15 +184,17 @@ class SupportBrowserIT {
 
         open("");
 
-        browser.awaitText("#backlog", "2 are due, 1 is delayed, 2 are dead letters");
+        browser.awaitText("#entities", "2 messages wait, 1 is delayed, 2 are dead letters");
         assertThat(browser.text("#failed-messages li"))
                 .contains(
                         "to cart:bob", "[" + SCRIPT + ", Payment[holder=Ann, card=(hidden)]]", "cannot sell " + SCRIPT);
-        assertThat(browser.text("#verdict")).isEqualTo("2 messages to cart are dead letters");
+        browser.awaitText("#verdict", "2 messages to cart are dead letters");
+        browser.awaitText("#rows [data-key='cart:bob']", "Blocked");
         assertThat(browser.text("#failed-messages")).doesNotContain("Next attempt");
         assertSound("messages", "#messages");
         browser.click("#failed-messages a");
         browser.awaitText("#drawer .failures", "cannot sell " + SCRIPT);
+        browser.awaitText("#drawer .condition", "A dead letter holds back its later messages");
         browser.click("#drawer .close");
 
         ShopApplication.BROKEN.clear();
@@ -203,7 +205,7 @@ class SupportBrowserIT {
         act("Discard", "cart:eve");
         await().untilAsserted(() ->
                 assertThat(supervisor.entity("cart", "eve", Cart.class).items()).containsExactly("tea"));
-        await().untilAsserted(() -> assertThat(browser.text("#backlog")).isEqualTo("1 is delayed."));
+        browser.awaitText("#entities", ". 1 message is delayed.");
         assertThat(browser.text("#verdict")).doesNotContain("dead");
     }
 
@@ -212,16 +214,16 @@ class SupportBrowserIT {
         ShopApplication.BROKEN.add("soap");
         MessageOperations operations = supervisor.operations().messages();
         open("");
-        browser.awaitText("#message-types", "cart: ");
+        browser.awaitText("#entities", "cart");
         actOnType("Pause", "is paused");
         IntStream.range(0, 103)
                 .forEach(i ->
                         supervisor.messages().to("cart", "c" + i, Cart.class).buy("soap", PAYMENT));
-        browser.awaitText("#message-types", "cart is paused: 103 are due");
-        assertThat(browser.text("#message-types")).contains("The oldest has been due for");
+        browser.awaitText("#verdict", "cart is paused, and 103 messages wait");
+        assertThat(browser.text("#entities")).contains("The oldest has been due for");
 
         actOnType("Resume", "is resumed");
-        browser.awaitText("#message-types", "103 are dead letters");
+        browser.awaitText("#entities", "103 messages are dead letters");
         browser.click("#failed-next");
         await().until(() -> browser.run("return document.querySelectorAll('#failed-messages li').length")
                         .asInt()
@@ -252,13 +254,13 @@ class SupportBrowserIT {
             shop.publishEvent(new ShopApplication.Sold("jam"));
             open("");
 
-            browser.awaitText("#health[data-tone=warn] #verdict", "2 messages to invoice are failing");
-            browser.awaitText("#message-types", "invoice: 2 are due (2 failing). The oldest has been due for");
+            browser.awaitText("#health[data-tone=warn] #verdict", "2 events to invoice are failing");
+            browser.awaitText("#listeners", "2 events wait (2 failing). The oldest has been due for");
             browser.awaitText("#failed-messages time", "In 12 h, at ");
             operations.pause("invoice");
             browser.awaitText("#failed-messages time", "but its type is paused");
             operations.resume("invoice");
-            browser.awaitText("#reason", "Also, cart:slow may be stuck.");
+            browser.awaitText("#findings", "cart:slow may be stuck.");
             assertThat(browser.text("#stuck:not([hidden])")).contains("cart:slow has been in one method", "on shop-1");
             assertSound("failing", "#stuck");
 
@@ -283,9 +285,7 @@ class SupportBrowserIT {
     }
 
     private static void actOnType(String action, String notice) {
-        browser.click("#message-types [aria-label='" + action + " messages to cart']");
-        browser.awaitText("#confirm-title", action + ": Type cart");
-        browser.click("#confirm-go");
+        new ConsolePage(browser, "").act("#entities [aria-label='" + action + " messages to cart']");
         browser.awaitText("#notice", notice);
     }
 

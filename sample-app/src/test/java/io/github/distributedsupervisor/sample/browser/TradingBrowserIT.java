@@ -78,6 +78,21 @@ class TradingBrowserIT {
         awaitAgreementAbove(before + 12);
         awaitText("#running", "24");
         assertThat(count("#duplicates")).isZero();
+
+        assertDiscardedConfirmationsDoNotWait();
+    }
+
+    private void assertDiscardedConfirmationsDoNotWait() {
+        String wall = browser.run("return location.origin").asString();
+        browser.click("#provider");
+        ConsolePage console = new ConsolePage(browser, wall);
+        console.open("");
+        console.act("[aria-label='Discard failed messages to confirmation']");
+        awaitText("#notice", "is rid of");
+        browser.open(wall);
+        awaitText("#provider", "Bring the provider back");
+        browser.click("#provider");
+        awaitText("#agreement", "Confirmations that an operator has discarded");
     }
 
     private String startFirstNode() throws IOException {

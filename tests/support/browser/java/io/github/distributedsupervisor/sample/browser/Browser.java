@@ -14,6 +14,7 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -118,7 +119,8 @@ public final class Browser implements AutoCloseable {
     }
 
     void awaitText(String selector, String part) {
-        await().untilAsserted(() -> assertThat(text(selector)).contains(part));
+        await().pollInterval(Duration.ofMillis(150))
+                .untilAsserted(() -> assertThat(text(selector)).contains(part));
     }
 
     void click(String selector) {

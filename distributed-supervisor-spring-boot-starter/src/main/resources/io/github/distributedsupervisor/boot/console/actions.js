@@ -1,0 +1,54 @@
+import { go } from './address.js';
+import { act, read } from './api.js';
+import { confirm, say } from './dialogs.js';
+import { make } from './dom.js';
+import { EFFECTS } from './effects.js';
+import { sentence } from './format.js';
+import { hurry, known } from './knowledge.js';
+
+/** An action keeps the focus when it turns into its opposite. */
+const OPPOSITES = { resume: 'pause', undrain: 'drain', release: 'restart' };
+
+/**
+ * The button for an action, or null if the console is read-only.
+ *
+ * @param kind child, node, message or message-type
+ * @param target has a `name`, and an `id` unless it is a child
+ * @param about completes the label for screen readers
+ */
+export function actionButton(kind, action, target, about) {
+  const { label, danger } = EFFECTS[kind][action];
+  return known('about').value?.actions ? make('button', {
+    type: 'button',
+    class: danger ? 'act danger' : 'act',
+    'data-key': OPPOSITES[action] ?? action,
+    'aria-label': about && `${label} ${about}`,
+    onclick: () => change(kind, action, target),
+  }, `${label} …`) : null;
+}
+
+/** Says what will happen, does it when that is wanted, and says what came of it. */
+async function change(kind, action, target) {
+  const { label, text, danger, done } = EFFECTS[kind][action];
+  const nodes = action === 'move' ? known('cluster').value.nodes.filter(({ id, draining }) => id !== target.node?.id && !draining) : null;
+  if (nodes?.length === 0) {
+    say('There is no other node.', true);
+    return;
+  }
+  const forecast = action === 'drain' ? await read('forecast', { name: target.id }).catch(() => null) : null;
+  const choice = await confirm(`${label}: ${target.name}`, text(target, forecast), { go: label, danger, nodes });
+  if (!choice) {
+    return;
+  }
+  try {
+    await act(kind, { name: kind === 'child' ? target.name : target.id, action, node: choice.node, schedule: target.schedule });
+    if (action === 'terminate') {
+      go({ child: '' });
+    }
+    say(done(target.name));
+  } catch ({ status, message }) {
+    say(status >= 400 && status < 500 ? `${target.name} is as it was. ${sentence(message)}`
+      : `It is not known what happened to ${target.name}. ${sentence(message)} Look before you try again.`, true);
+  }
+  hurry();
+}

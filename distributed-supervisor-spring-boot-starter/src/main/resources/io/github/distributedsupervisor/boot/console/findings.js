@@ -1,0 +1,171 @@
+// Derives the headline from the model. A finding has a tone, a symbol, a text and a reason. Only the lack of findings is green.
+
+import { all, children, clock, count, duration, number, sentence, some, span } from './format.js';
+import { nodeNews } from './news.js';
+import { kindOf } from './statuses.js';
+
+const BEHIND = 60_000;
+const LATELY = 10_000;
+const NEEDED = { work: 'listeners and jobs', messages: 'durable messages', stuck: 'busy methods' };
+const ROLES = {
+  WAITING: ['warn', 'busy', 'This node waits before it starts children'],
+  CUT_OFF: ['bad', 'ill', 'This node has stopped its children'],
+  STANDBY: ['warn', 'waits', 'This node is a standby'],
+};
+const KINDS = { ENTITY: ['entity', 'entities'], LISTENER: ['listener', 'listeners'], JOB: ['job', 'jobs'], WORKER: ['worker', 'workers'] };
+
+const finding = (tone, symbol, text, reason) => ({ tone, symbol, text, reason });
+const verb = (amount, one, many) => (amount === 1 ? one : many);
+const are = (amount, what) => `${children(amount)} ${verb(amount, 'is', 'are')} ${what}`;
+
+/** Returns at least one finding, the most serious first. */
+export function findings(model) {
+  const { value, at, problem } = model.cluster;
+  if (problem) {
+    return [finding('bad', 'unknown', value ? `Old data, from ${clock(at)}` : 'No data',
+      `${sentence(problem)} ${value ? 'The page shows what it knew then, and its actions are off. It' : 'The page'} keeps trying.`)];
+  }
+  const asking = finding('quiet', 'waits', 'Asking the nodes …', '');
+  if (!value?.census) {
+    return [value ? ofRole(value.role) : asking];
+  }
+  const found = [...ofNodes(model), ...ofKnowledge(model), ...ofMessages(model), ...ofJobs(model), ...ofChildren(model)].filter(Boolean);
+  if (found.length > 0) {
+    return [...found.filter(({ tone }) => tone === 'bad'), ...found.filter(({ tone }) => tone !== 'bad')];
+  }
+  return [Object.keys(NEEDED).every((name) => model[name].value) ? allWell(model) : asking];
+}
+
+const ofRole = (role) => finding(...ROLES[role.kind], sentence(role.reason));
+
+function progress({ census: { running, total }, nodes }) {
+  return `${number(running)} of ${number(total)} run on ${where(nodes)}`;
+}
+
+function where(nodes) {
+  const away = nodes.filter((node) => node.draining).map((node) => node.name);
+  return `${count(nodes.length, 'node', 'nodes')}.${away.length ? ` ${all(away)} ${verb(away.length, 'takes', 'take')} no children.` : ''}`;
+}
+
+function ofKnowledge(model) {
+  const missing = Object.keys(NEEDED).filter((name) => model[name].problem);
+  return [missing.length > 0 && finding('warn', 'unknown', `The state of ${all(missing.map((name) => NEEDED[name]))} is not known`,
+    sentence(model[missing[0]].problem))];
+}
+
+function ofNodes(model) {
+  const summary = model.cluster.value;
+  const { role, lease, nodes, unreachable } = summary;
+  const loss = ofLoss(model);
+  // a record that lay on a silent node is missed by the node that answers, which then lists itself
+  const silent = unreachable.filter((name) => name !== summary.node?.name);
+  return [
+    role?.kind === 'CUT_OFF' && ofRole(role),
+    !role && !lease.held && finding('bad', 'ill', 'This node runs no children', `${lease.needed} nodes must reach each other for that, and fewer do.`),
+    loss,
+    silent.length > 0 && finding('warn', 'unknown',
+      `${all(silent).replace(/^the /, 'The ')} ${verb(silent.length, 'does', 'do')} not answer${waiting(summary)}`, 'What runs there is missing on this page.'),
+    !loss && silent.length === 0 && unreachable.length > 0
+      && finding('warn', 'unknown', 'Some children cannot be read', 'The list is incomplete. That is usual for a moment after a node was lost.'),
+    !loss && role?.kind === 'WAITING' && ofRole(role),
+    !loss && role?.kind === 'ACTIVE' && role.remainingMillis > 0 && finding('warn', 'waits', 'This node still waits for lost nodes',
+      `If they had workers, or jobs in a run, these start in ${span(role.remainingMillis)}.`),
+    !loss && role?.activeNodes.length > nodes.length && !summary.census.gone.some((node) => node.draining)
+      && finding('warn', 'unknown', 'An active node is missing', 'The database lists more active nodes than this node reaches.'),
+    role?.databaseProblem && finding('warn', 'waits', 'This node does not reach the database', sentence(role.databaseProblem)),
+  ];
+}
+
+function waiting({ statuses, census }) {
+  const amount = (statuses.FAILING_OVER ?? 0) + census.uncounted;
+  return amount > 0 ? `, and ${children(amount)} ${verb(amount, 'waits', 'wait')}` : '';
+}
+
+/** A page that was opened after the loss takes the name of the node from the history. */
+function ofLoss({ cluster: { value: summary, read }, events }) {
+  const { role, statuses, census, nodes } = summary;
+  const told = nodeNews(events.value?.events ?? [], nodes).filter(({ left }) => !left);
+  const seen = census.gone.filter((node) => !node.draining || node.children > 0).map(({ name }) => name);
+  const certain = statuses.FAILING_OVER > 0 || (role?.kind === 'WAITING' && role.remainingMillis !== null);
+  const recent = told.filter(({ at, restarted }) => read - new Date(at) < LATELY && restarted.length === 0);
+  if (!certain && !(census.gone.length > 0 ? seen.length > 0 && census.uncounted > 0 : recent.length > 0)) {
+    return false;
+  }
+  const names = [...new Set(seen.length ? seen : told.slice(0, 1).map(({ node }) => node))];
+  const text = `${some(names) || 'A node'} ${certain ? verb(names.length || 1, 'was lost', 'were lost') : verb(names.length, 'is gone', 'are gone')}`;
+  const rest = role?.remainingMillis ? ` The last of its children can start in ${span(role.remainingMillis)}, when they have certainly stopped.` : '';
+  return finding(waiting(summary) ? 'bad' : 'warn', 'busy', `${text}${waiting(summary)}`, `${progress(summary)}${rest}`);
+}
+
+function ofMessages(model) {
+  const types = model.messages.value?.types ?? [];
+  const noun = (list) => (list.every(({ type }) => kindOf(type, model) === 'LISTENER') ? ['event', 'events'] : ['message', 'messages']);
+  const names = (list) => some(list.map(({ type }) => type));
+  const total = (list, field) => list.reduce((sum, each) => sum + each[field], 0);
+  const counted = (field, tone, symbol, one, many, reason) => {
+    const list = types.filter((each) => each[field] > 0);
+    const amount = total(list, field);
+    return amount > 0 && finding(tone, symbol, `${count(amount, ...noun(list))} to ${names(list)} ${verb(amount, one, many)}`, reason);
+  };
+  const paused = types.filter((each) => each.paused);
+  const behind = types.filter((each) => !each.paused && !each.retrying && !each.deadLetters && each.oldestDueMillis > BEHIND);
+  const waits = (list) => `${count(total(list, 'due'), ...noun(list))} ${verb(total(list, 'due'), 'waits', 'wait')}`;
+  return [
+    counted('deadLetters', 'bad', 'ill', 'is a dead letter', 'are dead letters',
+      'A dead letter waits until you retry or discard it, and holds back the later messages of an entity.'),
+    paused.length > 0 && finding('warn', 'paused', `${names(paused)} ${verb(paused.length, 'is', 'are')} paused, and ${waits(paused)}`,
+      'Nothing is delivered until you resume it.'),
+    counted('retrying', 'warn', 'busy', 'is failing', 'are failing', 'Each failure is listed below, with its cause and its next attempt.'),
+    ofStuck(model.stuck.value ?? []),
+    behind.length > 0 && finding('warn', 'waits', `${names(behind)} ${verb(behind.length, 'is', 'are')} behind`,
+      `${waits(behind)}, the oldest for ${duration(Math.max(...behind.map((each) => each.oldestDueMillis)))}.`),
+    counted('refused', 'warn', 'waits', 'was refused', 'were refused', 'A refused message waits until you retry or discard it, and holds nothing back.'),
+  ];
+}
+
+const ofStuck = (stuck) => stuck.length > 0 && finding('warn', 'waits', `${some(stuck.map(({ name }) => name))} may be stuck`,
+  `A method has not returned for ${duration(stuck[0].busyMillis)}. See the log of ${stuck[0].node.name}.`);
+
+function ofJobs({ work: { value, read }, stuck }) {
+  const failure = (job) => job.schedules.find(({ last }) => last?.failure)?.last.failure;
+  const isLate = (job) => job.status === 'RUNNING' && !stuck.value?.some(({ name }) => name === job.name)
+    && job.schedules.some(({ next }) => next && read - new Date(next) > BEHIND);
+  const those = (test, symbol, one, many, reason) => {
+    const jobs = value?.jobs.filter(test) ?? [];
+    return jobs.length > 0 && finding('warn', symbol,
+      `The ${verb(jobs.length, 'job', 'jobs')} ${some(jobs.map(({ name }) => name))} ${verb(jobs.length, one, many)}`, reason(jobs[0]));
+  };
+  return [
+    those((job) => job.paused, 'paused', 'is paused', 'are paused', () => 'A paused job runs on no node until you resume it.'),
+    those((job) => !job.paused && failure(job), 'busy', 'has failed', 'have failed', (job) => `The last run of ${job.name} ended with ${failure(job)}`),
+    those((job) => !job.paused && !failure(job) && isLate(job), 'waits', 'is late', 'are late', () => 'A run has been due for over a minute.'),
+    those((job) => !job.status, 'ends', 'is stopped', 'are stopped', () => 'A job starts when a node that declares it starts.'),
+  ];
+}
+
+function ofChildren(model) {
+  const summary = model.cluster.value;
+  const of = (status) => summary.statuses[status] ?? 0;
+  const explained = ofLoss(model) || summary.nodes.some((node) => node.children < 0);
+  const those = (amount, tone, symbol, what) => amount > 0 && finding(tone, symbol, are(amount, what), progress(summary));
+  return [
+    those(of('QUARANTINED'), 'bad', 'ill', 'quarantined'),
+    those(of('UNREADABLE'), 'bad', 'ill', 'unreadable'),
+    those(of('RESTARTING'), 'warn', 'busy', 'restarting'),
+    those(of('WAITING'), 'warn', 'waits', 'waiting for a node'),
+    those(of('MOVING') + (explained ? 0 : summary.census.uncounted), 'warn', 'busy', 'moving'),
+    those(of('STARTING'), 'warn', 'busy', 'starting'),
+  ];
+}
+
+function allWell(model) {
+  const { census: { total, asleep, byType }, nodes } = model.cluster.value;
+  if (total === 0) {
+    return finding('quiet', 'well', 'Nothing runs yet', `Entities, listeners and jobs appear here when they start, on ${where(nodes)}`);
+  }
+  const amountOf = (kind) => (kind === 'LISTENER' ? model.work.value.listeners.length // an idle one has no child
+    : [...byType].filter(([type]) => (kindOf(type, model) ?? 'WORKER') === kind).reduce((sum, [, amount]) => sum + amount, 0));
+  const kinds = Object.entries(KINDS).map(([kind, words]) => [amountOf(kind), ...words]).filter(([amount]) => amount > 0);
+  const sleeping = asleep ? ` ${count(asleep, 'of them sleeps', 'of them sleep')} until a message comes.` : '';
+  return finding('good', 'well', 'Everything runs', `${all(kinds.map((each) => count(...each)))} on ${where(nodes)}${sleeping}`);
+}

@@ -1,0 +1,30 @@
+import { children, downtime } from './format.js';
+
+/**
+ * Which nodes have gone lately, newest first, and which of their children started again elsewhere. When these are many, the event of the
+ * node itself is not among the latest any more. Then it is not known whether the list is complete.
+ */
+export function nodeNews(events, nodes) {
+  const gone = new Map();
+  for (const { kind, node, from, child, downtimeMillis, at } of events) {
+    const name = { NODE_DOWN: node, NODE_LEAVING: node, FAILED_OVER: from }[kind];
+    if (name) {
+      const news = gone.get(name) ?? { node: name, at, left: false, complete: false, restarted: [] };
+      news.left ||= kind === 'NODE_LEAVING';
+      news.complete ||= !child;
+      news.restarted.push(...(child ? [{ child, node, downtimeMillis }] : []));
+      gone.set(name, news);
+    }
+  }
+  const isBack = ({ node, restarted }) => !restarted.length && nodes.some(({ name }) => name === node);
+  return [...gone.values()].filter((news) => !isBack(news)).slice(0, 3);
+}
+
+/** What became of a node and of its children. */
+export function newsText({ node, left, complete, restarted }) {
+  if (!restarted.length) {
+    return left ? `${node} has left. Its children moved to other nodes.` : `${node} is gone.`;
+  }
+  const longest = Math.max(...restarted.map((each) => each.downtimeMillis ?? 0));
+  return `${node} was lost. ${complete ? children(restarted.length) : 'Its children'} started again${longest ? ` within ${downtime(longest)}` : ''}.`;
+}
