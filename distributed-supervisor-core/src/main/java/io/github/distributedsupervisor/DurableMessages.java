@@ -78,6 +78,10 @@ import java.time.Duration;
  * <p>The first three conflicts of a transactional method are retried within a moment, and do not count as
  * attempts. Jitter shortens each delay by up to a quarter. A recurring failure is logged once, and then as a count each minute.
  *
+ * <p>Up to 50 waiting messages share one commit if their methods have no transaction, take less than a millisecond, and change
+ * only the state. A crash or a failed commit repeats these methods, and each then commits alone. So a message that kills its
+ * node there is counted only from its second attempt on.
+ *
  * <p>A message becomes a dead letter when its node has died or run out of memory during three attempts in a row. A node
  * runs the last of these attempts for one message at a time, so that it does not blame a harmless message.
  *

@@ -17,6 +17,7 @@
  *       instance that was replaced cannot add a second effect.
  *   <li><b>Other methods share their deletions</b>, every 50 ms and before the child stops. {@code ParallelReader} leaves
  *       an event out of its reads until the change of its row has committed.
+ *   <li><b>A batch is one call</b>, with an attempt for each event. {@code EventBatches} says which events may share it.
  *   <li><b>A failed event waits like a delayed message</b>, so no read has to skip it.
  *   <li><b>A move waits for a moment without attempts.</b> A stop cannot be undone, and a hanging method would keep the
  *       listener stopped on both nodes.
@@ -53,12 +54,13 @@
  * <p>A message is a row of its own. Its sender never touches the receiver's row, not even by a foreign key, or two
  * accounts that pay each other would deadlock. The receiver deletes it just before it writes its own row, and rolls
  * back unless exactly one row goes. So it needs no receipts or numbers that could expire. A method without a
- * transaction is followed by a short one on the store's data source.
+ * transaction is followed by a short one on the store's data source, which quick methods share ({@code turn.SharedCommit}).
  *
  * <ul>
  *   <li><b>A send is one {@code INSERT} at its place</b>, with Spring's translation of exceptions. A buffer would run
  *       its statements between those of the application, and so change what {@code last_insert_id()}, {@code lastval()}
- *       and {@code ROW_COUNT()} return.
+ *       and {@code ROW_COUNT()} return. It would also miss a savepoint that is set without Spring. So only {@code inBulk}
+ *       has a buffer.
  *   <li><b>No cursor.</b> Ids commit out of order, so {@code OrderedReader} always reads the lowest ones that remain.
  *       The order needs a sequence without a cache. Only a listener without a key begins its reads near
  *       the last one, and relies on the sweep for what comes late.
