@@ -25,6 +25,8 @@ enum Aspect {
     RECEIVED,
     /** The events that have taken effect at their durable listener. */
     HEARD,
+    /** The same events at a listener that takes batches. The runner compares the two itself. */
+    UNPACKED,
     /** Whether a subscriber has got the element of the first attempt. */
     ELEMENT_SEEN,
     /** The restarts that count towards a quarantine. */

@@ -10,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.dao.CannotAcquireLockException;
 import org.springframework.dao.DataAccessResourceFailureException;
 import org.springframework.http.HttpStatus;
@@ -94,12 +95,20 @@ final class Attempt {
                 switch (effect) {
                     case SQL -> Stage.insert(jdbc, script.id, Aspect.ROWS, mark);
                     case SEND -> send(mark);
-                    case PUBLISH ->
-                        Listeners.PUBLISHERS.get(jdbc).publishEvent(new Listeners.Happened(script.id, mark));
+                    case PUBLISH -> publish(mark);
                     default -> child.accept(effect, mark);
                 }
             }
         }
+    }
+
+    private void publish(String mark) {
+        ApplicationEventPublisher events = Listeners.PUBLISHERS.get(jdbc);
+        events.publishEvent(new Listeners.Happened(script.id, mark));
+        supervisor.messages().inBulk(() -> {
+            events.publishEvent(new Listeners.Packed(script.id, mark, false));
+            events.publishEvent(new Listeners.Packed(script.id, mark, true));
+        });
     }
 
     private void send(String mark) {

@@ -25,6 +25,9 @@ class Listeners {
 
     record Happened(String program, String mark) {}
 
+    /** Goes with each such event. The filler makes a batch of the two. */
+    record Packed(String program, String mark, boolean filler) {}
+
     record Go(String listener, String program) {}
 
     Listeners(JdbcTemplate jdbc, DistributedSupervisor supervisor, ApplicationEventPublisher publisher) {
@@ -42,6 +45,18 @@ class Listeners {
     @DurableEventListener(value = "hearer", key = "#event.program")
     void hear(Happened event) {
         Stage.insert(jdbc, event.program(), Aspect.HEARD, event.mark());
+    }
+
+    /** About half of the batches fail after their SQL. */
+    @Transactional
+    @DurableEventListener(value = "unpacker", batchSize = 8)
+    void unpack(List<Packed> events) {
+        events.stream()
+                .filter(event -> !event.filler())
+                .forEach(event -> Stage.insert(jdbc, event.program(), Aspect.UNPACKED, event.mark()));
+        if (events.size() > 1 && events.get(0).mark().hashCode() % 2 == 0) {
+            throw Attempt.deadlock();
+        }
     }
 
     @Transactional
@@ -73,9 +88,9 @@ class Listeners {
     }
 
     @Transactional
-    @DurableEventListener(value = "booker4", condition = "#a0.listener == 'booker4'")
-    void booker4(Go event) throws Exception {
-        act(event);
+    @DurableEventListener(value = "booker4", batchSize = 2, condition = "#a0.listener == 'booker4'")
+    void booker4(List<Go> events) throws Exception {
+        act(events);
     }
 
     @DurableEventListener(value = "mailer", condition = "#a0.listener == 'mailer'")
@@ -102,9 +117,9 @@ class Listeners {
         act(event);
     }
 
-    @DurableEventListener(value = "mailer4", condition = "#a0.listener == 'mailer4'")
-    void mailer4(Go event) throws Exception {
-        act(event);
+    @DurableEventListener(value = "mailer4", batchSize = 2, condition = "#a0.listener == 'mailer4'")
+    void mailer4(List<Go> events) throws Exception {
+        act(events);
     }
 
     /** The listener that the programs of a kind share. */
@@ -115,6 +130,12 @@ class Listeners {
     /** The listeners that one program at a time may move, block or restart. */
     static List<String> forLoan(Kind kind) {
         return IntStream.rangeClosed(1, 4).mapToObj(i -> shared(kind) + i).toList();
+    }
+
+    private void act(List<Go> events) throws Exception {
+        for (Go event : events) {
+            act(event);
+        }
     }
 
     private void act(Go event) throws Exception {

@@ -1,5 +1,7 @@
 package io.github.distributedsupervisor.boot.programs;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.github.distributedsupervisor.boot.programs.Step.Effect;
 import io.github.distributedsupervisor.operations.SupervisorOperations;
 import java.util.ArrayList;
@@ -117,7 +119,12 @@ abstract class StarterRunner implements Runner {
         }
         if (steps.stream().anyMatch(step -> step.has(Effect.PUBLISH))) {
             awaitMessages("hearer:events");
-            seen.put(Aspect.HEARD, Stage.marks(jdbc, script.id, Aspect.HEARD));
+            awaitMessages("unpacker:events");
+            List<String> heard = Stage.marks(jdbc, script.id, Aspect.HEARD);
+            seen.put(Aspect.HEARD, heard);
+            assertThat(Stage.marks(jdbc, script.id, Aspect.UNPACKED))
+                    .as("the events that have arrived in batches")
+                    .containsExactlyInAnyOrderElementsOf(heard);
         }
     }
 }
