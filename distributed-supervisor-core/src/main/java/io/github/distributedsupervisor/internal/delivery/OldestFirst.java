@@ -12,11 +12,16 @@ final class OldestFirst implements EventReads {
     /** While events keep coming, a read waits for a moment, so that more of them share a statement. */
     private static final long READ_PAUSE = 10_000_000;
 
+    /** After so many quick reads of one event each, a pause shows whether they would come without waiting for each other. */
+    private static final int SINGLE_READS = 16;
+
     private final EventRows rows;
     private final String receiver;
     private boolean mayHaveUntried;
     private boolean mayHaveRetries;
     private boolean hasRead;
+    private int singleReads;
+    private long lastSingleRead;
 
     OldestFirst(EventRows rows, String receiver) {
         this.rows = rows;
@@ -82,8 +87,17 @@ final class OldestFirst implements EventReads {
                                 .map(row -> new Event(row, KeyRows.NONE, row.failure() != null))
                                 .toList(),
                         firstSeen,
-                        read.size() > 1 && !full ? READ_PAUSE : 0);
+                        keepComing(read.size(), now) && !full ? READ_PAUSE : 0);
             }
         };
+    }
+
+    /** One publisher can be just slow enough that each of its events would get a read of its own. */
+    private boolean keepComing(int found, long now) {
+        if (found == 1) {
+            singleReads = now - lastSingleRead < READ_PAUSE ? singleReads + 1 : 1;
+            lastSingleRead = now;
+        }
+        return found > 1 || (found == 1 && singleReads % SINGLE_READS == 0);
     }
 }

@@ -180,8 +180,10 @@ final class ParallelReader implements QueueOwner.Attempts {
         reception.forgetFailover();
     }
 
-    void hinted() {
+    @Override
+    public synchronized boolean hinted() {
         change(source::hinted);
+        return stage == Stage.OPEN;
     }
 
     private synchronized void change(Runnable change) {

@@ -50,9 +50,9 @@ public final class PostOffice {
         }
     }
 
-    /** See {@link MessageDispatcher#committed}. */
+    /** See {@link MessageDispatcher#committed}. A listener on this node needs no message, which saves a switch of threads. */
     void committed(String receiver, boolean creates) {
-        if (!sweep.isPaused(MessageTable.typeOf(receiver))) {
+        if (!sweep.isPaused(MessageTable.typeOf(receiver)) && !parts.host().hintListener(receiver)) {
             dispatcher.committed(receiver, creates);
         }
     }

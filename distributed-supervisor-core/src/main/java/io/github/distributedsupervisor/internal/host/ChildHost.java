@@ -186,6 +186,16 @@ public class ChildHost {
         return ages;
     }
 
+    /** Lets a listener that runs here read its events, without a message. Returns false for any other child. */
+    public boolean hintListener(String name) {
+        HostedChild child = find(name);
+        if (child == null || child.leaving() || !child.process().hintListener()) {
+            return false;
+        }
+        child.touchedMillis = TimeUnit.NANOSECONDS.toMillis(time.nanos());
+        return true;
+    }
+
     /** See {@link RunningChild#recall}. Empty unless the type is a listener that runs here. */
     public Map<String, Long> recallEvents(String type, String publisher) {
         HostedChild listener = find(type + ":" + DurableListener.ID);

@@ -342,6 +342,11 @@ public final class ChildProcess implements RunningChild, ChildThread.Steps {
     }
 
     @Override
+    public boolean hintListener() {
+        return instance.attempts != null && instance.attempts.hinted();
+    }
+
+    @Override
     public Map<String, Long> recall(String publisher) {
         return instance.attempts != null ? instance.attempts.recall(publisher) : Map.of();
     }

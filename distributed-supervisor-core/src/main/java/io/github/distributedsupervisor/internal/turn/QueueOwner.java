@@ -22,6 +22,9 @@ public interface QueueOwner {
 
         boolean any();
 
+        /** There may be new messages. Returns false when they are left to another instance. */
+        boolean hinted();
+
         /** Identifies the method call that has run longest; 0 when none runs. */
         int oldest();
 

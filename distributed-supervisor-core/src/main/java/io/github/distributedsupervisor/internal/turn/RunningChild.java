@@ -181,6 +181,11 @@ public interface RunningChild {
         return () -> {};
     }
 
+    /** See {@link QueueOwner.Attempts#hinted}. False for a child that is no listener. Any thread. */
+    default boolean hintListener() {
+        return false;
+    }
+
     /** See {@link QueueOwner.Attempts#recall}. Any thread. */
     default Map<String, Long> recall(String publisher) {
         return Map.of();
