@@ -48,9 +48,9 @@ import java.lang.annotation.Target;
  * <h2>Changed classes</h2>
  *
  * <p>A retry still matches after the classes of its arguments have changed, because a receipt has a hash of each field.
- * The hashes take about 60 bytes, 7 for each field and 12 each for the user and the tenant, from a second budget of the same
- * size. Beyond that budget, or beyond 250 different fields, classes and constants, a receipt survives only renames. A
- * renamed method counts as another request.
+ * The hashes take about 60 bytes, 7 for each field and 12 each for the user and the tenant. Without a database, they have a
+ * second budget of {@code max-receipts-size}. Beyond that budget, or beyond 250 different fields, classes and constants, a
+ * receipt survives only renames. A renamed method counts as another request.
  */
 @Documented
 @Target(ElementType.PARAMETER)
@@ -58,9 +58,11 @@ import java.lang.annotation.Target;
 public @interface RequestKey {
 
     /**
-     * How long the child remembers the key after its answer.
+     * How long the child remembers the key after its answer. The default is longer than the retries of an event or a
+     * message. With the default, a retry in the second week also lets the time begin again, which covers a reminder or
+     * job that is retried without an end.
      *
-     * @return from {@code 10m}, the default, to {@code 1h}
+     * @return from {@code 10m} to {@code 3650d}
      */
-    String keepFor() default "10m";
+    String keepFor() default "14d";
 }

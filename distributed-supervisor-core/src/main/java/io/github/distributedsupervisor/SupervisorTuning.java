@@ -217,9 +217,9 @@ abstract class SupervisorTuning<B extends SupervisorTuning<B>> {
     }
 
     /**
-     * Limits what one child remembers of calls with a {@link RequestKey}. Further such calls are refused until receipts
-     * expire. Open calls with {@link Once} have the same limit for themselves. A receipt counts with 35 bytes and its
-     * answer, and all of them are written with each state.
+     * Limits the receipts in the record of one child. Further calls that need one are refused. It applies to open calls
+     * with {@link Once}, and without a database separately to those with a {@link RequestKey}. A receipt counts with 35
+     * bytes and its answer, and all of them are written with each state.
      *
      * @param bytes positive
      * @return this

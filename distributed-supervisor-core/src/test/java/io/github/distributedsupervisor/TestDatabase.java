@@ -9,6 +9,7 @@ import io.github.distributedsupervisor.internal.records.rows.DatabaseOfBuilder;
 import io.github.distributedsupervisor.internal.records.rows.MemoryList;
 import io.github.distributedsupervisor.internal.records.rows.MemoryRows;
 import io.github.distributedsupervisor.internal.records.rows.RowTable;
+import io.github.distributedsupervisor.internal.support.CurrentChild;
 import io.github.distributedsupervisor.internal.transport.Standing;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -40,6 +41,9 @@ final class TestDatabase extends MemoryRows.Tables {
 
     /** The most bytes that one statement has loaded. */
     final AtomicLong largestRead = new AtomicLong();
+
+    /** So many of the next statements that a child makes itself fail. */
+    final AtomicInteger failedLookups = new AtomicInteger();
 
     volatile boolean failing;
 
@@ -99,7 +103,7 @@ final class TestDatabase extends MemoryRows.Tables {
 
         @Override
         public Set<String> names() {
-            return run(tables -> Set.copyOf(tables.children.keySet()));
+            return run(MemoryRows.Tables::names);
         }
 
         @Override
@@ -120,6 +124,9 @@ final class TestDatabase extends MemoryRows.Tables {
                 @Override
                 public <T> T run(Function<Tables, T> statement) {
                     hangIfTold();
+                    if (CurrentChild.name() != null && failedLookups.getAndUpdate(left -> Math.max(0, left - 1)) > 0) {
+                        throw new IllegalStateException("connection reset");
+                    }
                     return connection.run(statement);
                 }
             });

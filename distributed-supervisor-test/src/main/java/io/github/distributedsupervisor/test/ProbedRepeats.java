@@ -82,7 +82,7 @@ final class ProbedRepeats {
                         world.codec());
         return call == null || remains == null || life.record().live()
                 ? null
-                : call.replyFrom(remains, world.time().epochMillis());
+                : call.replyAfterEnd(remains, null, life.name(), world.time().epochMillis());
     }
 
     private void attempt(Sent sent, int attempt, Consumer<Reply> replyTo) {

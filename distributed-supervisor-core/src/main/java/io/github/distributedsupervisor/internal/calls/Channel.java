@@ -264,6 +264,7 @@ final class Channel {
             for (Pending pending : unreachable) {
                 if (pending.repeatable != null && found != null) {
                     pending.repeatable.remains = found.remains();
+                    pending.repeatable.foundNoChild = !found.exists();
                 }
                 Reply answer = found != null && pending.creates ? found.answer() : null;
                 finish(pending, answer, answer == null ? ChannelFailures.unreachable(name, found) : null);

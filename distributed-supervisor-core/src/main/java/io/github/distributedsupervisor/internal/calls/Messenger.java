@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.internal.calls;
 import com.hazelcast.core.HazelcastInstanceNotActiveException;
 import io.github.distributedsupervisor.exception.CallCycleException;
 import io.github.distributedsupervisor.exception.ChildInvocationException;
+import io.github.distributedsupervisor.exception.ChildUnavailableException;
 import io.github.distributedsupervisor.exception.InvalidMessageException;
 import io.github.distributedsupervisor.exception.MailboxFullException;
 import io.github.distributedsupervisor.exception.MessageTooLargeException;
@@ -21,6 +22,7 @@ import io.github.distributedsupervisor.internal.support.ElasticExecutor;
 import io.github.distributedsupervisor.internal.support.SizeLimits;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.turn.Observing;
+import io.github.distributedsupervisor.internal.turn.OnceCall;
 import io.github.distributedsupervisor.spi.MessageCodec;
 import io.github.distributedsupervisor.spi.MessageObserver;
 import java.time.Duration;
@@ -50,7 +52,6 @@ public final class Messenger {
     private final TimeoutCauses causes;
     private final CallerTransactions transactions;
     public final DroppedCasts droppedCasts;
-    private final ExpiringKeys expiringKeys;
     private final UUID sender;
     private final boolean creates;
     private final Map<String, OnceMethod> onceMethods;
@@ -88,7 +89,6 @@ public final class Messenger {
         this.time = time;
         this.callbacks = callbacks;
         this.answerBytes = new AtomicLong();
-        this.expiringKeys = new ExpiringKeys();
         this.sender = UUID.randomUUID();
         this.creates = true;
         this.onceMethods = Map.of();
@@ -108,7 +108,6 @@ public final class Messenger {
         this.time = base.time;
         this.callbacks = base.callbacks;
         this.answerBytes = base.answerBytes;
-        this.expiringKeys = base.expiringKeys;
         this.sender = base.sender;
         this.creates = creates;
         this.onceMethods = api == null ? Map.of() : OnceMethod.allOf(api);
@@ -294,11 +293,7 @@ public final class Messenger {
         OnceMethod method = onceMethods.isEmpty() || call.kind() != Envelope.Kind.INVOKE
                 ? null
                 : onceMethods.get(call.message().signature());
-        if (method == null) {
-            return null;
-        }
-        expiringKeys.check(method, call.message().signature());
-        return new RepeatableCall(method, sender, context);
+        return method == null ? null : new RepeatableCall(method, sender, context);
     }
 
     public static Map<String, String> merged(Map<String, String> first, Map<String, String> overriding) {
@@ -355,8 +350,7 @@ public final class Messenger {
             @Nullable RuntimeException failure,
             List<String> waiting) {
         try {
-            Reply kept =
-                    repeatable == null ? null : repeatable.lastReply(call.message(), calls, codec, time.epochMillis());
+            Reply kept = repeatable == null || !repeatable.foundNoChild ? null : lastReply(call, repeatable);
             Reply reply = kept != null ? kept : given;
             if (reply instanceof Reply.Answer answered) {
                 answer.complete(answered.payload().value(codec));
@@ -370,6 +364,17 @@ public final class Messenger {
             answer.completeExceptionally(repeatable == null ? thrown : repeatable.explain(thrown, reply, call.name()));
         } catch (Throwable e) {
             answer.completeExceptionally(e);
+        }
+    }
+
+    /** The reply that the child has given before it ended; null when there is none. Runs user code, and blocks. */
+    private @Nullable Reply lastReply(Call call, RepeatableCall repeatable) throws Exception {
+        OnceCall once = repeatable.identify(call.message(), calls, codec);
+        try {
+            return once.replyAfterEnd(
+                    repeatable.remains, channels.whereabouts.receipts(), call.name(), time.receiptMillis());
+        } catch (ChildUnavailableException e) {
+            throw repeatable.explain(e, null, call.name());
         }
     }
 

@@ -9,6 +9,7 @@ import io.github.distributedsupervisor.internal.placement.decisions.ClusterView;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.FastFailover;
 import io.github.distributedsupervisor.internal.records.Phase;
+import io.github.distributedsupervisor.internal.records.ReceiptStore;
 import io.github.distributedsupervisor.internal.records.RecordLookup;
 import io.github.distributedsupervisor.internal.records.RecordLookup.Search;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
@@ -84,6 +85,11 @@ public final class RegistryWhereabouts implements Whereabouts {
     @Override
     public boolean databaseFails() {
         return directory.databaseFails();
+    }
+
+    @Override
+    public @Nullable ReceiptStore receipts() {
+        return records.receipts();
     }
 
     @Override

@@ -32,6 +32,9 @@ final class RepeatableCall {
     /** Why an attempt has no answer; null while the call has certainly not been executed. */
     volatile @Nullable String loss;
 
+    /** Whether its child does not exist. An earlier one may have left a receipt. */
+    volatile boolean foundNoChild;
+
     /** The receipts in the tombstone of its child; null unless the child has ended. */
     volatile byte @Nullable [] remains;
 
@@ -57,16 +60,10 @@ final class RepeatableCall {
                 sender, number, Math.min(number, Objects.requireNonNullElse(open.ceiling(0L), number)), method);
     }
 
-    /** The reply that the child has given before it ended; null when there is none. Runs user code. */
-    @Nullable
-    Reply lastReply(Payload message, CallRules rules, MessageCodec codec, long now) {
-        byte[] saved = remains;
-        if (saved == null) {
-            return null;
-        }
+    /** Runs user code. */
+    OnceCall identify(Payload message, CallRules rules, MessageCodec codec) {
         Object[] parts = (Object[]) Objects.requireNonNull(message.value(codec));
-        return Objects.requireNonNull(OnceCall.of(method, number(), parts, context, rules, codec))
-                .replyFrom(saved, now);
+        return Objects.requireNonNull(OnceCall.of(method, number(), parts, context, rules, codec));
     }
 
     /** After a lost attempt, no failure of a later one may claim that nothing was executed. */

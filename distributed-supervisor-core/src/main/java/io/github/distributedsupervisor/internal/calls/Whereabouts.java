@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.internal.calls;
 
 import io.github.distributedsupervisor.internal.calls.content.Reply;
+import io.github.distributedsupervisor.internal.records.ReceiptStore;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +27,11 @@ interface Whereabouts {
     /** Whether the database refuses writes or does not answer, unless other nodes are known to reach it. */
     default boolean databaseFails() {
         return false;
+    }
+
+    /** Null when the receipts of request keys stay in the records. */
+    default @Nullable ReceiptStore receipts() {
+        return null;
     }
 
     /** Looks for the child in the records of the cluster. */

@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.internal.host;
 import io.github.distributedsupervisor.ChildContext.Checkpoint;
 import io.github.distributedsupervisor.ChildFailure;
 import io.github.distributedsupervisor.StopReason;
+import io.github.distributedsupervisor.internal.records.ReceiptStore;
 import io.github.distributedsupervisor.internal.records.RecordSaves;
 import io.github.distributedsupervisor.internal.support.FailureText;
 import io.github.distributedsupervisor.internal.support.LimitedWarnings;
@@ -213,6 +214,11 @@ public class ProcessEvents implements ProcessOwner {
     @Override
     public @Nullable String outage() {
         return records.outage();
+    }
+
+    @Override
+    public @Nullable ReceiptStore receipts() {
+        return records.receipts();
     }
 
     @Override

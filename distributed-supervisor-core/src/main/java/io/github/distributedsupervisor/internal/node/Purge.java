@@ -10,6 +10,7 @@ import io.github.distributedsupervisor.internal.placement.ChildQueries;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Outcome;
 import io.github.distributedsupervisor.internal.records.ReceiptFrame;
+import io.github.distributedsupervisor.internal.records.ReceiptStore;
 import io.github.distributedsupervisor.internal.records.RecordStoreException;
 import io.github.distributedsupervisor.internal.support.CurrentChild;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
@@ -26,7 +27,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Erases one child: ends it, deletes its durable messages and its events, empties its tombstone and removes its history. Other nodes get
+ * Erases one child: ends it, deletes its durable messages and its events, deletes its receipts, empties its tombstone and removes its history. Other nodes get
  * only requests that every release knows. Each step can be repeated. Runs on the thread of the caller.
  */
 public final class Purge {
@@ -74,8 +75,23 @@ public final class Purge {
         deleteMessages(); // those that its last turn has sent to itself
         awaitWhatItHasSent();
         String handled = recallEvents(); // before the record is read, because a listener may call the child
+        deleteReceipts();
         String left = eraseRecord();
+        if (left == null && deleteReceipts()) { // no late write of the old child can follow its purged tombstone
+            left = "calls keep creating it again, with new receipts. Stop sending them first";
+        }
         return left != null ? left : handled;
+    }
+
+    private boolean deleteReceipts() {
+        ReceiptStore receipts = parts.context().lookup().receipts();
+        try {
+            boolean any = receipts != null && receipts.erase(name);
+            found |= any;
+            return any;
+        } catch (RecordStoreException e) {
+            throw new ChildUnavailableException("child '" + name + "' is not purged yet: " + e.getMessage());
+        }
     }
 
     /** Deletes its events, once nothing else is in the way. */

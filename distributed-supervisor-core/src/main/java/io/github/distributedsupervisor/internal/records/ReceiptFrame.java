@@ -68,6 +68,13 @@ public final class ReceiptFrame {
                 : ByteBuffer.allocate(0);
     }
 
+    /** Its {@link ReceiptEntries}, at their positions in the array. Empty when there are none. */
+    static ByteBuffer entriesOf(byte @Nullable [] saved) {
+        ByteBuffer in = receiptsOf(saved);
+        int senders = in.hasRemaining() ? in.getInt() : 0;
+        return in.position(in.position() + senders * SENDER);
+    }
+
     /** Null when there is none. */
     public static byte @Nullable [] stateOf(byte @Nullable [] saved) {
         if (saved == null || !isIn(saved)) {

@@ -70,7 +70,8 @@ public final class RecordFormat {
                 !record.live(),
                 record.incarnation(),
                 record.revision(),
-                toBytes(record.requireWhole(), specs));
+                toBytes(record.requireWhole(), specs),
+                ReceiptEntries.unsaved(record.state(), record.host() == null));
     }
 
     public static boolean isTransactional(StoredChild child) {

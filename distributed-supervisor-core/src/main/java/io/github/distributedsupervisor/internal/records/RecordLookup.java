@@ -73,6 +73,11 @@ public interface RecordLookup {
     /** The sleeping children that no node has in its memory. */
     SleepingChildren sleeping();
 
+    /** Null when the receipts of request keys stay in the records. */
+    default @Nullable ReceiptStore receipts() {
+        return null;
+    }
+
     /** Why this node does not run a child whose record names it; null unless an outage of the database is the cause. */
     default @Nullable String whyStoppedHere(ChildRecord record) {
         return null;

@@ -120,6 +120,11 @@ public interface RecordSaves {
         return SleepingChildren.NONE;
     }
 
+    /** Null when the receipts of request keys stay in the records. */
+    default @Nullable ReceiptStore receipts() {
+        return null;
+    }
+
     // ---- transactional children
 
     /** Called before such a child starts. Throws an exception when it may not. */

@@ -15,6 +15,11 @@ public interface Records extends RecordSaves, RecordClaims, RecordLookup, Record
     }
 
     @Override
+    default @Nullable ReceiptStore receipts() {
+        return null;
+    }
+
+    @Override
     default SleepingChildren sleeping() {
         return SleepingChildren.NONE;
     }

@@ -184,6 +184,10 @@ final class CallHandling {
             OnceCalls.Verdict verdict = once.admit(delivery, read);
             if (verdict instanceof OnceCalls.Answered answered) {
                 reply = answered.reply();
+                if (reply instanceof Reply.Lost) {
+                    sendAheadOfLater(reply);
+                    return Admission.SKIPPED;
+                }
                 return reply == null ? Admission.SKIPPED : Admission.ANSWERED;
             }
             receipt = (OnceCalls.Begun) verdict;
@@ -384,14 +388,18 @@ final class CallHandling {
 
         @Override
         public void notSaved(Throwable cause) {
-            if (reply != null) {
-                // taken before the reply, upon which the sender may send again
-                Runnable later = receipt != null && reply instanceof Reply.Lost
-                        ? parts.mailbox().takeLaterThan(envelope)
-                        : () -> {};
+            if (receipt != null && reply instanceof Reply.Lost) {
+                sendAheadOfLater(reply);
+            } else if (reply != null) {
                 send(reply);
-                later.run();
             }
+        }
+
+        /** The sender repeats the call, so its later ones return to it too. It may send again upon the reply. */
+        private void sendAheadOfLater(Reply lost) {
+            Runnable later = parts.mailbox().takeLaterThan(envelope);
+            send(lost);
+            later.run();
         }
 
         private void send(Reply last) {

@@ -103,6 +103,10 @@ final class Commits {
         committed = change;
         ahead = null;
         last = done;
+        byte[] receipts = change.receipts();
+        if (receipts != null) {
+            var unused = done.thenRunAsync(() -> changes.confirmed(receipts), Runnable::run);
+        }
     }
 
     /** Saves what callbacks and advice have changed after the commit of a transaction, which is usually nothing. */

@@ -8,11 +8,13 @@ import io.github.distributedsupervisor.exception.ChildStateUnreadableException;
 import io.github.distributedsupervisor.internal.codec.CapturedState;
 import io.github.distributedsupervisor.internal.codec.StateCodec;
 import io.github.distributedsupervisor.internal.codec.StateCopies;
+import io.github.distributedsupervisor.internal.records.ReceiptStore;
 import io.github.distributedsupervisor.internal.support.FailureText;
 import io.github.distributedsupervisor.internal.support.LogText;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +24,9 @@ import org.slf4j.Logger;
 final class InstanceState {
 
     private static final Logger LOG = LogText.logger(InstanceState.class);
+
+    /** So many bytes of receipts stay in the record although they have rows. A save hardly costs more for them. */
+    private static final int FEW_RECEIPTS = 1_024;
 
     private final ChildObject child;
     private final Ending ending;
@@ -38,6 +43,9 @@ final class InstanceState {
 
     /** Null until the child has one. */
     private @Nullable Receipts receipts;
+
+    /** The receipts of a write that the database has confirmed, until they are noted. */
+    private final AtomicReference<byte @Nullable []> storedReceipts = new AtomicReference<>();
 
     /** Whether {@code onStop} has begun, after which nothing is saved. */
     private boolean stopping;
@@ -260,6 +268,7 @@ final class InstanceState {
         byte[] state = withoutReceipts();
         if (!Arrays.equals(state, last)) {
             pruneReceipts();
+            settleReceipts();
         }
         last = child.isDurable() ? state : null;
         return withReceipts(state);
@@ -268,6 +277,28 @@ final class InstanceState {
     /** The receipts as they are now, with a state that was captured earlier. */
     ChildChange withReceipts(byte[] state) {
         return ChildChange.ofState(state.length == 0 ? null : state, onlyReceipts());
+    }
+
+    /** Can be called on any thread. */
+    void stored(byte[] frame) {
+        storedReceipts.set(frame);
+    }
+
+    /** Lets the receipts leave the record whose rows are confirmed. That is no reason for a write, so it is called before one. */
+    void settleReceipts() {
+        ReceiptStore store = receipts == null ? null : owner.owner().receipts();
+        if (receipts == null || store == null) {
+            return;
+        }
+        byte[] stored = storedReceipts.getAndSet(null);
+        if (stored != null) {
+            receipts.wereSaved(stored);
+        }
+        int fullBytes = services.calls().once().maxBytes();
+        if (receipts.bytesWithRows() > FEW_RECEIPTS
+                && (receipts.bytesOfKeys() > fullBytes || store.isReadByAllNodes())) {
+            receipts.dropThoseWithRows(fullBytes);
+        }
     }
 
     private void pruneReceipts() {

@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.turn;
 
+import io.github.distributedsupervisor.exception.ChildUnavailableException;
 import io.github.distributedsupervisor.internal.calls.content.CallNumber;
 import io.github.distributedsupervisor.internal.calls.content.CallRules;
 import io.github.distributedsupervisor.internal.calls.content.KeyedRequest;
@@ -7,6 +8,9 @@ import io.github.distributedsupervisor.internal.calls.content.OnceMethod;
 import io.github.distributedsupervisor.internal.calls.content.Rejection;
 import io.github.distributedsupervisor.internal.calls.content.Reply;
 import io.github.distributedsupervisor.internal.calls.content.ValueHash;
+import io.github.distributedsupervisor.internal.records.ReceiptStore;
+import io.github.distributedsupervisor.internal.support.LogText;
+import io.github.distributedsupervisor.internal.turn.transactions.StoredReceipt;
 import io.github.distributedsupervisor.spi.MessageCodec;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -36,10 +40,30 @@ public record OnceCall(Receipts.Id id, @Nullable KeyedRequest request) {
     }
 
     /** The receipt of this call before its method begins, which may change the arguments. */
-    Receipts.Receipt openReceipt(long until, boolean withFields) {
+    Receipts.Receipt openReceipt(boolean withFields) {
         return request == null
-                ? Receipts.Receipt.open(id, 0, new byte[0], until)
-                : Receipts.Receipt.open(id, request.hash(), request.details(withFields), until);
+                ? Receipts.Receipt.open(id, 0, new byte[0], 0)
+                : Receipts.Receipt.open(id, request.hash(), request.details(withFields), 0);
+    }
+
+    /**
+     * Finds the receipt of an earlier call with this id. Blocks if it has to look for a row.
+     *
+     * @throws ChildUnavailableException when the database does not tell whether the key is known
+     */
+    Receipts.@Nullable Receipt findIn(Receipts inRecord, @Nullable ReceiptStore rows, String child, long now) {
+        Receipts.Receipt receipt = inRecord.find(id);
+        if (receipt != null || rows == null || !id.isKey()) {
+            return receipt;
+        }
+        StoredReceipt row;
+        try {
+            row = rows.find(child, id.source());
+        } catch (RuntimeException e) {
+            throw new ChildUnavailableException("child '" + child + "' has executed nothing, because it cannot look"
+                    + " for the receipt of the request key: " + LogText.explain(e));
+        }
+        return row == null || row.expiresAt() <= now ? null : Receipts.Receipt.of(row);
     }
 
     /** The refusal of a call that only has the key of this receipt; null when it is a repetition. */
@@ -54,13 +78,8 @@ public record OnceCall(Receipts.Id id, @Nullable KeyedRequest request) {
                                 + "; nothing was executed. Use a new key for each request");
     }
 
-    /** The reply to a repetition whose original is not running; null when this is no repetition. */
-    @Nullable
-    Reply replyFrom(Receipts receipts) {
-        Receipts.Receipt receipt = receipts.find(id);
-        if (receipt == null) {
-            return null;
-        }
+    /** The reply to a repetition whose original is not running. */
+    Reply replyFrom(Receipts.Receipt receipt) {
         Reply refusal = refusalBy(receipt);
         if (refusal != null) {
             return refusal;
@@ -73,8 +92,10 @@ public record OnceCall(Receipts.Id id, @Nullable KeyedRequest request) {
                         "saved its state in the middle of this call, and stopped before the end. The call may have taken effect in part, and is not executed again");
     }
 
-    /** The reply that the tombstone of a child has for this call; null when it has none. */
-    public @Nullable Reply replyFrom(byte[] tombstone, long now) {
-        return replyFrom(Receipts.of(tombstone, now));
+    /** The reply that a child has left for this call in its tombstone or in a row; null for none. See {@link #findIn}. */
+    public @Nullable Reply replyAfterEnd(
+            byte @Nullable [] tombstone, @Nullable ReceiptStore rows, String child, long now) {
+        Receipts.Receipt receipt = findIn(Receipts.of(tombstone, now), rows, child, now);
+        return receipt == null ? null : replyFrom(receipt);
     }
 }

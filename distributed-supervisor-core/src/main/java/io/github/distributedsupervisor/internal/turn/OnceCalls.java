@@ -1,11 +1,13 @@
 package io.github.distributedsupervisor.internal.turn;
 
+import io.github.distributedsupervisor.exception.ChildUnavailableException;
 import io.github.distributedsupervisor.internal.calls.content.CallNumber;
 import io.github.distributedsupervisor.internal.calls.content.DefaultMethods;
 import io.github.distributedsupervisor.internal.calls.content.Envelope;
 import io.github.distributedsupervisor.internal.calls.content.OnceMethod;
 import io.github.distributedsupervisor.internal.calls.content.Rejection;
 import io.github.distributedsupervisor.internal.calls.content.Reply;
+import io.github.distributedsupervisor.internal.records.ReceiptStore;
 import io.github.distributedsupervisor.internal.support.FailureText;
 import io.github.distributedsupervisor.internal.turn.TurnRules.End;
 import io.github.distributedsupervisor.internal.turn.TurnRules.Saved;
@@ -37,8 +39,8 @@ final class OnceCalls {
     /** A call whose method runs. */
     static final class Begun implements Verdict {
         private final Receipts.Id id;
-        private final Receipts.Receipt receipt;
-        private final long keepMillis;
+        private Receipts.Receipt receipt;
+        private final OnceMethod method;
         private final long deadline;
         private final List<Delivery> repetitions = new ArrayList<>();
 
@@ -46,10 +48,10 @@ final class OnceCalls {
         private byte @Nullable [] state;
         private int reminderChanges;
 
-        private Begun(Receipts.Id id, Receipts.Receipt receipt, long keepMillis, long deadline) {
+        private Begun(Receipts.Id id, Receipts.Receipt receipt, OnceMethod method, long deadline) {
             this.id = id;
             this.receipt = receipt;
-            this.keepMillis = keepMillis;
+            this.method = method;
             this.deadline = deadline;
         }
 
@@ -98,6 +100,8 @@ final class OnceCalls {
         }
         try {
             return admit(delivery, call, methods.get(signature));
+        } catch (ChildUnavailableException e) {
+            return new Answered(new Reply.Lost(FailureText.messageOf(e))); // an earlier attempt may have taken effect
         } catch (Throwable e) {
             parts.ending().reportIfFatal(e);
             return new Answered(
@@ -131,8 +135,7 @@ final class OnceCalls {
         if (original != null) {
             return join(original, call, delivery);
         }
-        Reply reply = replyWithoutRunning(call, receipts);
-        return reply != null ? new Answered(reply) : begin(call, method.keepMillis(), deadline);
+        return answerOrBegin(call, method, deadline);
     }
 
     /** Like {@link #admit}, for a durable message. It takes effect once anyway, so only a key needs a receipt. Runs user code. */
@@ -146,10 +149,7 @@ final class OnceCalls {
         OnceCall call =
                 Objects.requireNonNull(OnceCall.of(method, null, message, headers, services.calls(), services.codec()));
         state.receipts().prune(services.time().receiptMillis());
-        Reply reply = replyWithoutRunning(call, state.receipts());
-        return reply != null
-                ? new Answered(reply)
-                : begin(call, method.keepMillis(), services.time().epochMillis());
+        return answerOrBegin(call, method, services.time().epochMillis());
     }
 
     private Reply cannotPromise(Rejection rejection, @Nullable Object method, String why) {
@@ -187,37 +187,73 @@ final class OnceCalls {
         return new Answered(refusal);
     }
 
-    private @Nullable Reply replyWithoutRunning(OnceCall call, Receipts receipts) {
+    private Verdict answerOrBegin(OnceCall call, OnceMethod method, long deadline) {
+        Receipts receipts = state.receipts();
         if (receipts.isClosed(call.id())) {
-            return Reply.Failed.of(Rejection.INTERRUPTED, "has got a call for which its sender no longer waits");
+            return new Answered(
+                    Reply.Failed.of(Rejection.INTERRUPTED, "has got a call for which its sender no longer waits"));
         }
-        Reply earlier = call.replyFrom(receipts);
-        int used = call.id().isKey() ? receipts.bytesOfKeys() : receipts.bytesOfNumbers();
-        if (earlier != null || used < services.calls().once().maxBytes()) {
-            return earlier;
+        Receipts.Receipt earlier =
+                call.findIn(receipts, rows(), parts.name(), services.time().receiptMillis());
+        if (earlier != null) {
+            if (call.id().isKey() && isDueForRenewal(earlier, method) && call.refusalBy(earlier) == null) {
+                save(earlier, call.id(), method, deadline);
+            }
+            return new Answered(call.replyFrom(earlier));
+        }
+        Reply full = refusalIfFull(call.id(), receipts);
+        return full != null ? new Answered(full) : begin(call, method, deadline);
+    }
+
+    private @Nullable ReceiptStore rows() {
+        return parts.owner().owner().receipts();
+    }
+
+    /** A reminder or job is retried without an end, so no fixed time would outlast it. */
+    private boolean isDueForRenewal(Receipts.Receipt receipt, OnceMethod method) {
+        return method.isRenewed()
+                && (receipt.needsRow() || rows() == null)
+                && receipt.expiresAt() - services.time().epochMillis() < method.keepMillis() / 2;
+    }
+
+    private @Nullable Reply refusalIfFull(Receipts.Id id, Receipts receipts) {
+        int used = id.isKey() ? receipts.bytesOfKeys() : receipts.bytesOfNumbers();
+        if (used < services.calls().once().maxBytes() || (id.isKey() && rows() != null)) {
+            return null;
         }
         return Reply.Failed.of(
                 Rejection.FULL,
-                onThisNode() + " has " + used + " bytes of receipts for "
-                        + (call.id().isKey() ? "request keys" : "open calls")
-                        + ", and none has expired; nothing was executed. Slow down, return smaller answers, or raise distributed-supervisor.max-receipts-size");
+                onThisNode() + " has " + used + " bytes of receipts for " + (id.isKey() ? "request keys" : "open calls")
+                        + ", and none has expired; nothing was executed. "
+                        + (id.isKey() ? "Use a database, lower keepFor of @RequestKey" : "Slow down")
+                        + ", return smaller answers, or raise distributed-supervisor.max-receipts-size");
     }
 
-    private Begun begin(OnceCall call, long keepMillis, long deadline) {
-        boolean withFields =
-                state.receipts().bytesOfDetails() < services.calls().once().maxBytes();
-        Begun begun =
-                new Begun(call.id(), call.openReceipt(until(keepMillis, deadline), withFields), keepMillis, deadline);
-        begun.state = call.id().isKey() ? state.lastOrCurrent() : null;
+    private Begun begin(OnceCall call, OnceMethod method, long deadline) {
+        state.settleReceipts();
+        boolean withFields = rows() != null
+                || state.receipts().bytesOfDetails() < services.calls().once().maxBytes();
+        Receipts.Receipt open = call.openReceipt(withFields);
+        byte[] before = call.id().isKey() ? state.lastOrCurrent() : null;
+        Begun begun = new Begun(call.id(), save(open, call.id(), method, deadline), method, deadline);
+        begun.state = before;
         begun.reminderChanges = reminders.changes();
-        state.receipts().put(begun.receipt);
         running = running instanceof HashMap ? running : new HashMap<>();
         running.put(call.id(), begun);
         return begun;
     }
 
-    private long until(long keepMillis, long deadline) {
-        return Math.max(services.time().epochMillis() + keepMillis, deadline + MARGIN_MILLIS);
+    /** Puts a receipt into the next change, with a time that begins now. */
+    private Receipts.Receipt save(Receipts.Receipt receipt, Receipts.Id id, OnceMethod method, long deadline) {
+        long now = services.time().epochMillis();
+        long least = deadline + MARGIN_MILLIS;
+        long expiry = Math.max(now + method.keepMillis(), least);
+        Receipts.Receipt saved = id.isKey() && rows() != null
+                ? receipt.lasting(Math.max(now + method.recentMillis(), least))
+                        .withRow(Math.max(expiry, receipt.expiresAt() + 1))
+                : receipt.lasting(expiry);
+        state.receipts().put(saved);
+        return saved;
     }
 
     /** Completes the receipt of a call, or forgets it. */
@@ -267,7 +303,7 @@ final class OnceCalls {
     }
 
     private void keep(Begun call, byte[] answer) {
-        state.receipts().put(call.receipt.ended(until(call.keepMillis, call.deadline), answer));
+        call.receipt = save(call.receipt.ended(0, answer), call.id, call.method, call.deadline);
     }
 
     private boolean hasChangedNothing(Begun call) {

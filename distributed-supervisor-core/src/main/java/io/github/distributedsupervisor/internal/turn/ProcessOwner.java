@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.internal.turn;
 
 import io.github.distributedsupervisor.ChildContext.Checkpoint;
 import io.github.distributedsupervisor.StopReason;
+import io.github.distributedsupervisor.internal.records.ReceiptStore;
 import io.github.distributedsupervisor.internal.turn.transactions.MessagePolicies;
 import io.github.distributedsupervisor.internal.turn.transactions.Transactions;
 import io.github.distributedsupervisor.operations.FailedMessage;
@@ -69,6 +70,11 @@ public interface ProcessOwner {
     /** Why no transaction could commit now; null when it may. */
     @Nullable
     String outage();
+
+    /** Null when the receipts of request keys stay in the record. */
+    default @Nullable ReceiptStore receipts() {
+        return null;
+    }
 
     Reception receptionOf(String name, MessagePolicies policies);
 

@@ -1,6 +1,8 @@
 package io.github.distributedsupervisor.internal.turn;
 
+import io.github.distributedsupervisor.internal.records.ReceiptEntries;
 import io.github.distributedsupervisor.internal.records.ReceiptFrame;
+import io.github.distributedsupervisor.internal.turn.transactions.StoredReceipt;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Collection;
@@ -15,9 +17,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * What a child remembers of the calls that take effect once. A receipt is dropped only when no repetition of its call
  * can be executed any more. All times are in epoch millis. Not thread-safe.
- *
- * <p>The details of a receipt are saved as the answer of a second receipt, whose id follows from the first. So a node of
- * 0.3.0, which knows no details, reads the bytes and keeps them.
+ * With a database, the receipt of a request key moves to a row; {@link ReceiptEntries} has the format.
  */
 public final class Receipts {
 
@@ -33,7 +33,9 @@ public final class Receipts {
     private int bytesOfKeys;
     private int bytesOfDetails;
     private int bytesOfNumbers;
+    private int bytesWithRows;
     private long prunedAt;
+    private ReceiptEntries.@Nullable Gap gap;
 
     /** The last result of {@link #frame()}. */
     private byte @Nullable [] frame;
@@ -66,14 +68,12 @@ public final class Receipts {
         }
 
         private Id ofDetails() {
-            return ofKey(new UUID(source.getMostSignificantBits() + 1, source.getLeastSignificantBits()));
+            return ofKey(ReceiptEntries.idOfDetails(source));
         }
     }
 
     /** The receipt of one call. */
     public static final class Receipt {
-
-        private static final int BYTES = 34;
 
         private final Id id;
         private final long arguments;
@@ -81,7 +81,11 @@ public final class Receipts {
         private final long until;
         private final byte[] answer;
 
-        private Receipt(Id id, long arguments, byte[] details, long until, byte[] answer) {
+        /** See {@link ReceiptEntries#NO_ROW}. */
+        private final long row;
+
+        private Receipt(Id id, long arguments, byte[] details, long until, byte[] answer, long row) {
+            this.row = row;
             this.id = id;
             this.arguments = arguments;
             this.details = details;
@@ -91,11 +95,39 @@ public final class Receipts {
 
         /** The receipt of a call that begins. */
         public static Receipt open(Id id, long arguments, byte[] details, long until) {
-            return new Receipt(id, arguments, details, until, OPEN);
+            return new Receipt(id, arguments, details, until, OPEN, ReceiptEntries.NO_ROW);
         }
 
         public Receipt ended(long newUntil, byte[] newAnswer) {
-            return new Receipt(id, arguments, details, newUntil, newAnswer);
+            return new Receipt(id, arguments, details, newUntil, newAnswer, row);
+        }
+
+        Receipt lasting(long newUntil) {
+            return ended(newUntil, answer);
+        }
+
+        /** The receipt in a row, as one whose row is still to be written. */
+        static Receipt of(StoredReceipt stored) {
+            ByteBuffer in = ByteBuffer.wrap(stored.content());
+            return read(in).withDetails(read(in)).withRow(stored.expiresAt());
+        }
+
+        private Receipt withDetails(Receipt entry) {
+            return new Receipt(id, arguments, entry.answer, until, answer, entry.arguments);
+        }
+
+        Receipt withRow(long newRow) {
+            return new Receipt(id, arguments, details, until, answer, newRow);
+        }
+
+        /** Whether {@link #expiresAt} is that of its row. */
+        boolean needsRow() {
+            return row > 0;
+        }
+
+        /** When it may leave the record without a row. */
+        long expiresAt() {
+            return Math.max(until, row);
         }
 
         /** What else identifies the request; may be empty. */
@@ -114,7 +146,11 @@ public final class Receipts {
         }
 
         private int bytes() {
-            return BYTES + answer.length;
+            return ReceiptEntries.BYTES + answer.length;
+        }
+
+        private int bytesOfDetails() {
+            return details.length == 0 && row == ReceiptEntries.NO_ROW ? 0 : ReceiptEntries.BYTES + details.length;
         }
     }
 
@@ -137,10 +173,14 @@ public final class Receipts {
         }
         Receipt last = null;
         while (in.hasRemaining()) {
+            ReceiptEntries.Gap gap = ReceiptEntries.readGap(in);
+            if (gap != null) {
+                all.gap = gap;
+                all.changed = true;
+                continue;
+            }
             Receipt next = read(in);
-            last = last != null && next.id.equals(last.id.ofDetails())
-                    ? new Receipt(last.id, last.arguments, next.answer, last.until, last.answer)
-                    : next;
+            last = last != null && next.id.equals(last.id.ofDetails()) ? last.withDetails(next) : next;
             all.put(last);
         }
         all.prune(now);
@@ -155,8 +195,8 @@ public final class Receipts {
         byte[] answer = new byte[in.getShort()];
         in.get(answer);
         return until == 0
-                ? new Receipt(new Id(source, value), 0, NO_DETAILS, 0, answer)
-                : new Receipt(Id.ofKey(source), value, NO_DETAILS, until, answer);
+                ? new Receipt(new Id(source, value), 0, NO_DETAILS, 0, answer, ReceiptEntries.NO_ROW)
+                : new Receipt(Id.ofKey(source), value, NO_DETAILS, until, answer, ReceiptEntries.NO_ROW);
     }
 
     private static void write(Receipt receipt, ByteBuffer out) {
@@ -166,8 +206,12 @@ public final class Receipts {
                 .putLong(isKey ? receipt.until : 0)
                 .putShort((short) receipt.answer.length)
                 .put(receipt.answer);
-        if (receipt.details.length > 0) {
-            write(new Receipt(receipt.id.ofDetails(), 0, NO_DETAILS, receipt.until, receipt.details), out);
+        if (receipt.bytesOfDetails() > 0) {
+            write(receipt.id.ofDetails().source(), out)
+                    .putLong(receipt.row)
+                    .putLong(receipt.until)
+                    .putShort((short) receipt.details.length)
+                    .put(receipt.details);
         }
     }
 
@@ -201,9 +245,9 @@ public final class Receipts {
         Collection<Receipt> keys = (framedKeyBytes == 0 ? keyed : newKeys).values();
         keysUntil = framedKeyBytes == 0 ? 0 : keysUntil;
         for (Receipt receipt : keys) {
-            keysUntil = Math.max(keysUntil, receipt.until);
+            keysUntil = Math.max(keysUntil, receipt.expiresAt());
         }
-        long until = keysUntil;
+        long until = Math.max(keysUntil, gap == null ? 0 : gap.until());
         for (Sender sender : senders.values()) {
             until = Math.max(until, sender.until);
         }
@@ -212,6 +256,9 @@ public final class Receipts {
         senders.forEach(
                 (id, sender) -> write(id, out).putLong(sender.lowestOpen).putLong(sender.until));
         senders.values().forEach(sender -> sender.receipts.values().forEach(receipt -> write(receipt, out)));
+        if (gap != null) {
+            gap.writeTo(out);
+        }
         if (frame != null) {
             out.put(frame, frame.length - framedKeyBytes, framedKeyBytes);
         }
@@ -247,7 +294,8 @@ public final class Receipts {
     private void count(Receipt receipt, int sign) {
         if (receipt.id.isKey()) {
             bytesOfKeys += sign * receipt.bytes();
-            bytesOfDetails += receipt.details.length == 0 ? 0 : sign * (Receipt.BYTES + receipt.details.length);
+            bytesOfDetails += sign * receipt.bytesOfDetails();
+            bytesWithRows += hasRow(receipt) ? sign * (receipt.bytes() + receipt.bytesOfDetails()) : 0;
         } else {
             bytesOfNumbers += sign * receipt.bytes();
         }
@@ -298,17 +346,44 @@ public final class Receipts {
         }
     }
 
+    /** Notes the rows that a confirmed write of this frame has made. */
+    public void wereSaved(byte[] savedFrame) {
+        for (StoredReceipt saved : ReceiptEntries.unsaved(savedFrame, false)) {
+            Receipt current = keyed.get(Id.ofKey(saved.key()));
+            if (current != null && current.row == saved.expiresAt() && current.answer() != null) {
+                put(current.withRow(ReceiptEntries.HAS_ROW));
+            }
+        }
+    }
+
+    /** Drops the receipts that have rows, and leaves a gap. */
+    public void dropThoseWithRows(int fullBytes) {
+        for (Receipt receipt : keyed.values().stream().filter(Receipts::hasRow).toList()) {
+            gap = new ReceiptEntries.Gap(Math.max(receipt.until, gap == null ? 0 : gap.until()), fullBytes);
+            cancel(receipt.id);
+        }
+    }
+
+    private static boolean hasRow(Receipt receipt) {
+        return receipt.row == ReceiptEntries.HAS_ROW;
+    }
+
     /** Drops what has expired. It looks at all receipts, so it does that at most once a second. */
     public void prune(long now) {
         if (now - prunedAt < PRUNE_MILLIS) {
             return;
         }
         prunedAt = now;
-        if (keyed.values().removeIf(receipt -> receipt.until <= now)) {
+        if (keyed.values().removeIf(receipt -> receipt.expiresAt() <= now)) {
             changed = true;
             framedKeyBytes = 0;
         }
         changed |= senders.values().removeIf(sender -> sender.until <= now);
+        if (gap != null && gap.until() <= now) {
+            changed = true;
+            gap = null;
+        }
+        bytesWithRows = 0;
         bytesOfKeys = 0;
         bytesOfDetails = 0;
         bytesOfNumbers = senders.size() * Sender.BYTES;
@@ -317,7 +392,12 @@ public final class Receipts {
     }
 
     public int bytes() {
-        return bytesOfKeys + bytesOfDetails + bytesOfNumbers;
+        return bytesOfKeys + bytesOfDetails + bytesOfNumbers + (gap == null ? 0 : ReceiptEntries.BYTES);
+    }
+
+    /** The size of the receipts that have rows, with their details. */
+    int bytesWithRows() {
+        return bytesWithRows;
     }
 
     /** The size of the receipts for request keys, without their details. */

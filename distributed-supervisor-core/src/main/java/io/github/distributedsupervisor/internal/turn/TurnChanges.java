@@ -56,6 +56,7 @@ final class TurnChanges {
     /** The same for a transaction, which also commits the end of a child that terminates itself. */
     ChildChange collectWithEnd() {
         try {
+            state.settleReceipts();
             ChildChange change = collect(true);
             return parts.ending().terminates() ? change.then(termination()) : change;
         } catch (RuntimeException | Error e) {
@@ -66,6 +67,11 @@ final class TurnChanges {
 
     ChildChange termination() {
         return ChildChange.ofTermination(state.onlyReceipts());
+    }
+
+    /** Notes that a commit with these receipts is confirmed. Can be called on any thread. */
+    void confirmed(byte[] receipts) {
+        state.stored(receipts);
     }
 
     /** Lets the copy of the state go. */

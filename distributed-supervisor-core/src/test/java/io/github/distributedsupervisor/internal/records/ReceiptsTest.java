@@ -80,14 +80,12 @@ class ReceiptsTest {
     }
 
     @Test
-    void theDocumentedRateFitsIntoTheDefaultLimit() {
+    void theDocumentedNumberFitsIntoTheDefaultLimit() {
         byte[] number = new byte[1 + SimpleValues.encode(1L).length];
-        for (int minute = 0; minute < 25; minute++) {
-            receipts.prune(minute * 60_000L);
-            for (int i = 0; i < 2_300; i++) {
-                end(Receipts.Id.ofKey(new UUID(minute, i)), 0, (minute + 10) * 60_000L, number);
-            }
-            assertThat(receipts.bytes()).isLessThan(Settings.DEFAULT.maxReceiptsSize());
+        for (int i = 0; i < 23_000; i++) {
+            end(Receipts.Id.ofKey(new UUID(7, i)), 0, 9_000, number);
         }
+
+        assertThat(receipts.bytes()).isLessThan(Settings.DEFAULT.maxReceiptsSize());
     }
 }

@@ -191,7 +191,7 @@ final class AccountCallers {
 
         private @Nullable Reply replyIn(byte[] tombstone, SimulatedNode asker) {
             return OnceCall.of(METHODS.get(message[0]), null, message, Map.of(), AccountProcess.RULES, Account.CODEC)
-                    .replyFrom(tombstone, asker.time().epochMillis());
+                    .replyAfterEnd(tombstone, null, "", asker.time().epochMillis());
         }
 
         private void send(long own, SimulatedNode asker, String host) {

@@ -8,6 +8,7 @@ import io.github.distributedsupervisor.boot.wallets.Wallets;
 import io.github.distributedsupervisor.boot.wallets.Wallets.Wallet;
 import java.lang.management.ManagementFactory;
 import java.util.Arrays;
+import java.util.List;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -28,6 +29,9 @@ class PostgresCallCostsIT {
 
     private static final int CALLS = 21;
     private static final String UPDATES = "UPDATE .*supervised_child SET updated_at";
+    private static final String LOOKUPS = "SELECT key_hash, .*supervised_receipt";
+    private static final String INSERTIONS = "INSERT INTO .*supervised_receipt";
+    private static final String RECEIPTS = LOOKUPS + "|" + INSERTIONS;
 
     private static PostgresServers servers;
     private static ConfigurableApplicationContext node;
@@ -63,23 +67,54 @@ class PostgresCallCostsIT {
         servers.close();
     }
 
+    /** The insertion shares the round trip of the child's row, so the query is the only further one. */
+    @Test
+    void aKeyedCallAddsOneQueryAndOneInsertionAndARetryOnlyTheQuery() {
+        assertThat(perCall("calls", LOOKUPS, () -> pay(full))).isEqualTo(1);
+        assertThat(perCall("calls", INSERTIONS, () -> pay(full))).isEqualTo(1);
+        assertThat(perCall("calls", RECEIPTS + "|" + UPDATES, () -> full.pay("key-0")))
+                .isEqualTo(1);
+        assertThat(perCall("calls", RECEIPTS, full::payWithoutKey)).isZero();
+    }
+
+    @Test
+    void withoutATransactionOneStatementWritesTheRowAndTheReceipt() {
+        assertThat(perCall("calls", RECEIPTS + "|" + UPDATES, () -> full.payWithoutTransaction("own-" + UUID.randomUUID())))
+                .isEqualTo(2);
+    }
+
+    @Test
+    void aKeyedCallCostsTheSameBeside2000And200000Receipts() {
+        Wallet few = wallet("wallet", "few", 20);
+        Wallet many = wallet("wallet", "many", 20);
+        addReceipts("wallet:few", 2_000);
+        addReceipts("wallet:many", 200_000);
+        String all = RECEIPTS + "|" + UPDATES;
+
+        for (Wallet each : List.of(few, many)) {
+            assertThat(perCall("wal_bytes", all, () -> pay(each))).isBetween(500L, 2_500L);
+            assertThat(perCall("shared_blks_hit + shared_blks_read", all, () -> pay(each)))
+                    .isLessThan(40);
+        }
+    }
+
+    private static void addReceipts(String child, int count) {
+        sql.update(
+                "INSERT INTO supervised_receipt SELECT cluster_name, supervisor_name, child_name,"
+                        + " decode(md5(n::text), 'hex'), expires_at, recent_until, content FROM generate_series(1, ?) n,"
+                        + " (SELECT * FROM supervised_receipt WHERE child_name = ? LIMIT 1) r",
+                count,
+                child);
+    }
+
     @Test
     void aReadAndARetryAllocateNothingForOtherReceipts() {
         Wallet small = wallet("wallet", "small", 1);
-        long margin = bytesOfFullRow() / 4;
+        long margin = 15_000;
 
         assertThat(allocatedBy(full::balance)).isLessThan(allocatedBy(small::balance) + margin);
         assertThat(allocatedBy(() -> full.pay("key-0"))).isLessThan(allocatedBy(() -> small.pay("key-0")) + margin);
-    }
-
-    /** The copies are the frame, the saved state, the buffer of the record, its content, and that of the driver. */
-    @Test
-    void aKeyedCallCopiesTheReceiptsFiveTimes() {
-        Wallet empty = wallet("wallet", "empty", 0);
-
-        long more = allocatedBy(() -> pay(full)) - allocatedBy(() -> pay(empty));
-
-        assertThat((double) more / bytesOfFullRow()).isLessThan(5.5);
+        assertThat(ofRow("full", "length(content)", Long.class)).isLessThan(2_000);
     }
 
     @Test
@@ -102,9 +137,9 @@ class PostgresCallCostsIT {
                         new ClassPathResource("io/github/distributedsupervisor/boot/store/compression-postgresql.sql"))
                 .execute(servers.admin("postgres").unpooled());
 
-        pay(full);
+        wallet("wallet", "large", 0).statement("key");
 
-        assertThat(ofFullRow("pg_column_compression(content)", String.class)).isEqualTo("lz4");
+        assertThat(ofRow("large", "pg_column_compression(content)", String.class)).isEqualTo("lz4");
     }
 
     private static Wallet wallet(String type, String id, int receipts) {
@@ -117,12 +152,9 @@ class PostgresCallCostsIT {
         wallet.pay(UUID.randomUUID().toString());
     }
 
-    private static long bytesOfFullRow() {
-        return ofFullRow("length(content)", Long.class);
-    }
-
-    private static <T> T ofFullRow(String value, Class<T> type) {
-        return sql.queryForObject("SELECT " + value + " FROM supervised_child WHERE child_name = 'wallet:full'", type);
+    private static <T> T ofRow(String id, String value, Class<T> type) {
+        return sql.queryForObject(
+                "SELECT " + value + " FROM supervised_child WHERE child_name = ?", type, "wallet:" + id);
     }
 
     private static long perCall(String column, String statements, Runnable call) {

@@ -9,6 +9,7 @@ import io.github.distributedsupervisor.internal.records.GroupStore;
 import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.SleepingChildren.Filter;
 import io.github.distributedsupervisor.internal.records.rows.ClusterDatabase;
+import io.github.distributedsupervisor.internal.records.rows.ReceiptTable;
 import io.github.distributedsupervisor.internal.records.rows.RowTable;
 import io.github.distributedsupervisor.internal.records.rows.RowTable.Head;
 import io.github.distributedsupervisor.internal.records.rows.RowTable.Row;
@@ -16,6 +17,8 @@ import io.github.distributedsupervisor.internal.records.rows.RowTable.Take;
 import io.github.distributedsupervisor.internal.records.rows.RowTable.Taken;
 import io.github.distributedsupervisor.internal.records.rows.RowTable.Version;
 import io.github.distributedsupervisor.internal.turn.transactions.StoredChild;
+import io.github.distributedsupervisor.internal.turn.transactions.StoredReceipt;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -23,6 +26,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -81,6 +85,65 @@ abstract class RowTableContract {
                 : all.stream()
                         .map(each -> statement.apply(List.of(each)).get(0))
                         .toList();
+    }
+
+    private static Row withReceipts(String name, long revision, StoredReceipt... receipts) {
+        return new Row(
+                new StoredChild(name, "room", "RUNNING", false, 5, revision, new byte[1], List.of(receipts)), 0);
+    }
+
+    private static StoredReceipt receipt(int key, long expiresAt) {
+        return new StoredReceipt(new UUID(-1, key), expiresAt, 100 + key, new byte[] {(byte) expiresAt, -1, 0});
+    }
+
+    private static ReceiptTable.Key key(String child, int key) {
+        return new ReceiptTable.Key(child, new UUID(-1, key));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void receiptsAreWrittenOnlyWithTheirRowsAndNeverGoBack(boolean together) {
+        withTable(table -> {
+            create(table, withReceipts("a", 5, receipt(1, 20), receipt(2, 20)), running("b", 5, 5), running("c", 6, 5));
+
+            assertThat(run(
+                            together,
+                            table::save,
+                            List.of(
+                                    withReceipts("c", 6, receipt(1, 40)),
+                                    withReceipts("a", 6, receipt(1, 19), receipt(2, 21)),
+                                    withReceipts("b", 6, receipt(1, 30)))))
+                    .containsExactly(false, true, true);
+            assertThat(table.take(List.of(new Take(withReceipts("b", 9, receipt(2, 30)), version(5, 5), ANY))))
+                    .containsExactly(Taken.REFUSED);
+
+            assertThat(run(
+                            together,
+                            table.receipts()::find,
+                            List.of(key("c", 1), key("a", 1), key("a", 2), key("A", 1), key("b", 1), key("b", 2))))
+                    .map(found -> found.orElse(null))
+                    .usingRecursiveComparison()
+                    .isEqualTo(Arrays.asList(null, receipt(1, 20), receipt(2, 21), null, receipt(1, 30), null));
+        });
+    }
+
+    @Test
+    void receiptsAreReadAndDeletedInBoundedSteps() {
+        withTable(table -> {
+            StoredReceipt[] many = IntStream.rangeClosed(1, 250)
+                    .mapToObj(key -> receipt(key, key))
+                    .toArray(StoredReceipt[]::new);
+            create(table, withReceipts("a", 5, many), withReceipts("b", 5, receipt(1, 999)));
+            ReceiptTable receipts = table.receipts();
+
+            assertThat(receipts.recent("a", 346, 1, 2)).map(StoredReceipt::expiresAt).containsExactly(249L, 248L);
+            assertThat(receipts.recent("a", 346, 3, 2)).map(StoredReceipt::expiresAt).containsExactly(247L);
+            assertThat(Stream.generate(() -> receipts.deleteExpired(100, 60)).limit(3))
+                    .containsExactly(60, 40, 0);
+            assertThat(Stream.generate(() -> receipts.deleteOf("a", 100)).limit(3))
+                    .containsExactly(100, 50, 0);
+            assertThat(receipts.find(List.of(key("b", 1))).get(0)).isPresent();
+        });
     }
 
     @ParameterizedTest

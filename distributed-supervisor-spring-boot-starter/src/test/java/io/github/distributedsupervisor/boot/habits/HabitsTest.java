@@ -14,7 +14,6 @@ import io.github.distributedsupervisor.RequestKey;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.SupervisedChild;
 import io.github.distributedsupervisor.SupervisedEntity;
-import io.github.distributedsupervisor.boot.DurableEvent;
 import io.github.distributedsupervisor.boot.DurableEventListener;
 import io.github.distributedsupervisor.boot.once.OncePerCluster;
 import io.github.distributedsupervisor.exception.RetryLaterException;
@@ -85,12 +84,6 @@ class HabitsTest {
             supervisor.entity(Till.class, "closed").pay();
         }
 
-        @Scheduled(initialDelayString = "1d", fixedDelayString = "1d")
-        @OncePerCluster("bills")
-        void bills() {
-            supervisor.entity(Till.class, "billed").bill("january");
-        }
-
         @Scheduled(fixedDelayString = "1d")
         @OncePerCluster("asks")
         void asksForRetry() {
@@ -106,8 +99,6 @@ class HabitsTest {
     record Saved(String reading) {}
 
     record Sold() {}
-
-    record Paid() {}
 
     static class Readings {
 
@@ -130,11 +121,6 @@ class HabitsTest {
         @TransactionalEventListener
         void afterCommit(Sold event) {
             supervisor.messages().to(Till.class, "total").count();
-        }
-
-        @DurableEventListener("paid")
-        void credit(Paid event) {
-            supervisor.entity(Till.class, "credited").credit(DurableEvent.id());
         }
 
         @DurableEventListener("sold")
@@ -216,12 +202,6 @@ class HabitsTest {
 
         int sizeOf(Map<String, List<String>> lines);
 
-        void credit(@RequestKey String key);
-
-        void refund(@RequestKey String key);
-
-        void bill(@RequestKey String key);
-
         int charge(@RequestKey String key) throws IOException, TimeoutException, Declined;
 
         int chargeAsAdvised(@RequestKey String key);
@@ -279,17 +259,6 @@ class HabitsTest {
         public int sizeOf(Map<String, List<String>> lines) {
             return lines.size();
         }
-
-        @Override
-        public void credit(String key) {
-            count();
-        }
-
-        @Override
-        public void refund(String key) {}
-
-        @Override
-        public void bill(String key) {}
 
         @Override
         public int charge(String key) throws IOException, TimeoutException, Declined {
@@ -403,18 +372,6 @@ class HabitsTest {
 
         till.check(new ArrayList<>());
         assertThat(log).contains("child 'till:checked' has changed an argument of check(");
-    }
-
-    @Test
-    void aRequestKeyIsReportedWhereRetriesCanOutlastIt(
-            CapturedOutput log, @Autowired ApplicationEventPublisher events) {
-        supervisor.entity(Till.class, "refunded").refund("from a request");
-        events.publishEvent(new Paid());
-        await().until(() -> supervisor.operations().runNow("bills", "fixedDelay PT24H"));
-
-        await().untilAsserted(() -> assertThat(log)
-                .contains("a durable listener calls credit(", "'bills' calls bill(", "is kept for 10 minutes")
-                .doesNotContain("calls refund("));
     }
 
     @Test

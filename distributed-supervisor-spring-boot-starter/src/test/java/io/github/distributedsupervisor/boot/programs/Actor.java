@@ -41,6 +41,9 @@ interface Actor {
     @Once
     CompletableFuture<Void> add(String mark);
 
+    /** Has no effect but a large receipt. */
+    String crowd(@RequestKey String key);
+
     void note(String mark);
 
     void setReminder();

@@ -97,6 +97,11 @@ abstract class ActorChild implements Actor, Child, Stateful<List<String>> {
     }
 
     @Override
+    public String crowd(String key) {
+        return "x".repeat(1_100);
+    }
+
+    @Override
     public void onCast(Object message) throws CheckedException, IOException {
         attempt().run();
     }

@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +41,7 @@ final class ChildSubject implements StarterRunner.Subject {
     private final String name;
     private final Actor actor;
 
-    /** The last successful call with a key, unless its receipt may have expired. */
+    /** The last successful call with a key. */
     private @Nullable Step lastKeyedCall;
 
     ChildSubject(StarterRunner runner, Kind kind, Script script) {
@@ -82,7 +83,6 @@ final class ChildSubject implements StarterRunner.Subject {
             case STAY -> {}
             case SLEEP -> sleepAfter(step);
             case WAIT_AN_HOUR -> {
-                lastKeyedCall = null;
                 actor.view();
                 runner.endDelays(name);
                 runner.awaitMessages(name);
@@ -104,6 +104,16 @@ final class ChildSubject implements StarterRunner.Subject {
             runner.ofOtherNode(script)
                     .ifPresent(rows -> seen.put(
                             Aspect.CRASHES, rows.child(name).orElseThrow().restartsInWindow()));
+        }
+        if (step.then() == Then.WAIT_AN_HOUR || (step.work().isKeyed() && step.effects().size() % 2 == 0)) {
+            makeRetriesLate();
+        }
+    }
+
+    /** The clock of a cluster cannot skip an hour. So other keys push the receipts out of the record, as that time would. */
+    private void makeRetriesLate() {
+        for (int i = 0; i < 3; i++) {
+            actor.crowd(UUID.randomUUID().toString());
         }
     }
 

@@ -70,22 +70,12 @@ record Program(Kind kind, List<Step> steps) {
     /** Whether Java and the manual allow such an application. */
     boolean isValid() {
         return !steps.isEmpty()
-                && !hasKeysAnHourApart()
                 && steps.stream()
                         .allMatch(step ->
                                 allowsWork(step) && allowsCallback(step) && allowsEnding(step) && allowsDelays(step))
                 && steps.stream()
                         .allMatch(step -> step.effects().stream().allMatch(effect -> allows(kind, step, effect)))
                 && steps.stream().skip(1).noneMatch(step -> step.work() == Work.PERIODIC);
-    }
-
-    /** Finds keys whose receipts would expire only without a cluster, where the hour passes on the clock. */
-    private boolean hasKeysAnHourApart() {
-        return steps.stream()
-                .dropWhile(step -> !step.work().isKeyed())
-                .dropWhile(step -> step.then() != Then.WAIT_AN_HOUR)
-                .skip(1)
-                .anyMatch(step -> step.work().isKeyed());
     }
 
     static boolean allows(Kind kind, Step step, Step.Effect effect) {

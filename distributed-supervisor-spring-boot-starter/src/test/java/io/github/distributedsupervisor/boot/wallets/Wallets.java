@@ -13,6 +13,13 @@ public class Wallets {
     public interface Wallet {
         long pay(@RequestKey String key);
 
+        long payWithoutTransaction(@RequestKey String key);
+
+        long payWithoutKey();
+
+        /** Its receipt makes the row large. */
+        String statement(@RequestKey String key);
+
         long balance();
     }
 
@@ -28,6 +35,22 @@ public class Wallets {
         public long pay(String key) {
             setState(state() + 1);
             return state();
+        }
+
+        @Override
+        public long payWithoutTransaction(String key) {
+            return pay(key);
+        }
+
+        @Override
+        @Transactional
+        public long payWithoutKey() {
+            return pay("");
+        }
+
+        @Override
+        public String statement(String key) {
+            return "paid ".repeat(600);
         }
 
         @Override

@@ -34,8 +34,12 @@ class ProbedEntityTest {
         assertThat(probe.stopReason()).hasValue(StopReason.PASSIVATED);
         assertThat(cart.addAll("k", Set.of("a"))).isEqualTo(1);
         probe.advance(Duration.ofMinutes(50));
-        assertThat(cart.addAll("k", Set.of("a"))).isEqualTo(3);
         assertThat(cart.addForAnHour(hour)).isEqualTo(2);
+        probe.advance(Duration.ofDays(6));
+        assertThat(cart.addAll("k", Set.of("a"))).isEqualTo(1);
+        assertThat(cart.addForAnHour(hour)).isEqualTo(3);
+        probe.advance(Duration.ofDays(9));
+        assertThat(cart.addAll("k", Set.of("a"))).isEqualTo(4);
     }
 
     @Test

@@ -25,8 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class OnceAnnotations {
 
-    /** As long as a tombstone stays, which passes the receipts on. */
-    private static final Duration LONGEST = Duration.ofHours(1);
+    private static final Duration LONGEST = Duration.ofDays(3_650);
 
     private static final Set<Class<?>> KEYS =
             Set.of(String.class, UUID.class, long.class, Long.class, int.class, Integer.class);
@@ -152,13 +151,13 @@ final class OnceAnnotations {
     }
 
     private static Duration keepTimeOf(Method method, RequestKey key) {
-        Duration keep = Durations.parse("keepFor of " + method, key.keepFor()).orElse(OnceMethod.SHORTEST);
+        Duration keep = Durations.parse("keepFor of " + method, key.keepFor()).orElse(OnceMethod.USUAL);
         require(
                 !key.keepFor().contains("${")
                         && keep.compareTo(OnceMethod.SHORTEST) >= 0
                         && keep.compareTo(LONGEST) <= 0,
                 method,
-                "keepFor must be from 10m to 1h, without a placeholder");
+                "keepFor must be from 10m to 3650d, without a placeholder");
         return keep;
     }
 

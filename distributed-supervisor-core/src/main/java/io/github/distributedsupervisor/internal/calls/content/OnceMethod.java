@@ -17,6 +17,11 @@ public record OnceMethod(int keyIndex, long keepMillis, boolean needsKey, List<S
 
     public static final Duration SHORTEST = Duration.ofMinutes(10);
 
+    /** The default. An event or message is retried for up to seven days without using an attempt, and for 34 hours with. */
+    public static final Duration USUAL = Duration.ofDays(14);
+
+    private static final Duration LONGEST_IN_LAST_RELEASE = Duration.ofHours(1);
+
     OnceMethod(int keyIndex, long keepMillis, boolean needsKey) {
         this(keyIndex, keepMillis, needsKey, List.of());
     }
@@ -28,6 +33,16 @@ public record OnceMethod(int keyIndex, long keepMillis, boolean needsKey, List<S
      */
     public static Map<String, OnceMethod> allOf(Class<?> type) {
         return OnceAnnotations.of(type);
+    }
+
+    /** Whether a late retry lets the time begin again. With a time of its own, an application may count on its end. */
+    public boolean isRenewed() {
+        return keepMillis == USUAL.toMillis();
+    }
+
+    /** How long a node of 0.6.0 would remember the key. */
+    public long recentMillis() {
+        return isRenewed() ? SHORTEST.toMillis() : Math.min(keepMillis, LONGEST_IN_LAST_RELEASE.toMillis());
     }
 
     /** The request key in a message, which has the signature and then the arguments. */

@@ -23,7 +23,7 @@ public interface ClusterDatabase {
     /** The rows of the children, for the node with this id in the list. */
     RowTable rowsFor(String node);
 
-    /** The names of all rows, also those of removed children. Only the reset of a test asks for them. Blocks. */
+    /** The names of all children with a row or a receipt, also of removed ones. Only the reset of a test asks for them. Blocks. */
     Set<String> names();
 
     /**

@@ -6,14 +6,18 @@ import io.github.distributedsupervisor.internal.records.SleepingChildren;
 import io.github.distributedsupervisor.internal.records.rows.RowTable.Version;
 import io.github.distributedsupervisor.internal.support.NamePart;
 import io.github.distributedsupervisor.internal.turn.transactions.StoredChild;
+import io.github.distributedsupervisor.internal.turn.transactions.StoredReceipt;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
+import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -39,7 +43,27 @@ public class MemoryRows implements RowTable {
         /** A row that is missing here has no due time. */
         public final Map<String, Long> dueAt = new ConcurrentHashMap<>();
 
+        public final Map<ReceiptTable.Key, StoredReceipt> receipts = new ConcurrentHashMap<>();
+
         public volatile Group list = Group.NONE;
+
+        /** Writes the row of a child, and those of its receipts. */
+        public void put(StoredChild child) {
+            children.put(child.name(), child);
+            for (StoredReceipt receipt : child.receipts()) {
+                receipts.merge(
+                        new ReceiptTable.Key(child.name(), receipt.key()),
+                        receipt,
+                        BinaryOperator.maxBy(Comparator.comparingLong(StoredReceipt::expiresAt)));
+            }
+        }
+
+        /** See {@link ClusterDatabase#names}. */
+        public Set<String> names() {
+            Set<String> names = new HashSet<>(children.keySet());
+            receipts.keySet().forEach(key -> names.add(key.child()));
+            return names;
+        }
     }
 
     /** Runs a statement, or fails. */
@@ -113,9 +137,14 @@ public class MemoryRows implements RowTable {
     }
 
     protected boolean write(Tables tables, Row row) {
-        tables.children.put(row.child().name(), row.child());
+        tables.put(row.child());
         tables.dueAt.put(row.child().name(), row.dueAt());
         return true;
+    }
+
+    @Override
+    public ReceiptTable receipts() {
+        return new MemoryReceipts(access);
     }
 
     @Override

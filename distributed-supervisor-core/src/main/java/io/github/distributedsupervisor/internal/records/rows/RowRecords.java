@@ -8,6 +8,7 @@ import io.github.distributedsupervisor.internal.records.Condition;
 import io.github.distributedsupervisor.internal.records.FastFailover;
 import io.github.distributedsupervisor.internal.records.Outcome;
 import io.github.distributedsupervisor.internal.records.Phase;
+import io.github.distributedsupervisor.internal.records.ReceiptStore;
 import io.github.distributedsupervisor.internal.records.RecordStoreException;
 import io.github.distributedsupervisor.internal.records.RecordsInMap;
 import io.github.distributedsupervisor.internal.records.Registry;
@@ -25,6 +26,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -55,6 +57,7 @@ public class RowRecords extends RecordsInMap implements GroupRecords {
     private final HostChanges ofHosts;
     private final DueRows due;
     private final SleepingRows sleeping;
+    private final ReceiptRows receipts;
     private final Chore repairOwn;
     private final Chore writeBack;
     private final List<Chore> frequent;
@@ -89,6 +92,7 @@ public class RowRecords extends RecordsInMap implements GroupRecords {
         this.repair = new RowRepair(parts);
         this.takes = new Takes(parts, repair, timer);
         this.sleeping = new SleepingRows(parts);
+        this.receipts = new ReceiptRows(parts, store);
         DueTimes times = new DueTimes(parts, sleeping);
         this.due = new DueRows(parts, times);
         MarkedRows waiting = new MarkedRows(parts, times, RowTable.WAITING);
@@ -122,6 +126,7 @@ public class RowRecords extends RecordsInMap implements GroupRecords {
                 new Chore("count the sleeping children", chores, COUNT_PAUSES, sleeping::countNext));
         this.rare = List.of(
                 repairOwn,
+                new Chore("delete the receipts that have expired", chores, 1, receipts::deleteExpired),
                 new Chore(
                         "delete the rows of removed children",
                         chores,
@@ -243,16 +248,24 @@ public class RowRecords extends RecordsInMap implements GroupRecords {
                         .thenApplyAsync(row -> ChildRecord.same(row.orElse(null), tombstone), Runnable::run);
     }
 
+    @Override
+    public ReceiptStore receipts() {
+        return receipts;
+    }
+
     // ---- changes of hosts
 
     @Override
     public CompletableFuture<Outcome> save(@Nullable ChildRecord expected, ChildRecord update) {
-        return write(expected, update, () -> ofHosts.save(Objects.requireNonNullElse(expected, update), update));
+        return write(expected, update, next -> ofHosts.save(Objects.requireNonNullElse(expected, next), next));
     }
 
     /** Each way to end a child passes here. */
     private CompletableFuture<Outcome> write(
-            @Nullable ChildRecord before, ChildRecord after, Supplier<CompletableFuture<Outcome>> write) {
+            @Nullable ChildRecord before, ChildRecord after, Function<ChildRecord, CompletableFuture<Outcome>> writer) {
+        Supplier<CompletableFuture<Outcome>> write = () -> after.host() != null || ChildRecord.same(before, after)
+                ? writer.apply(after)
+                : receipts.withoutGap(after).thenComposeAsync(writer, Runnable::run);
         return !after.live() && before != null && before.live() && before.established() && before.transactional()
                 ? parts.node().end(before, write)
                 : write.get();
@@ -376,7 +389,7 @@ public class RowRecords extends RecordsInMap implements GroupRecords {
         if (!wasListed) {
             return CompletableFuture.completedFuture(Outcome.of(false, previous));
         }
-        CompletableFuture<Outcome> taken = write(previous, created, () -> takes.take(previous, created));
+        CompletableFuture<Outcome> taken = write(previous, created, next -> takes.take(previous, next));
         if (previous != null && previous.phase() == Phase.PASSIVE) {
             taken.whenCompleteAsync((outcome, unknown) -> sleeping.changed(1), Runnable::run);
         }

@@ -10,6 +10,7 @@ import io.github.distributedsupervisor.internal.records.RecordMerge;
 import io.github.distributedsupervisor.internal.records.Records;
 import io.github.distributedsupervisor.internal.records.ShortTolerance;
 import io.github.distributedsupervisor.internal.records.rows.RowTable.Version;
+import io.github.distributedsupervisor.internal.turn.transactions.StoredChild;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,7 +55,9 @@ public class RowRules {
     }
 
     static RowTable.Row rowOf(ChildRecord record) {
-        return new RowTable.Row(RecordFormat.toStored(record), dueAt(record));
+        StoredChild row = RecordFormat.toStored(record);
+        // the next save of a host writes the receipts, so waking a child costs no statement for them
+        return new RowTable.Row(record.host() == null ? row : row.withoutReceipts(), dueAt(record));
     }
 
     /**

@@ -121,7 +121,8 @@ public interface RowTable {
 
     /**
      * Replaces the rows whose incarnations and revisions are not higher, nor below {@link Row#lowestRevision}. Inserts none,
-     * and ignores the list of nodes.
+     * and ignores the list of nodes. Also writes the {@linkplain StoredChild#receipts receipts} of the replaced rows, as a take
+     * does. After an exception, a row may be there without them.
      */
     List<Boolean> save(List<Row> rows);
 
@@ -175,6 +176,9 @@ public interface RowTable {
 
     /** Counts what {@link #sleeping} would return. */
     Count count(SleepingChildren.Filter filter, String after, int limit);
+
+    /** Does not block. */
+    ReceiptTable receipts();
 
     /** The transactions that can write these rows together with those of the application. Does not block. */
     default Transactions transactions() {

@@ -183,7 +183,7 @@ final class Rows {
                 Runnable::run);
     }
 
-    private <T> CompletableFuture<T> call(Supplier<T> statement) {
+    <T> CompletableFuture<T> call(Supplier<T> statement) {
         StoreProbe.Outage outage = writes.probe.outage();
         if (outage != null) {
             return CompletableFuture.failedFuture(outage.cause());

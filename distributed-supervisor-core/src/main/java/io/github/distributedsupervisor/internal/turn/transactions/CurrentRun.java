@@ -17,11 +17,6 @@ public final class CurrentRun {
 
     private CurrentRun() {}
 
-    /** Whether this thread runs a reminder or job. */
-    public static boolean exists() {
-        return RETRY.get() != null;
-    }
-
     public static Retry retry() {
         return Objects.requireNonNullElse(RETRY.get(), failure -> false);
     }

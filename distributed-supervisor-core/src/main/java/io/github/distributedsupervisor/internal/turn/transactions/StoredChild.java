@@ -1,5 +1,7 @@
 package io.github.distributedsupervisor.internal.turn.transactions;
 
+import java.util.List;
+
 /**
  * The row of a child. The supervisor itself reads only {@code content}. With the other
  * fields, statements can compare records and people can read them.
@@ -11,7 +13,25 @@ package io.github.distributedsupervisor.internal.turn.transactions;
  * @param incarnation increases with each start of a child with this name
  * @param revision increases with each change within an incarnation
  * @param content the record, in a format that later versions of the library read
+ * @param receipts those in the record that may have no row yet. Whoever writes this row writes theirs too
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 public record StoredChild(
-        String name, String type, String phase, boolean removed, long incarnation, long revision, byte[] content) {}
+        String name,
+        String type,
+        String phase,
+        boolean removed,
+        long incarnation,
+        long revision,
+        byte[] content,
+        List<StoredReceipt> receipts) {
+
+    public StoredChild(
+            String name, String type, String phase, boolean removed, long incarnation, long revision, byte[] content) {
+        this(name, type, phase, removed, incarnation, revision, content, List.of());
+    }
+
+    public StoredChild withoutReceipts() {
+        return new StoredChild(name, type, phase, removed, incarnation, revision, content);
+    }
+}

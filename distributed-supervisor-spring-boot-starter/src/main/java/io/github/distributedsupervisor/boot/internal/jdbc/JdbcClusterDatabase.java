@@ -78,8 +78,10 @@ public record JdbcClusterDatabase(
 
     @Override
     public Set<String> names() {
-        String sql = "SELECT child_name FROM " + tables.child() + Owner.WHERE;
-        return Set.copyOf(statements.of(Purpose.READ).query(sql, (row, number) -> row.getString(1), owner.key()));
+        String sql = "SELECT child_name FROM " + tables.child() + Owner.WHERE + " UNION SELECT child_name FROM "
+                + tables.receipt() + Owner.WHERE;
+        return Set.copyOf(
+                statements.of(Purpose.READ).query(sql, (row, number) -> row.getString(1), owner.key(), owner.key()));
     }
 
     /** Whether the child has a row, which may be a tombstone. Blocks. */

@@ -4,6 +4,7 @@ import io.github.distributedsupervisor.ChildStatus;
 import io.github.distributedsupervisor.internal.records.Group;
 import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.SleepingChildren;
+import io.github.distributedsupervisor.internal.records.rows.ReceiptTable;
 import io.github.distributedsupervisor.internal.records.rows.RowTable;
 import io.github.distributedsupervisor.internal.records.rows.RowTable.Take;
 import io.github.distributedsupervisor.internal.turn.transactions.Transactions;
@@ -135,6 +136,11 @@ final class JdbcRowTable implements RowTable {
     @Override
     public List<Taken> take(List<Take> takes) {
         return writes.take(takes);
+    }
+
+    @Override
+    public ReceiptTable receipts() {
+        return new JdbcReceiptTable(statements, writes.tables().receipt(), owner);
     }
 
     @Override

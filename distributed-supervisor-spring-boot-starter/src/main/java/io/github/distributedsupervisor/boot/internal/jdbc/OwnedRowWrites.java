@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /**
@@ -44,6 +45,8 @@ record OwnedRowWrites(Statements statements, Tables tables, Owner owner, String 
     private static final String AS_READ = " AND incarnation = old_incarnation AND revision = old_revision";
     private static final String UNLESS_LOCKED = " FOR NO KEY UPDATE SKIP LOCKED";
 
+    private static final int RECEIPTS_TOGETHER = 100;
+
     /** Stands for the version of a row that must not exist. */
     private static final Version NO_ROW = new Version(-1, -1, false);
 
@@ -70,18 +73,48 @@ record OwnedRowWrites(Statements statements, Tables tables, Owner owner, String 
     }
 
     List<Boolean> save(List<Row> rows) {
-        if (rows.size() > 1 && hasArrays()) {
-            List<Take> all = rows.stream()
-                    .map(row -> new Take(row, new Version(0, row.lowestRevision(), false), RowTable.ANY_TERM))
-                    .toList();
-            Set<Integer> written = places(
-                    updateFrom(BATCH) + COVERS + " AND revision >= old_revision RETURNING place",
-                    ChildColumns.now(),
-                    arraysOf(all));
-            return IntStream.rangeClosed(1, rows.size())
-                    .mapToObj(written::contains)
-                    .toList();
+        if (hasArrays() && (rows.size() > 1 || !rows.get(0).child().receipts().isEmpty())) {
+            return saveOnPostgres(rows);
         }
+        List<Boolean> saved = saveWithoutReceipts(rows);
+        writeReceipts(rows, saved::get);
+        return saved;
+    }
+
+    private List<Boolean> saveOnPostgres(List<Row> rows) {
+        List<Take> all = rows.stream()
+                .map(row -> new Take(row, new Version(0, row.lowestRevision(), false), RowTable.ANY_TERM))
+                .toList();
+        String sql = updateFrom(BATCH) + COVERS + " AND revision >= old_revision RETURNING place";
+        List<ReceiptWrites.Row> receipts =
+                ReceiptWrites.rowsOf(rows.stream().map(Row::child).toList());
+        List<?> ofReceipts = List.of();
+        if (!receipts.isEmpty()) {
+            Sql insertion = receiptsIn(tables.receipt()).within(receipts, "SELECT child_name FROM u");
+            sql = "WITH u AS (" + sql + ", child_name), i AS (" + insertion.text() + ") SELECT place FROM u";
+            ofReceipts = insertion.values();
+        }
+        Set<Integer> written = places(sql, ChildColumns.now(), arraysOf(all), ofReceipts);
+        return IntStream.rangeClosed(1, rows.size()).mapToObj(written::contains).toList();
+    }
+
+    ReceiptWrites receiptsIn(String table) {
+        return new ReceiptWrites(statements.dialect(), table, owner);
+    }
+
+    /** If this fails, the write of the rows counts as unknown. Their records keep the receipts until one is confirmed. */
+    private void writeReceipts(List<Row> rows, IntPredicate written) {
+        List<ReceiptWrites.Row> receipts = ReceiptWrites.rowsOf(IntStream.range(0, rows.size())
+                .filter(written)
+                .mapToObj(place -> rows.get(place).child())
+                .toList());
+        for (int from = 0; from < receipts.size(); from += RECEIPTS_TOGETHER) {
+            List<ReceiptWrites.Row> some = receipts.subList(from, Math.min(receipts.size(), from + RECEIPTS_TOGETHER));
+            writes().change(receiptsIn(tables.receipt()).after(some, tables.child()));
+        }
+    }
+
+    private List<Boolean> saveWithoutReceipts(List<Row> rows) {
         if (rows.size() > 1 && statements.dialect() == Dialect.MYSQL && savesAllOnMysql(rows)) {
             return Collections.nCopies(rows.size(), true);
         }
@@ -128,6 +161,12 @@ record OwnedRowWrites(Statements statements, Tables tables, Owner owner, String 
     }
 
     List<Taken> take(List<Take> takes) {
+        List<Taken> taken = takeWithoutReceipts(takes);
+        writeReceipts(takes.stream().map(Take::row).toList(), place -> taken.get(place) == Taken.WRITTEN);
+        return taken;
+    }
+
+    private List<Taken> takeWithoutReceipts(List<Take> takes) {
         if (!hasArrays()) {
             return takes.stream().map(this::takeAlone).toList();
         }

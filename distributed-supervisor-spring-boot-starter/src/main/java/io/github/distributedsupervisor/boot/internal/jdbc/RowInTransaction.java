@@ -69,13 +69,25 @@ public record RowInTransaction(
                     text(AS_CONFIRMED, () -> OwnedRowWrites.updateIn(place.child) + AS_CONFIRMED),
                     writes.valuesOfUpdate(new Row(row, 0), row.incarnation(), row.revision() - 1)));
         }
+        int ofRow = all.size() - 1;
+        List<Sql> receipts = row == null ? List.of() : insertions(row);
+        boolean together = writes.statements().dialect() == Dialect.POSTGRESQL;
+        if (together) {
+            all.addAll(receipts);
+        }
         connection.clearWarnings();
         try {
             List<Integer> counts = place.dialect.write(connection, this, all, child);
             if (!handled.isEmpty() && counts.get(0) != handled.size()) {
                 throw new NotCommittedException("its durable message was delivered or discarded meanwhile");
             }
-            return counts.get(counts.size() - 1) == 1;
+            boolean written = counts.get(ofRow) == 1;
+            if (written && !together) {
+                for (Sql insertion : receipts) {
+                    insertion.runOn(connection, writes.statements());
+                }
+            }
+            return written;
         } catch (SQLException e) {
             if (place.hasFailedElsewhere(e, handled.isEmpty() ? place.child : place.message)) {
                 throw otherDatabase(child, e);
@@ -85,12 +97,24 @@ public record RowInTransaction(
                         "the database has refused to change its row: " + e.getMessage()
                                 + (SqlFailure.of(e) == SqlFailure.NO_RIGHT
                                         ? ". The user, and each role that a transaction sets, needs SELECT and UPDATE on "
-                                                + place.child + ", and SELECT, INSERT and DELETE on " + place.message
+                                                + place.child + ", SELECT, INSERT and DELETE on " + place.message
+                                                + ", and SELECT, INSERT and UPDATE on " + place.receipt
                                         : ""),
                         e);
             }
             throw e;
         }
+    }
+
+    /** The statements for the receipts of a row. One that is there already changes nothing, so their counts do not matter. */
+    private List<Sql> insertions(StoredChild row) {
+        ReceiptWrites receipts = writes.receiptsIn(place.receipt);
+        if (row.receipts().size() > 1 && receipts.dialect() == Dialect.POSTGRESQL) {
+            return List.of(receipts.within(ReceiptWrites.rowsOf(List.of(row)), "new_child_name"));
+        }
+        return row.receipts().stream()
+                .map(each -> new Sql(text(place.receipt, receipts::ofOne), receipts.valuesOf(row.name(), each)))
+                .toList();
     }
 
     void requireDatabase(Connection connection, String child) throws SQLException {

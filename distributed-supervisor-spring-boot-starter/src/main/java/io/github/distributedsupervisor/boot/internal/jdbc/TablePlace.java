@@ -31,6 +31,7 @@ public final class TablePlace {
     final String child;
 
     final String message;
+    final String receipt;
     final TransactionDialect dialect;
 
     private final Statements statements;
@@ -46,6 +47,7 @@ public final class TablePlace {
         String schema = lacksSchema ? prefixOf(tables.child()).orElse("") : "";
         this.child = schema + tables.child();
         this.message = (lacksSchema ? prefixOf(tables.message()).orElse(schema) : "") + tables.message();
+        this.receipt = (lacksSchema ? prefixOf(tables.receipt()).orElse(schema) : "") + tables.receipt();
         readDatabase();
     }
 

@@ -56,8 +56,8 @@ import org.springframework.util.unit.DataSize;
  * @param maxMessageSize Maximum size of a message, an answer or the arguments of a child, also within one node.
  * @param maxStateSize Maximum size of the state of a child. A larger state is refused as a checkpoint, and a child
  *     moves without it.
- * @param maxReceiptsSize Maximum size of what one child remembers of calls with a request key. Further such calls
- *     are refused until receipts expire. Open calls with @Once have the same limit for themselves.
+ * @param maxReceiptsSize Maximum size of the receipts of one child for open calls with @Once. Without a
+ *     database, its request keys have the same limit for themselves.
  * @param streams Limits for streams.
  * @param messages Delivery of durable messages.
  * @param childThreads Maximum number of children of a node that handle messages at the same time. Has no effect with

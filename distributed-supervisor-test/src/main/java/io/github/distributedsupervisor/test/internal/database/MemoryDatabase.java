@@ -112,7 +112,7 @@ public final class MemoryDatabase implements AutoCloseable {
     synchronized void unlock(String supervisor, StoredChild written, boolean committed) {
         Rows rows = Objects.requireNonNull(bySupervisor.get(supervisor));
         if (committed) {
-            rows.children.put(written.name(), written);
+            rows.put(written);
             rows.dueAt.remove(written.name());
         }
         rows.locked.remove(written.name());

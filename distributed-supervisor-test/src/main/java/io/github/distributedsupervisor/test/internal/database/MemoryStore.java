@@ -47,6 +47,6 @@ record MemoryStore(
 
     @Override
     public Set<String> names() {
-        return run(rows -> Set.copyOf(rows.children.keySet()));
+        return run(MemoryRows.Tables::names);
     }
 }

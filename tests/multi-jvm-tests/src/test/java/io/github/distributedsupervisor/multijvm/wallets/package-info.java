@@ -1,0 +1,5 @@
+/** An application with request keys. */
+@NullMarked
+package io.github.distributedsupervisor.multijvm.wallets;
+
+import org.jspecify.annotations.NullMarked;
