@@ -36,7 +36,10 @@ public final class TransactionDriver implements Transactions.Scope, Transaction.
             return soFar.failure() == null;
         }
 
-        /** Called when the application has sent all its SQL. An exception rolls back. */
+        /**
+         * Called when the application has sent all its SQL. An exception rolls back. A successful write must be its last step that
+         * can fail, because the commit may be sent with it.
+         */
         void write(Transaction open);
 
         /** Called as soon as the commit is certain, before the listeners of the application run. */
@@ -192,6 +195,11 @@ public final class TransactionDriver implements Transactions.Scope, Transaction.
     public void writeRow() {
         party.write(open());
         written = true;
+    }
+
+    @Override
+    public boolean mayCommitWithRow() {
+        return true;
     }
 
     @Override

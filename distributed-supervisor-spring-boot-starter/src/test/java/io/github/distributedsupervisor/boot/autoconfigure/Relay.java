@@ -39,7 +39,7 @@ public final class Relay implements AutoCloseable {
         return url.replace(database.getAuthority(), "127.0.0.1:" + server.getLocalPort());
     }
 
-    int roundTrips() {
+    public int roundTrips() {
         return roundTrips.get();
     }
 

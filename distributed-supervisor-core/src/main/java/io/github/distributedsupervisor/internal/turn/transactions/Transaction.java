@@ -11,6 +11,11 @@ public interface Transaction {
         /** Called when the application has sent all its SQL, right before the commit is sent. An exception rolls back. */
         void writeRow();
 
+        /** Asked during {@link #writeRow}: whether that cannot fail after a successful write, so that the commit may go with it. */
+        default boolean mayCommitWithRow() {
+            return false;
+        }
+
         /** Called as soon as the commit is certain, before the listeners of the application run. */
         void committed();
 

@@ -18,19 +18,21 @@ final class PostgresDialect extends TransactionDialect {
     /** A setting that ends with the transaction, so that a later one lacks it. */
     private static final String MARK = "distributed_supervisor.turn";
 
-    /**
-     * Also tells whether the transaction is still that of the turn, and in the right database. Returns only booleans, so that the
-     * driver sends it together with the next statement.
-     */
+    /** Whether the transaction is still that of the turn. */
+    static final String IS_MARKED = "current_setting('" + MARK + "', true) = 'on'";
+
+    /** Returns only a boolean, so that the driver sends it together with the next statement. */
     private static final String LIMITS = "SELECT concat("
             + "set_config('idle_in_transaction_session_timeout', '#', true), set_config('lock_timeout', '#', true), "
-            + PostgresSettings.DURABILITY + ") IS NULL, current_setting('" + MARK + "', true) = 'on', ";
+            + PostgresSettings.DURABILITY + ") IS NULL";
 
     private static final Map<Integer, String> ISOLATIONS = Map.of(
             Connection.TRANSACTION_READ_UNCOMMITTED, "SET TRANSACTION ISOLATION LEVEL READ UNCOMMITTED",
             Connection.TRANSACTION_READ_COMMITTED, "SET TRANSACTION ISOLATION LEVEL READ COMMITTED",
             Connection.TRANSACTION_REPEATABLE_READ, "SET TRANSACTION ISOLATION LEVEL REPEATABLE READ",
             Connection.TRANSACTION_SERIALIZABLE, "SET TRANSACTION ISOLATION LEVEL SERIALIZABLE");
+
+    private final PostgresCommit joinedCommits = new PostgresCommit();
 
     @Override
     String identity() {
@@ -71,20 +73,28 @@ final class PostgresDialect extends TransactionDialect {
     @Override
     void begin(Connection connection, RowInTransaction turn, int idleSeconds) throws SQLException {
         if (turn.hasMethod()) {
-            boolean limitsTcp = connection.getMetaData().getDatabaseMajorVersion() >= 12;
-            Beginning beginning = new Beginning(Math.min(Integer.MAX_VALUE, idleSeconds * 1_000L), limitsTcp);
-            try (PreparedStatement statement = connection.prepareStatement(turn.text(beginning, beginning::sql))) {
+            String sql = turn.texts().get(idleSeconds);
+            if (sql == null) { // the driver parses the version each time
+                long millis = Math.min(Integer.MAX_VALUE, idleSeconds * 1_000L);
+                boolean limitsTcp = connection.getMetaData().getDatabaseMajorVersion() >= 12;
+                sql = "SET LOCAL " + MARK + " = 'on'; SET LOCAL idle_in_transaction_session_timeout = " + millis
+                        + (limitsTcp ? "; SET LOCAL tcp_user_timeout = " + millis : "");
+                turn.texts().put(idleSeconds, sql);
+            }
+            try (PreparedStatement statement = connection.prepareStatement(sql)) {
                 statement.execute();
             }
         }
     }
 
-    private record Beginning(long millis, boolean limitsTcp) {
+    /** The beginning of a query that gives the last statements and the commit their limits. */
+    static String limitsOf(RowInTransaction turn) {
+        return LIMITS.replace("#", Long.toString(turn.lease().toMillis()));
+    }
 
-        String sql() {
-            return "SET LOCAL " + MARK + " = 'on'; SET LOCAL idle_in_transaction_session_timeout = " + millis
-                    + (limitsTcp ? "; SET LOCAL tcp_user_timeout = " + millis : "");
-        }
+    @Override
+    PostgresCommit joinedCommits() {
+        return joinedCommits;
     }
 
     /** Sends the limits and all changes in one round trip. */
@@ -100,8 +110,8 @@ final class PostgresDialect extends TransactionDialect {
         }
         String sql = turn.text(
                 texts,
-                () -> LIMITS.replace("#", Long.toString(turn.lease().toMillis()))
-                        + turn.place().condition() + "; " + String.join("; ", texts));
+                () -> limitsOf(turn) + ", " + IS_MARKED + ", " + turn.place().condition() + "; "
+                        + String.join("; ", texts));
         try (PreparedStatement statement = connection.prepareStatement(sql)) {
             turn.writes().statements().bind(statement, 1, values);
             statement.execute();

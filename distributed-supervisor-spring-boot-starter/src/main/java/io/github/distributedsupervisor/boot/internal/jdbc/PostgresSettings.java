@@ -4,6 +4,8 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.BeanWrapper;
 import org.springframework.beans.PropertyAccessorFactory;
 
 /** The isolation level, the time limits and the durability of a statement on PostgreSQL. */
@@ -32,7 +34,7 @@ final class PostgresSettings {
             + " set_config('default_transaction_isolation', 'read committed', false),"
             + " set_config('client_min_messages', 'warning', false),"
             + " set_config('synchronous_commit', 'on', false)) IS NULL"
-            + " WHERE current_setting('synchronous_commit') IN ('off', 'local', 'on') AND pg_backend_pid() = ";
+            + " WHERE current_setting('synchronous_commit') IN ('off', 'local', 'on') AND ";
 
     private PostgresSettings() {}
 
@@ -49,20 +51,29 @@ final class PostgresSettings {
     }
 
     /**
-     * Gives a session the settings of {@link Purpose#WRITE}, unless others may use it too. A pooler gives itself away at the
-     * login, where it invents the process id for cancellations.
+     * Gives a session the settings of {@link Purpose#WRITE}, unless others may use it too.
      *
      * @return whether the session has the settings now
      */
     static boolean setForSession(Connection connection) throws SQLException {
-        if (!connection.getClass().getName().equals(OF_DRIVER)) {
+        String direct = isWithoutPooler(connection);
+        if (direct == null) {
             return false;
         }
-        Object atLogin =
-                PropertyAccessorFactory.forBeanPropertyAccess(connection).getPropertyValue("backendPID");
         try (Statement statement = connection.createStatement();
-                ResultSet set = statement.executeQuery(FOR_SESSION + atLogin)) {
+                ResultSet set = statement.executeQuery(FOR_SESSION + direct)) {
             return set.next();
         }
+    }
+
+    /**
+     * A condition that holds if a connection has its session for itself; null for a wrapper. A pooler gives itself away at the
+     * login, where it invents the process id for cancellations.
+     */
+    static @Nullable String isWithoutPooler(Connection connection) {
+        BeanWrapper driver = PropertyAccessorFactory.forBeanPropertyAccess(connection);
+        return connection.getClass().getName().equals(OF_DRIVER)
+                ? "pg_backend_pid() = " + driver.getPropertyValue("backendPID")
+                : null;
     }
 }

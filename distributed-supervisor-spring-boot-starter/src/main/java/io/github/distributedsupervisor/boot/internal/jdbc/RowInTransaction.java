@@ -58,16 +58,23 @@ public record RowInTransaction(
 
     @Override
     public boolean write(
-            Connection connection, String child, @Nullable StoredChild row, List<StoredMessage> handled)
+            Connection connection,
+            String child,
+            @Nullable StoredChild row,
+            List<StoredMessage> handled,
+            @Nullable JoinedCommit commit)
             throws SQLException {
         List<Sql> all = new ArrayList<>(2);
+        List<Integer> expected = new ArrayList<>(2);
         if (!handled.isEmpty()) {
             all.add(JdbcMessageTable.deletion(place, handled));
+            expected.add(handled.size());
         }
         if (row != null) {
             all.add(new Sql(
                     text(AS_CONFIRMED, () -> OwnedRowWrites.updateIn(place.child) + AS_CONFIRMED),
                     writes.valuesOfUpdate(new Row(row, 0), row.incarnation(), row.revision() - 1)));
+            expected.add(1);
         }
         int ofRow = all.size() - 1;
         List<Sql> receipts = row == null ? List.of() : insertions(row);
@@ -77,7 +84,10 @@ public record RowInTransaction(
         }
         connection.clearWarnings();
         try {
-            List<Integer> counts = place.dialect.write(connection, this, all, child);
+            PostgresCommit joined = place.dialect.joinedCommits();
+            List<Integer> counts = commit != null && joined != null && joined.isPossible(connection, place)
+                    ? joined.send(connection, this, all, expected, child, commit)
+                    : place.dialect.write(connection, this, all, child);
             if (!handled.isEmpty() && counts.get(0) != handled.size()) {
                 throw new NotCommittedException("its durable message was delivered or discarded meanwhile");
             }

@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.boot.internal.jdbc;
 
 import java.net.SocketTimeoutException;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
 import java.sql.SQLTransientConnectionException;
@@ -92,6 +93,16 @@ public enum SqlFailure {
             }
         }
         return UNKNOWN;
+    }
+
+    /** Asks whether an earlier statement of the transaction has failed, after which PostgreSQL commits nothing. */
+    public static boolean isAborted(Connection connection) {
+        try {
+            Sql.execute(connection, "SELECT 1");
+            return false;
+        } catch (SQLException e) {
+            return of(e) == ABORTED;
+        }
     }
 
     private boolean isInRow(SQLException failure) {

@@ -91,6 +91,12 @@ abstract sealed class TransactionDialect permits PostgresDialect, MysqlDialect, 
         return turn.runEach(connection, changes, child);
     }
 
+    /** Null unless a commit can be sent together with other statements. */
+    @Nullable
+    PostgresCommit joinedCommits() {
+        return null;
+    }
+
     /** Throws an exception if a commit that has succeeded may still be lost. */
     void confirm(Connection connection) throws SQLException {}
 

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 public interface TurnStatements {
 
     /** For the test kit, which keeps the rows in memory. */
-    TurnStatements WITHOUT_ROW = (connection, child, row, handled) -> {
+    TurnStatements WITHOUT_ROW = (connection, child, row, handled, commit) -> {
         try (Statement statement = connection.createStatement()) {
             statement.execute("SELECT 1"); // fails where the write would, such as after an error that was caught
             return true;
@@ -38,8 +38,14 @@ public interface TurnStatements {
      * @param row null for a listener, which only deletes its event
      * @param handled the durable messages of the turn, which are deleted first. If one is no longer due, this throws a
      *     {@link NotCommittedException}
+     * @param commit null unless the transaction may be committed at once, if all is as expected
      */
-    boolean write(Connection connection, String child, @Nullable StoredChild row, List<StoredMessage> handled)
+    boolean write(
+            Connection connection,
+            String child,
+            @Nullable StoredChild row,
+            List<StoredMessage> handled,
+            @Nullable JoinedCommit commit)
             throws SQLException;
 
     default void confirm(Connection connection) throws SQLException {}

@@ -58,10 +58,19 @@ public final class CommitFaults {
         @Override
         public void commit(Steps steps) {
             super.commit(new Steps() {
+                private boolean mayBeCommitted;
+
+                @Override
+                public boolean mayCommitWithRow() {
+                    Queue<Fault> faults = next.get(child);
+                    mayBeCommitted = (faults == null || faults.isEmpty()) && steps.mayCommitWithRow();
+                    return mayBeCommitted;
+                }
+
                 @Override
                 public void writeRow() {
                     steps.writeRow();
-                    fault = take(child);
+                    fault = mayBeCommitted ? null : take(child);
                     failIf(Fault.REFUSED, "the test has failed this commit");
                     failIf(Fault.LOST, "the test has lost this commit");
                 }

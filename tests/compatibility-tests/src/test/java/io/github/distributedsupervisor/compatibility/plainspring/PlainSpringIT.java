@@ -103,6 +103,14 @@ class PlainSpringIT {
     }
 
     @Nested
+    @EnabledIfSystemProperty(named = Database.POSTGRESQL, matches = ".+")
+    class WithJoinedCommits extends JoinedCommitCases {
+        WithJoinedCommits() {
+            super(running);
+        }
+    }
+
+    @Nested
     @EnabledIf(ON_MYSQL)
     class OnMysql extends MysqlCases {}
 

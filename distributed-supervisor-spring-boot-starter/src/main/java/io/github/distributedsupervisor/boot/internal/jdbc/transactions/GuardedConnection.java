@@ -4,6 +4,7 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +30,7 @@ final class GuardedConnection implements InvocationHandler {
     private final ConnectionHolder holder;
     private final Consumer<String> beforeCall;
     private State state = State.GUARDED;
+    private @Nullable SQLException ofCommit;
 
     private enum State {
         GUARDED,
@@ -59,6 +61,12 @@ final class GuardedConnection implements InvocationHandler {
         put(target);
     }
 
+    /** Lets the commit of the transaction manager throw the exception of one that was sent before. */
+    void failCommit(SQLException failure) {
+        state = State.RELEASED;
+        ofCommit = failure;
+    }
+
     @Override
     @SuppressWarnings("ReferenceEquality") // a proxy equals only itself
     public @Nullable Object invoke(Object proxy, Method method, @Nullable Object @Nullable [] arguments)
@@ -71,6 +79,9 @@ final class GuardedConnection implements InvocationHandler {
             return proxy == arguments[0];
         }
         beforeCall.accept(name);
+        if (ofCommit != null && name.equals("commit")) {
+            throw ofCommit;
+        }
         if (state != State.RELEASED && (name.equals("commit") || name.equals("setAutoCommit"))) {
             return null;
         }

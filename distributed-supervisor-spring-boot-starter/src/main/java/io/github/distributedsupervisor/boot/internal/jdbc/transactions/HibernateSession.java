@@ -2,7 +2,9 @@ package io.github.distributedsupervisor.boot.internal.jdbc.transactions;
 
 import jakarta.transaction.Status;
 import jakarta.transaction.Synchronization;
+import java.sql.SQLException;
 import org.hibernate.CacheMode;
+import org.hibernate.TransactionException;
 import org.hibernate.engine.spi.SessionImplementor;
 import org.hibernate.resource.transaction.spi.TransactionObserver;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +42,11 @@ record HibernateSession(SessionImplementor session) implements OrmSession {
                 session.getTransactionCoordinator().removeObserver(this); // advice may keep the session open
             }
         });
+    }
+
+    @Override
+    public RuntimeException failedCommit(SQLException failure) {
+        return new TransactionException("Unable to commit against JDBC Connection", failure);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.boot.internal.jdbc.transactions;
 
+import java.sql.SQLException;
 import org.jspecify.annotations.Nullable;
 
 /** The session of a mapper that goes on working after Spring has told it to commit. */
@@ -12,6 +13,9 @@ interface OrmSession {
 
     /** Runs an action after the last flush and all else that precedes the commit. An exception rolls back. */
     void beforeCommit(Runnable action);
+
+    /** What the mapper throws when the connection fails to commit. */
+    RuntimeException failedCommit(SQLException failure);
 
     /** Runs an action after the commit, ahead of the callbacks that are registered later and the listeners of the mapper. */
     void afterCommit(Runnable action);

@@ -12,6 +12,9 @@ final class TransactionTimes {
     /** A statement fails sooner than this on a connection that was closed before it began. */
     private static final long AT_ONCE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
+    /** Half of the shortest limit that a transaction can have. */
+    private static final long YOUNG_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
     private final long limitNanos;
     private final LongSupplier nanos;
     private final long began;
@@ -30,6 +33,10 @@ final class TransactionTimes {
         long now = nanos.getAsLong();
         gapBeforeIt = now - lastStatement;
         lastStatement = now;
+    }
+
+    boolean isYoung() {
+        return nanos.getAsLong() - began < YOUNG_NANOS;
     }
 
     boolean isOverdue() {

@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.boot.internal.jdbc.transactions;
 
 import io.github.distributedsupervisor.Child;
+import io.github.distributedsupervisor.boot.internal.jdbc.JoinedCommit;
 import io.github.distributedsupervisor.boot.internal.jdbc.SqlFailure;
 import io.github.distributedsupervisor.boot.internal.jdbc.TurnStatements;
 import io.github.distributedsupervisor.boot.internal.jdbc.pool.SilentConnections;
@@ -25,6 +26,7 @@ import org.springframework.dao.OptimisticLockingFailureException;
 import org.springframework.jdbc.UncategorizedSQLException;
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionStatus;
@@ -52,6 +54,7 @@ final class TurnTransaction implements Transaction {
     private final TransactionTimes times;
     private final AfterTransaction afterwards = new AfterTransaction();
     private final SkippedCleanup cleanup = new SkippedCleanup();
+    private final JoinedCommit joined = new JoinedCommit();
     private Stage stage = Stage.OPEN;
     private boolean awaitsCompletion;
     private boolean endedOnConnection;
@@ -66,7 +69,7 @@ final class TurnTransaction implements Transaction {
 
     private enum Stage {
         OPEN,
-        /** The row of the child is written, and the commit is next. */
+        /** The row of the child is written, and the commit is next or was sent with it. */
         WRITTEN,
         COMMITTED
     }
@@ -182,21 +185,17 @@ final class TurnTransaction implements Transaction {
         return current().status;
     }
 
-    /** If the method has asked for a rollback itself, its result counts. If only a bean has, the commit fails. */
+    /**
+     * If the method has asked for a rollback itself, its result counts. If only a bean has, the commit fails. A method may also have
+     * replaced the exception of a statement by a checked one.
+     */
     @Override
     public boolean mustRollBack(@Nullable Throwable failure) {
         return failure == null
                 ? status.isLocalRollbackOnly()
-                : method.attribute().rollbackOn(failure) || status.isRollbackOnly() || isAborted();
-    }
-
-    /** PostgreSQL commits nothing after a failed statement, whose exception the method may have replaced by a checked one. */
-    private boolean isAborted() {
-        try (Statement statement = guard().target.createStatement()) {
-            return !statement.execute("SELECT 1");
-        } catch (SQLException e) {
-            return SqlFailure.of(e) == SqlFailure.ABORTED; // any other failure comes again at the commit
-        }
+                : method.attribute().rollbackOn(failure)
+                        || status.isRollbackOnly()
+                        || SqlFailure.isAborted(guard().target);
     }
 
     @Override
@@ -215,8 +214,21 @@ final class TurnTransaction implements Transaction {
         }
         return onConnection("write the row of the child", connection -> {
             limits.commitBegins(connection);
-            return rows.write(connection, child, row, handled);
+            return rows.write(connection, child, row, handled, mayJoinCommit() ? joined : null);
         });
+    }
+
+    /**
+     * No code of the application may be left to run before the commit, as it may be in another transaction manager. And a server may
+     * have ended an older transaction for being idle, which only a separate statement can tell from a lost commit.
+     */
+    private boolean mayJoinCommit() {
+        Class<?> manager = method.manager().spring().getClass();
+        return times.isYoung()
+                && (session != null
+                        || manager == JdbcTransactionManager.class
+                        || manager == DataSourceTransactionManager.class)
+                && Objects.requireNonNull(steps).mayCommitWithRow();
     }
 
     @Override
@@ -269,10 +281,19 @@ final class TurnTransaction implements Transaction {
             Objects.requireNonNull(steps, "only the turn may commit its transaction")
                     .writeRow();
             stage = Stage.WRITTEN;
-            guard().release();
         } catch (RuntimeException e) {
             failedStep = e;
             throw e;
+        }
+        SQLException ofCommit = joined.failure(); // the manager must get it where it expects a failed commit
+        if (ofCommit != null && session == null) {
+            guard().failCommit(ofCommit);
+            return;
+        }
+        guard().release();
+        // on a closed connection, the mapper's own commit fails, and it then knows that the outcome is unknown
+        if (ofCommit != null && session != null && !onConnection("commit", Connection::isClosed)) {
+            throw session.failedCommit(ofCommit);
         }
     }
 
@@ -289,6 +310,7 @@ final class TurnTransaction implements Transaction {
         stage = Stage.COMMITTED;
         try {
             onConnection("confirm the commit", connection -> {
+                joined.confirm();
                 rows.confirm(connection);
                 return true;
             });
@@ -365,7 +387,7 @@ final class TurnTransaction implements Transaction {
     /** Another provider of JPA than Hibernate may check its optimistic locks after the row is written. */
     @Override
     public boolean wasRefused(Throwable failure) {
-        if (stage == Stage.COMMITTED) {
+        if (stage == Stage.COMMITTED || joined.hasSucceeded()) {
             return false;
         }
         return failure instanceof OptimisticLockingFailureException

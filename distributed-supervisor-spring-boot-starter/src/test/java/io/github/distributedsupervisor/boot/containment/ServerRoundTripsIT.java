@@ -1,0 +1,76 @@
+package io.github.distributedsupervisor.boot.containment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.github.distributedsupervisor.boot.Clusters;
+import io.github.distributedsupervisor.boot.autoconfigure.Relay;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/** Counts the round trips that the library adds to a transaction of the application. */
+@EnabledIf(Clusters.HAS_SERVER)
+class ServerRoundTripsIT extends RunningPlant {
+
+    private static final boolean POSTGRES = System.getProperty("postgresql.url") != null;
+
+    private Relay relay;
+
+    @Override
+    List<String> database() {
+        try {
+            relay = new Relay(System.getProperty(POSTGRES ? "postgresql.url" : "mariadb.url"));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return List.of(
+                "spring.datasource.url=" + relay.url(),
+                "spring.datasource.username=" + (POSTGRES ? "postgres" : "root"));
+    }
+
+    @AfterAll
+    @Override
+    void stop() {
+        super.stop();
+        assertThatCode(relay::close).doesNotThrowAnyException();
+    }
+
+    /** The heartbeats and sweeps of the node can only add to a count, so the smallest one is exact. */
+    private int roundTripsOf(Plant.Step work) throws Exception {
+        int least = Integer.MAX_VALUE;
+        for (int i = 0; i < 30; i++) {
+            int before = relay.roundTrips();
+            work.run();
+            least = Math.min(least, relay.roundTrips() - before);
+        }
+        return least;
+    }
+
+    /** PostgreSQL needs one for the limits. MySQL needs three for them, two for the savepoint, and one for the row. */
+    @Test
+    void aCallAddsFewRoundTripsToItsSql() throws Exception {
+        TransactionTemplate plain = bean(TransactionTemplate.class);
+        int ofService = roundTripsOf(() -> plain.executeWithoutResult(status -> insert()));
+
+        int ofCall = roundTripsOf(() -> machine.transactional(step(this::insert)));
+
+        assertThat(ofCall - ofService).isEqualTo(POSTGRES ? 1 : 6);
+        assertThat(rows()).isEqualTo(60);
+    }
+
+    @Test
+    void aCommitThatATestFailsIsNotSentWithTheRow() throws Exception {
+        machine.transactional(step(this::insert));
+        cluster.failNextCommit("machine:" + id);
+
+        assertThatThrownBy(() -> machine.transactional(step(this::insert))).hasMessageContaining("failed this commit");
+
+        assertThat(rows()).isOne();
+    }
+}
