@@ -22,6 +22,7 @@ final class ChildObject {
     final InstanceMaker maker;
     private final Ending ending;
     private @Nullable Child child;
+    private Class<?> type = Child.class;
 
     /** Null until the start. */
     private @Nullable CallerContexts contexts;
@@ -65,7 +66,8 @@ final class ChildObject {
         dispose();
         Child made = Objects.requireNonNull(maker.make(), "the factory returned null");
         child = made;
-        ChildClass found = ChildClass.of(classOf(made));
+        type = classOf(made);
+        ChildClass found = ChildClass.of(type);
         if (found.durable() && !found.transactional() && !(made instanceof Stateful)) {
             throw new IllegalStateException("child '" + name + "' is @Durable, but has no state; implement Stateful");
         }
@@ -111,9 +113,9 @@ final class ChildObject {
         return child == null;
     }
 
-    /** See {@link #classOf}. */
+    /** The result of {@link #classOf} for the object that was made last. */
     Class<?> type() {
-        return classOf(get());
+        return type;
     }
 
     /** The class that has the annotations of a child, which may be behind a proxy. */

@@ -160,7 +160,7 @@ final class ProcessEnd {
     }
 
     /**
-     * Lets a stop wait for the open instance.turns. A reentrant child handles messages meanwhile. New ones first wait for a moment,
+     * Lets a stop wait for the open turns. A reentrant child handles messages meanwhile. New ones first wait for a moment,
      * so that short answers can end without being followed by others.
      */
     private void postpone(StopOrder stop) {
