@@ -5,7 +5,9 @@ import io.github.distributedsupervisor.internal.turn.transactions.MessageTable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.WeakHashMap;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.PriorityOrdered;
@@ -17,6 +19,9 @@ final class Sends implements TransactionSynchronization, PriorityOrdered {
 
     /** A sweep finds the receivers of further messages. */
     private static final int MOST_HINTS = 1_000;
+
+    /** Those whose {@link #inBulk} this thread is running, also suspended ones. */
+    private static final ThreadLocal<List<Sends>> IN_BULK = ThreadLocal.withInitial(List::of);
 
     private final List<Runnable> afterCommit = new ArrayList<>(0);
 
@@ -37,7 +42,12 @@ final class Sends implements TransactionSynchronization, PriorityOrdered {
     /** The messages that wait for the end of {@link #inBulk}; null outside it. */
     private @Nullable List<Waiting> bulk;
 
-    private record Waiting(DataSource dataSource, MessageInserts inserts, MessageTable.NewMessage message) {
+    /** @param connection what Spring holds for the data source in the transaction of the message */
+    private record Waiting(
+            DataSource dataSource,
+            @Nullable Object connection,
+            MessageInserts inserts,
+            MessageTable.NewMessage message) {
 
         boolean goesWith(Waiting other) {
             return dataSource.equals(other.dataSource) && inserts.equals(other.inserts);
@@ -72,9 +82,15 @@ final class Sends implements TransactionSynchronization, PriorityOrdered {
     }
 
     void insert(DataSource dataSource, MessageInserts inserts, MessageTable.NewMessage message, Runnable hint) {
+        Object connection = TransactionSynchronizationManager.getResource(dataSource);
+        if (IN_BULK.get().stream().anyMatch(outer -> !outer.equals(this) && outer.waitsFor(connection))) {
+            throw new IllegalStateException("nothing was sent to child '" + message.receiver()
+                    + "', because a message from inside the transaction of another database would overtake those that"
+                    + " wait for the end of inBulk. Send it outside inBulk, or outside that transaction");
+        }
         try {
             if (bulk != null) {
-                bulk.add(new Waiting(dataSource, inserts, message));
+                bulk.add(new Waiting(dataSource, connection, inserts, message));
             } else {
                 inserts.inTransactionOf(dataSource, message);
             }
@@ -89,6 +105,11 @@ final class Sends implements TransactionSynchronization, PriorityOrdered {
         }
     }
 
+    /** The transaction of another manager suspends only the synchronizations, and leaves the connection on the thread. */
+    private boolean waitsFor(@Nullable Object connection) {
+        return bulk != null && !bulk.isEmpty() && Objects.equals(bulk.get(0).connection(), connection);
+    }
+
     /** Also inserts after an exception, because the application may catch that and commit. */
     void inBulk(Runnable sends) {
         if (bulk != null) {
@@ -96,6 +117,8 @@ final class Sends implements TransactionSynchronization, PriorityOrdered {
             return;
         }
         bulk = new ArrayList<>();
+        List<Sends> outer = IN_BULK.get();
+        IN_BULK.set(Stream.concat(outer.stream(), Stream.of(this)).toList());
         try {
             sends.run();
         } catch (Throwable e) {
@@ -105,6 +128,8 @@ final class Sends implements TransactionSynchronization, PriorityOrdered {
                 e.addSuppressed(second);
             }
             throw e;
+        } finally {
+            IN_BULK.set(outer);
         }
         endBulk();
     }
@@ -213,6 +238,7 @@ final class Sends implements TransactionSynchronization, PriorityOrdered {
 
     @Override
     public void afterCompletion(int status) {
+        bulk = null; // its code has rolled the transaction back
         suspend();
         if (status == STATUS_COMMITTED) {
             afterCommit(); // skipped when that of another synchronization has failed
