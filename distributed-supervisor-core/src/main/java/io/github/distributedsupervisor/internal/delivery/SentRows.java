@@ -37,8 +37,8 @@ public final class SentRows {
     private final List<StoredMessage> messages = new ArrayList<>();
     private final List<StoredMessage> unknown = new ArrayList<>();
 
-    /** The event that this thread is handling, if the child has published it. */
-    private @Nullable StoredMessage ownEvent;
+    /** The events of the child that this thread is handling. */
+    private final List<StoredMessage> ownEvents = new ArrayList<>();
 
     /** The listener whose event this thread is handling, if that has no publisher. */
     private @Nullable String ownListener;
@@ -86,7 +86,7 @@ public final class SentRows {
         String publisher = MessageContent.origin(row, MessageContent.PUBLISHER);
         String sender = MessageContent.origin(row, MessageContent.SENDER);
         if (child.equals(publisher) && isCurrentEvent(row)) {
-            ownEvent = row;
+            ownEvents.add(row);
         } else if (child.equals(publisher)) {
             events.add(row);
         } else if (child.equals(sender)) {
@@ -102,12 +102,16 @@ public final class SentRows {
     }
 
     private static boolean isCurrentEvent(StoredMessage row) {
-        return MessageContent.keyOf(row).equals(CurrentEvent.id());
+        return CurrentEvent.ids().contains(MessageContent.keyOf(row));
+    }
+
+    private boolean isCopyOfOwnEvent(StoredMessage row) {
+        return ownEvents.stream().anyMatch(ownEvent -> isCopyOf(ownEvent, row));
     }
 
     /** A publication saves the same bytes for each listener. Only the beginnings of large rows are compared. */
-    private boolean isCopyOfOwnEvent(StoredMessage row) {
-        if (ownEvent == null || ownEvent.receiver().equals(row.receiver())) {
+    private static boolean isCopyOf(StoredMessage ownEvent, StoredMessage row) {
+        if (ownEvent.receiver().equals(row.receiver())) {
             return false;
         }
         try {

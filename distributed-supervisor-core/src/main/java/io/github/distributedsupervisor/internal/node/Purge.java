@@ -121,7 +121,7 @@ public final class Purge {
                 .gather(new Query.Inspect(name, true), parts.directory().nodes(), silent)
                 .values()
                 .stream()
-                .flatMap(reply -> ChildQueries.handledEvents(reply, CurrentEvent.id()).stream())
+                .flatMap(reply -> ChildQueries.handledEvents(reply, CurrentEvent.ids()).stream())
                 .reduce((one, other) -> one + ", and " + other)
                 .orElse(
                         silent.isEmpty()

@@ -174,12 +174,12 @@ public final class ChildQueries {
         return NodeReply.collected(handled);
     }
 
-    /** Describes the events in an answer to an INSPECT that recalls them, except the one with the given key. */
-    public static List<String> handledEvents(NodeReply reply, @Nullable String except) {
+    /** Describes the events in an answer to an INSPECT that recalls them, except those with the given keys. */
+    public static List<String> handledEvents(NodeReply reply, List<String> except) {
         List<String> events = new ArrayList<>();
         reply.incarnations().forEach((key, id) -> {
             int separator = key.indexOf(SEPARATOR);
-            if (separator >= 0 && !key.substring(0, separator).equals(except)) {
+            if (separator >= 0 && !except.contains(key.substring(0, separator))) {
                 events.add("the listener '" + key.substring(separator + 1) + "' is still handling its event " + id);
             }
         });

@@ -50,7 +50,11 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.TransactionStatus;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** Checks the batches of listeners, sends in bulk and shared commits, and counts their statements. */
@@ -312,6 +316,59 @@ class H2BatchesTest {
                     status.rollbackToSavepoint(savepoint.get(0));
                 }))
                 .hasMessageContaining("Set the savepoint outside inBulk");
+    }
+
+    @Test
+    void aBulkSavesNothingOfATransactionThatItsCodeHasRolledBack() {
+        PlatformTransactionManager manager = context.getBean(PlatformTransactionManager.class);
+        TransactionStatus status = manager.getTransaction(null);
+
+        supervisor.messages().inBulk(() -> {
+            context.publishEvent(new OrderPlaced("rolled back"));
+            manager.rollback(status);
+            context.publishEvent(new OrderPlaced("alone"));
+        });
+        awaitDelivery();
+
+        assertThat(booked()).containsExactly("alone");
+    }
+
+    @Test
+    void aSendFromTheTransactionOfAnotherDatabaseCannotOvertakeABulk() {
+        TransactionTemplate elsewhere = new TransactionTemplate(
+                new JdbcTransactionManager(new DriverManagerDataSource("jdbc:h2:mem:" + UUID.randomUUID())));
+        String id = UUID.randomUUID().toString();
+        Shelf shelf = supervisor.messages().to(Shelf.class, id);
+
+        transaction.executeWithoutResult(outer -> {
+            supervisor.messages().inBulk(() -> {
+                shelf.put("first");
+                assertThatThrownBy(() -> elsewhere.executeWithoutResult(status -> shelf.put("overtaking")))
+                        .hasMessageContaining("Send it outside inBulk");
+            });
+            elsewhere.executeWithoutResult(status -> shelf.put("second"));
+        });
+        awaitDelivery();
+
+        assertThat(supervisor.entity("shelf", id, Shelf.class).articles()).containsExactly("first", "second");
+    }
+
+    @Test
+    void aBatchCanPurgeThePublisherOfItsEvents() {
+        String id = UUID.randomUUID().toString();
+        List<List<String>> purgedBy = new CopyOnWriteArrayList<>();
+        Warehouse.duringCall = texts -> {
+            if (texts.contains("article")) {
+                ids(2).forEach(each -> context.publishEvent(new Shipped(each)));
+            } else if (supervisor.operations().purge("shelf:" + id)) {
+                purgedBy.add(texts);
+            }
+        };
+
+        supervisor.messages().to(Shelf.class, id).put("article");
+
+        Clusters.await().untilAsserted(() -> assertThat(purgedBy).containsExactly(ids(2)));
+        awaitDelivery();
     }
 
     /** Returns the state of a new entity that has got these messages. */

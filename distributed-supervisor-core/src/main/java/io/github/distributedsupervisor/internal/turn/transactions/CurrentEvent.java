@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.internal.turn.transactions;
 import io.github.distributedsupervisor.internal.support.CurrentChild;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The durable event that a thread is handling. */
@@ -18,6 +19,12 @@ public final class CurrentEvent {
     /** Null unless the method takes a list of events. Then {@link #id} is that of the first. */
     public static @Nullable List<String> idsOfBatch() {
         return BATCH.get();
+    }
+
+    /** The ids of all events that this thread is handling. */
+    public static List<String> ids() {
+        List<String> batch = BATCH.get();
+        return batch != null ? batch : Stream.ofNullable(ID.get()).toList();
     }
 
     public static @Nullable Object inBatch(List<String> ids, Transactions.Code code) throws Throwable {
