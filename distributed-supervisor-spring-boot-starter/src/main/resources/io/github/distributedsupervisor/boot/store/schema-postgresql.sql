@@ -62,6 +62,10 @@ CREATE TABLE IF NOT EXISTS supervised_message (
   message_name    VARCHAR(64)
 ) WITH (autovacuum_vacuum_scale_factor = 0, autovacuum_vacuum_threshold = 10000);
 
+-- The keys of events, and the names of delayed events and messages.
+-- This comes before the indexes, because taking its lock after theirs could deadlock with a running node.
+ALTER TABLE supervised_message ADD COLUMN IF NOT EXISTS event_key BIGINT, ADD COLUMN IF NOT EXISTS message_name VARCHAR(64);
+
 CREATE INDEX IF NOT EXISTS supervised_message_due
   ON supervised_message (cluster_name, supervisor_name, receiver, id) WHERE due_at = 0;
 
@@ -78,9 +82,6 @@ CREATE INDEX IF NOT EXISTS supervised_message_awaited
 -- It finds new messages and events without reading those that have failed.
 CREATE INDEX IF NOT EXISTS supervised_message_untried
   ON supervised_message (cluster_name, supervisor_name, receiver, id) WHERE due_at = 0 AND failure IS NULL;
-
--- The keys of events, and the names of delayed events and messages.
-ALTER TABLE supervised_message ADD COLUMN IF NOT EXISTS event_key BIGINT, ADD COLUMN IF NOT EXISTS message_name VARCHAR(64);
 
 CREATE INDEX IF NOT EXISTS supervised_message_keyed
   ON supervised_message (cluster_name, supervisor_name, receiver, event_key, id) WHERE due_at = 0 AND event_key IS NOT NULL;

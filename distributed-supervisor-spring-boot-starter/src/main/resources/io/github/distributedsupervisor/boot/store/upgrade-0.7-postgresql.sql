@@ -1,4 +1,9 @@
 -- Upgrades the tables of distributed-supervisor to 0.7.0. Nodes of 0.6.0 can run during and after it.
+-- Senders of messages and events wait while it builds the indexes of supervised_message. With millions of rows there, first run
+-- its ALTER TABLE alone, and then each CREATE INDEX with CONCURRENTLY. The script skips what exists.
+
+-- Behind a long transaction, the migration fails and can be repeated. Otherwise all senders would queue behind it.
+SET LOCAL lock_timeout = '5s';
 
 -- An application without durable messages may lack this table.
 CREATE TABLE IF NOT EXISTS supervised_message (
@@ -13,6 +18,10 @@ CREATE TABLE IF NOT EXISTS supervised_message (
   failure         VARCHAR(1000),
   content         BYTEA        NOT NULL
 ) WITH (autovacuum_vacuum_scale_factor = 0, autovacuum_vacuum_threshold = 10000);
+
+-- The keys of events, and the names of delayed events and messages.
+-- This comes before the indexes, because taking its lock after theirs could deadlock with a running node.
+ALTER TABLE supervised_message ADD COLUMN IF NOT EXISTS event_key BIGINT, ADD COLUMN IF NOT EXISTS message_name VARCHAR(64);
 
 CREATE INDEX IF NOT EXISTS supervised_message_due
   ON supervised_message (cluster_name, supervisor_name, receiver, id) WHERE due_at = 0;
@@ -30,9 +39,6 @@ CREATE INDEX IF NOT EXISTS supervised_message_awaited
 -- It finds new messages and events without reading those that have failed.
 CREATE INDEX IF NOT EXISTS supervised_message_untried
   ON supervised_message (cluster_name, supervisor_name, receiver, id) WHERE due_at = 0 AND failure IS NULL;
-
--- The keys of events, and the names of delayed events and messages.
-ALTER TABLE supervised_message ADD COLUMN IF NOT EXISTS event_key BIGINT, ADD COLUMN IF NOT EXISTS message_name VARCHAR(64);
 
 CREATE INDEX IF NOT EXISTS supervised_message_keyed
   ON supervised_message (cluster_name, supervisor_name, receiver, event_key, id) WHERE due_at = 0 AND event_key IS NOT NULL;

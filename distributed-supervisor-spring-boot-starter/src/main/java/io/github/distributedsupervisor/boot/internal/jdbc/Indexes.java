@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.slf4j.Logger;
 import org.springframework.core.NestedExceptionUtils;
@@ -29,6 +30,19 @@ final class Indexes {
 
     /** An index of so few rows is built before a writer notices the lock. */
     private static final int FEW_ROWS = 10_000;
+
+    /** Those for the keys of events and the names of messages on PostgreSQL. */
+    private static final List<Index> OF_KEYS = List.of(
+            Index.needed(
+                    "supervised_message_keyed",
+                    "due_at = 0 AND event_key IS NOT NULL",
+                    "cluster_name",
+                    "supervisor_name",
+                    "receiver",
+                    "event_key",
+                    "id"),
+            Index.needed("supervised_message_holding", "retry_at > 0 AND event_key IS NOT NULL", "event_key", "id"),
+            Index.needed("supervised_message_named", "message_name IS NOT NULL", "message_name", "id"));
 
     private final DataSource dataSource;
     private final Dialect dialect;
@@ -61,7 +75,8 @@ final class Indexes {
     void completeMessages() {
         try {
             List<Index> present = indexesOf(tables.message());
-            List<Index> missing = ofMessages().stream()
+            List<Index> ofKeys = dialect == Dialect.POSTGRESQL ? OF_KEYS : List.of();
+            List<Index> missing = Stream.concat(ofMessages().stream(), ofKeys.stream())
                     .filter(index -> !anyServes(present, index)
                             && namesakeIn(present, index).isEmpty())
                     .toList();
@@ -69,9 +84,23 @@ final class Indexes {
                 for (Index index : missing) {
                     Ddl.run(dataSource, dialect, creationOf(index, tables.message(), ""));
                 }
+            } else {
+                warnOfKeys(missing.stream().filter(ofKeys::contains).toList());
             }
         } catch (DataAccessException | SQLException e) {
             LOGGER.debug("Cannot complete the indexes of the table '{}'", tables.message(), e);
+        }
+    }
+
+    private void warnOfKeys(List<Index> missing) {
+        if (!missing.isEmpty()) {
+            LOGGER.warn(
+                    "The table '{}' lacks indexes, so events with keys and messages with names get slower with each"
+                            + " row. Run these statements one by one, which holds up no sender: {}",
+                    tables.message(),
+                    missing.stream()
+                            .map(index -> creationOf(index, tables.message(), "CONCURRENTLY "))
+                            .collect(Collectors.joining("; ")));
         }
     }
 

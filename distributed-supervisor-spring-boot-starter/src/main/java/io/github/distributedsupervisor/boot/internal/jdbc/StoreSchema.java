@@ -147,7 +147,13 @@ public final class StoreSchema {
             return null;
         }
         try {
-            for (String statement : statementsFor(table, exists)) {
+            List<String> statements = statementsFor(table, exists);
+            if (dialect == Dialect.POSTGRESQL && exists && table.equals(tables.message())) {
+                addKeysOnPostgres(statements.get(0), statements.subList(1, statements.size()));
+                return null;
+            }
+            // on PostgreSQL, they share a transaction, so that a node that dies leaves nothing without its indexes
+            for (String statement : dialect == Dialect.POSTGRESQL ? List.of(String.join("; ", statements)) : statements) {
                 if (dialect == Dialect.H2 && exists) {
                     require(tables.member(), OF_MEMBERS);
                     H2Upgrade.runAlone(dataSource, tables, statement);
@@ -161,14 +167,25 @@ public final class StoreSchema {
         }
     }
 
-    /** On PostgreSQL, they share a transaction, so that a node that dies leaves nothing without its indexes. */
+    /** All senders wait meanwhile. So an index that takes long is left to an administrator, whom {@link Indexes} tells. */
+    private void addKeysOnPostgres(String columns, List<String> indexes) throws SQLException {
+        String limit = "SET LOCAL statement_timeout = '" + Statements.LOCK_SECONDS + "s'";
+        try {
+            Ddl.run(dataSource, dialect, columns + "; " + limit + "; " + String.join("; ", indexes));
+        } catch (SQLException e) {
+            if (SqlFailure.of(e) != SqlFailure.TIMED_OUT) {
+                throw e;
+            }
+            Ddl.run(dataSource, dialect, columns);
+        }
+    }
+
     private List<String> statementsFor(String table, boolean exists) {
         boolean addsKeys = exists && table.equals(tables.message());
         SchemaScript script = addsKeys ? SchemaScript.upgrading(dialect) : SchemaScript.of(dialect, exists);
-        List<String> statements = script.statementsAbout(table, tables).stream()
+        return script.statementsAbout(table, tables).stream()
                 .filter(addsKeys ? ADDS_KEYS.asMatchPredicate() : sql -> sql.startsWith(exists ? "ALTER" : "CREATE"))
                 .toList();
-        return dialect == Dialect.POSTGRESQL ? List.of(String.join("; ", statements)) : statements;
     }
 
     /** The one script that adds all that is missing. */
