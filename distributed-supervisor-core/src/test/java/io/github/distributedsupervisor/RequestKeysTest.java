@@ -14,6 +14,7 @@ import io.github.distributedsupervisor.internal.records.ReceiptEntries;
 import io.github.distributedsupervisor.internal.records.rows.StoreReader;
 import io.github.distributedsupervisor.internal.turn.Receipts;
 import io.github.distributedsupervisor.internal.turn.transactions.MessagePolicy;
+import io.github.distributedsupervisor.internal.turn.transactions.StoredChild;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -248,12 +249,50 @@ class RequestKeysTest {
         start(database::serve);
         wallet.creditLater("paid").join();
         creditOthers(20);
+        pass(Duration.ofMinutes(15));
 
         database.failedLookups.set(2);
 
         assertThat(wallet.creditLater("paid").join()).isEqualTo(1);
         assertThat(database.failedLookups).hasValue(0);
         assertThat(wallet.balance()).isEqualTo(1);
+    }
+
+    @Test
+    void aChildThatKeepsItsStateWhenTheDatabaseGoesBackKeepsItsRecentKeys() {
+        start(database::serve);
+        wallet.balance();
+        StoredChild backup = database.children.get(NAME);
+        wallet.credit("paid", 100);
+        creditOthers(20);
+        assertThat(ReceiptEntries.gapIn(saved())).isNotNull();
+
+        synchronized (database) {
+            database.children.put(NAME, backup);
+            database.receipts.clear();
+        }
+
+        assertThat(wallet.credit("paid", 100)).isEqualTo(100);
+    }
+
+    @Test
+    void theRowsThatTheDatabaseHasLostAreWrittenAgain() {
+        start(database::serve);
+        wallet.balance();
+        StoredChild backup = database.children.get(NAME);
+        wallet.credit("paid", 100);
+        creditOthers(20);
+
+        synchronized (database) {
+            database.children.put(NAME, backup);
+            database.receipts.clear();
+        }
+        await().until(() -> database.children.get(NAME).revision() > backup.revision());
+        pass(Duration.ofMinutes(3));
+        await().until(() -> database.children.get(NAME).phase().equals("PASSIVE"));
+        pass(Duration.ofDays(1));
+
+        assertThat(wallet.credit("paid", 100)).isEqualTo(100);
     }
 
     @Test

@@ -47,6 +47,9 @@ final class InstanceState {
     /** The receipts of a write that the database has confirmed, until they are noted. */
     private final AtomicReference<byte @Nullable []> storedReceipts = new AtomicReference<>();
 
+    /** See {@link ReceiptStore#losses}. */
+    private long knownLosses;
+
     /** Whether {@code onStop} has begun, after which nothing is saved. */
     private boolean stopping;
 
@@ -230,6 +233,7 @@ final class InstanceState {
         }
         try {
             pruneReceipts();
+            saveLostReceipts();
             return collect().savedState();
         } catch (Throwable e) {
             ending.reportIfFatal(e);
@@ -290,14 +294,25 @@ final class InstanceState {
         if (receipts == null || store == null) {
             return;
         }
+        int fullBytes = services.calls().once().maxBytes();
+        int keptBytes = child.isTransactional() ? 0 : fullBytes;
         byte[] stored = storedReceipts.getAndSet(null);
         if (stored != null) {
-            receipts.wereSaved(stored);
+            receipts.wereSaved(stored, keptBytes);
         }
-        int fullBytes = services.calls().once().maxBytes();
+        saveLostReceipts();
         if (receipts.bytesWithRows() > FEW_RECEIPTS
                 && (receipts.bytesOfKeys() > fullBytes || store.isReadByAllNodes())) {
-            receipts.dropThoseWithRows(fullBytes);
+            receipts.dropThoseWithRows(fullBytes, keptBytes);
+        }
+    }
+
+    private void saveLostReceipts() {
+        ReceiptStore store = owner.owner().receipts();
+        long losses = store == null ? 0 : store.losses();
+        if (receipts != null && losses != knownLosses) {
+            knownLosses = losses;
+            receipts.saveAgain();
         }
     }
 

@@ -30,6 +30,7 @@ public final class Receipts {
 
     private final Map<Id, Receipt> keyed = new LinkedHashMap<>();
     private final Map<UUID, Sender> senders = new LinkedHashMap<>();
+    private final ConfirmedReceipts confirmed = new ConfirmedReceipts();
     private int bytesOfKeys;
     private int bytesOfDetails;
     private int bytesOfNumbers;
@@ -145,7 +146,11 @@ public final class Receipts {
             return answer.length == 0 ? null : answer;
         }
 
-        private int bytes() {
+        boolean isRecent(long now) {
+            return until > now;
+        }
+
+        int bytes() {
             return ReceiptEntries.BYTES + answer.length;
         }
 
@@ -312,7 +317,7 @@ public final class Receipts {
 
     public @Nullable Receipt find(Id id) {
         if (id.isKey()) {
-            return keyed.get(id);
+            return keyed.getOrDefault(id, confirmed.find(id));
         }
         Sender sender = senders.get(id.source());
         return sender == null ? null : sender.receipts.get(id.number());
@@ -346,21 +351,39 @@ public final class Receipts {
         }
     }
 
-    /** Notes the rows that a confirmed write of this frame has made. */
-    public void wereSaved(byte[] savedFrame) {
+    /**
+     * Notes the rows that a confirmed write of this frame has made.
+     *
+     * @param keptBytes the limit of the {@link ConfirmedReceipts}
+     */
+    public void wereSaved(byte[] savedFrame, int keptBytes) {
         for (StoredReceipt saved : ReceiptEntries.unsaved(savedFrame, false)) {
             Receipt current = keyed.get(Id.ofKey(saved.key()));
             if (current != null && current.row == saved.expiresAt() && current.answer() != null) {
                 put(current.withRow(ReceiptEntries.HAS_ROW));
+                confirmed.add(current.id, current, keptBytes);
+            }
+        }
+    }
+
+    /** Lets the next write make the recent rows again, because the database may have lost them. */
+    void saveAgain() {
+        for (Receipt receipt : confirmed.all()) {
+            Receipt current = keyed.get(receipt.id);
+            if (current == null || hasRow(current)) {
+                put(receipt);
             }
         }
     }
 
     /** Drops the receipts that have rows, and leaves a gap. */
-    public void dropThoseWithRows(int fullBytes) {
+    public void dropThoseWithRows(int fullBytes, int keptBytes) {
         for (Receipt receipt : keyed.values().stream().filter(Receipts::hasRow).toList()) {
             gap = new ReceiptEntries.Gap(Math.max(receipt.until, gap == null ? 0 : gap.until()), fullBytes);
             cancel(receipt.id);
+            if (confirmed.find(receipt.id) == null) { // it is from an earlier instance, and lasts at least so long
+                confirmed.add(receipt.id, receipt.withRow(receipt.until), keptBytes);
+            }
         }
     }
 
@@ -374,6 +397,7 @@ public final class Receipts {
             return;
         }
         prunedAt = now;
+        confirmed.prune(now);
         if (keyed.values().removeIf(receipt -> receipt.expiresAt() <= now)) {
             changed = true;
             framedKeyBytes = 0;

@@ -86,6 +86,11 @@ final class ReceiptRows implements ReceiptStore {
     }
 
     @Override
+    public long losses() {
+        return rows.writes.losses().count();
+    }
+
+    @Override
     public boolean isReadByAllNodes() {
         return parts.node().context().directory().allRead(ReceiptEntries.FORMAT);
     }
