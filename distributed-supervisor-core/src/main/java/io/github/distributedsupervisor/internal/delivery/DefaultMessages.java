@@ -14,7 +14,6 @@ import io.github.distributedsupervisor.operations.MessageOperations;
 import io.github.distributedsupervisor.operations.TypeBacklog;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -40,6 +39,7 @@ public record DefaultMessages(
         implements MessageOperations, DelayedMessages {
 
     private static final int MOST_AT_ONCE = 1_000;
+    private static final int OF_RECEIVER = 50;
     private static final Pattern CURSOR = Pattern.compile("([0-2])-(\\d{1,18})");
 
     public DefaultMessages(MessageSender.Parts node) {
@@ -60,10 +60,18 @@ public record DefaultMessages(
     @Override
     public List<FailedMessage> failedOf(String receiver) {
         String stored = EntityName.stored(receiver);
-        List<StoredMessage> rows = ask(() -> parts.table().failedOf(stored), List.of());
-        return rows.stream()
-                .sorted(Comparator.comparingLong(StoredMessage::id))
+        Map<Long, StoredMessage> rows = new TreeMap<>();
+        ask(() -> parts.table().failedOf(stored), List.<StoredMessage>of()).forEach(row -> rows.put(row.id(), row));
+        if (stored.endsWith(":" + DurableListener.ID)) { // a failed event is not due until its retry
+            String type = MessageTable.typeOf(stored);
+            ask(() -> parts.table().failed(type, MessageTable.Position.FIRST, OF_RECEIVER), List.<StoredMessage>of())
+                    .forEach(row -> rows.put(row.id(), row));
+        }
+        return rows.values().stream()
+                .filter(row -> row.receiver().equals(stored))
                 .map(row -> MessageParts.describe(parts.types(), row, Objects.requireNonNull(row.failure())))
+                .filter(message -> message.status() != FailedMessage.Status.REFUSED)
+                .limit(OF_RECEIVER)
                 .toList();
     }
 

@@ -15,11 +15,14 @@ export function showListeners(model) {
 function row(listener, model) {
   const { type, name, trend } = listener;
   const backlog = backlogOf(type, model);
+  const { read } = model.messages;
+  // the last sample is some seconds old, and must not contradict the text beside it
+  const waiting = backlog ? [...trend.filter(({ at }) => at < read), { at: read, waiting: backlog.due + backlog.deadLetters }] : trend;
   return make('li', { 'data-key': type },
     make('div', { class: 'who' }, link({ child: name }, type), statusLabel(conditionOf(listener, model)),
       model.messages.value && make('p', {}, backlogText(backlog ?? {}, 'event')), heldKeys(name, model.messages.value)),
     make('div', { class: 'what' },
-      plot('Handled per second', trend, 'rate', model.work.read), plot('Waiting', trend, 'waiting', model.work.read)),
+      plot('Handled per second', trend, 'rate', model.work.read), plot('Waiting', waiting, 'waiting', model.work.read)),
     make('div', { class: 'acts' }, typeActions(backlog ?? { type })));
 }
 

@@ -40,7 +40,7 @@ export function select(id, label, options, value, onChoice) {
 
 export function statusLabel(condition) {
   const [label, symbol, tone] = CONDITIONS[condition] ?? [condition, 'waits', 'warn'];
-  return make('span', { class: 'status', 'data-tone': tone }, icon(symbol), make('span', {}, label));
+  return make('span', { class: condition === 'SILENT' ? 'status silent' : 'status', 'data-tone': tone }, icon(symbol), make('span', {}, label));
 }
 
 /** Wraps what comes from these sources. If one of them is old, it says so, loses its colours, and switches its actions off. */
@@ -51,7 +51,7 @@ export function dated(sources, ...content) {
   const element = make('div', { class: 'dated', 'data-old': Boolean(old) }, note ?? null, content);
   if (old) {
     element.querySelectorAll('button.act').forEach((button) => (button.disabled = true));
-    element.querySelectorAll('.status').forEach((label) => label.replaceChildren(icon('unknown'), `Was ${label.textContent.toLowerCase()}`));
+    element.querySelectorAll('.status:not(.silent)').forEach((label) => label.replaceChildren(icon('unknown'), `Was ${label.textContent.toLowerCase()}`));
   }
   return element;
 }

@@ -2,16 +2,14 @@ import { make } from './dom.js';
 import { downtime } from './format.js';
 import { moment } from './parts.js';
 
-const SAME_RUN = 1000;
-
 /** Lists the events of a child, newest first. The history has at most one run a minute, so the last one comes from the child's record. */
 export function showTimeline(events, child) {
   if (!events) {
     return null;
   }
-  const runs = (child?.schedules ?? []).filter(({ last }) => last)
-    .map(({ name, last }) => ({ kind: 'RAN', at: last.endedAt, schedule: name, failure: last.failure }))
-    .filter((run) => !events.some((each) => each.schedule === run.schedule && Math.abs(new Date(each.at) - new Date(run.at)) < SAME_RUN));
+  const isRecorded = (name, last) => events.some((each) => each.schedule === name && new Date(each.at) >= new Date(last.firedAt));
+  const runs = (child?.schedules ?? []).filter(({ name, last }) => last && !isRecorded(name, last))
+    .map(({ name, last }) => ({ kind: 'RAN', at: last.endedAt, schedule: name, failure: last.failure }));
   const told = [...runs, ...events.filter(({ kind }, i) => kind !== 'HANDED_OFF' || !['MOVED', 'RESTARTED'].includes(events[i - 1]?.kind))] // the start tells both
     .sort((one, other) => new Date(other.at) - new Date(one.at));
   return told.length > 0 && [make('h3', {}, 'Timeline'), make('ol', { tabindex: 0, 'aria-label': 'Timeline' },

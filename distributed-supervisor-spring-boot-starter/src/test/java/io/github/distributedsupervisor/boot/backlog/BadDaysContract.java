@@ -378,6 +378,11 @@ abstract class BadDaysContract extends ShopUnderTest {
         Instant next = operations.nextAttempts(page).get(failed.id());
         assertThat(Duration.between(failed.dueSince(), next).toMinutes()).isBetween(59L, 62L);
         assertThat(operations.backlog()).returns(1L, MessageBacklog::due).returns(1L, MessageBacklog::delayed);
+        assertThat(operations.backlogOf(failed.receiver()))
+                .returns(1L, MessageBacklog::due)
+                .returns(0L, MessageBacklog::delayed);
+        assertThat(operations.failedOf(failed.receiver())).containsExactly(failed);
+        assertThat(operations.failedOf(type + ":nobody")).isEmpty();
         double age = operations.backlog().oldestDue().toMillis() / 1_000.0;
         await().until(() -> ageOf(type) > age && ageOf("order") == 0);
         providerDoes((node, address) -> {});

@@ -132,6 +132,9 @@ class OperatorBrowserIT {
         browser.awaitText("#rows [data-key='invoice:events']", "Paused");
         browser.awaitText("#listeners [data-key=invoice] [data-key=waiting] strong", "120");
         browser.awaitText("#listeners [data-key=invoice] [data-key=rate] figcaption", "second: 0");
+        await().until(() -> browser.run("return fetch('data/work').then(answer => answer.text())")
+                .asString()
+                .contains("\"waiting\":120")); // the node has sampled it
         page.assertSound("paused-listener");
 
         page.act("[aria-label='Resume messages to invoice']");
@@ -336,7 +339,7 @@ class OperatorBrowserIT {
                 page.ask("#drawer [data-key=" + action + "]");
                 Instant begin = Instant.now();
                 page.confirm();
-                await().until(() ->
+                await(action).until(() ->
                         Instant.parse(browser.run(newest, event).asString()).isAfter(begin));
                 fastest = Math.min(fastest, Duration.between(begin, Instant.now()).toMillis());
                 browser.awaitText("#drawer .condition", "Scheduled");
