@@ -74,6 +74,7 @@ class PackagesTest {
                 PLACEMENT_DECISIONS,
                 CALLS_CONTENT,
                 TURN,
+                TRANSPORT,
                 CLUSTER,
                 HOST,
                 CALLS),

@@ -20,7 +20,10 @@ import org.springframework.core.annotation.AliasFor;
  *
  * <p>The method returns {@code void}, and its one parameter selects the events as for an {@link EventListener}. With {@code @Transactional},
  * its SQL takes effect exactly once. Without it, the method runs at least once and holds no connection. Events are retried like
- * {@linkplain io.github.distributedsupervisor.DurableMessages durable messages}. A listener runs on one node at a time.
+ * {@linkplain io.github.distributedsupervisor.DurableMessages durable messages}.
+ *
+ * <p>One node chooses the next events of a listener, which keeps the order and the limits exact. It shares them with the
+ * other nodes that have the bean, unless the method takes less than about 5 ms or a node of 0.6.0 is a member.
  *
  * <h2>Keys</h2>
  *
@@ -53,8 +56,8 @@ import org.springframework.core.annotation.AliasFor;
  * <p>SQL without a transaction has only the second bound, so use a transactional service for slow SQL that follows the
  * call of a provider.
  *
- * <p>To lift these two bounds for a listener, set the property {@code concurrency}, or give the attribute another value
- * than 4. Keep the sum of those values below the size of the pool if the methods use the database.
+ * <p>To lift these two bounds for a listener, set its {@code concurrency} in the annotation or as a property.
+ * Keep the sum of those values below the size of the pool if the methods use the database.
  *
  * <p><b>A method that waits inside a transaction keeps its connection.</b> With ten connections, six such methods of
  * several listeners make the transactions of other listeners wait. So call a slow provider outside the transaction.
@@ -69,7 +72,7 @@ import org.springframework.core.annotation.AliasFor;
  * <ul>
  *   <li>When a node joins, a listener moves only at a moment when none of its methods runs. It goes on working until
  *       then, and delays new events by at most two seconds to find such a moment.
- *   <li>When its node stops, a listener begins no further event, and gives its running methods three quarters of
+ *   <li>A node that stops begins no further event, and gives its running methods three quarters of
  *       {@code drain-timeout}. Then it interrupts them. <b>An interrupted event rolls back and runs again</b>, even if
  *       the method catches the interruption and returns.
  * </ul>
@@ -146,11 +149,11 @@ public @interface DurableEventListener {
     /**
      * How many events it handles at once in the whole cluster, unless {@code distributed-supervisor.messages.types.<name>.concurrency} is set.
      *
-     * <p>The listeners that keep the default also share a bound on each node, which leaves connections to requests.
+     * <p>By default, it handles four on each node, within a bound that leaves connections to requests.
      *
-     * @return from 1 to 1,000; by default 4
+     * @return from 1 to 1,000, or -1 for the default
      */
-    int concurrency() default 4;
+    int concurrency() default -1;
 
     /**
      * How many attempts may begin in some time in the whole cluster, unless {@code distributed-supervisor.messages.types.<name>.rate} is

@@ -3,7 +3,6 @@ package io.github.distributedsupervisor.internal.delivery;
 import io.github.distributedsupervisor.internal.support.FatalError;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.turn.Attempt;
-import io.github.distributedsupervisor.internal.turn.Reception;
 import io.github.distributedsupervisor.internal.turn.TransactionOutcome;
 import io.github.distributedsupervisor.internal.turn.TurnRules;
 import io.github.distributedsupervisor.internal.turn.transactions.Gate.Ticket;
@@ -17,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
@@ -24,8 +24,9 @@ import org.slf4j.Logger;
  * Calls a listener for an {@link Attempt} at an event, or for a batch of them, on the calling thread.
  * It needs no reader. Any thread.
  */
-record ListenerCall(ListenerParts parts, Reception reception, RunningMethods methods) {
+record ListenerCall(ListenerParts parts, Function<Runnable, Ticket> lastChances, RunningMethods methods) {
 
+    /** Other nodes send it by its name. */
     enum Result {
         /** Its method has returned, and its row is still to be deleted. */
         FINISHED,
@@ -54,7 +55,11 @@ record ListenerCall(ListenerParts parts, Reception reception, RunningMethods met
      * @param suspected whether it may have been running when the last host was lost
      * @param place what it has got at the gate of the pool; null if it needs none
      */
-    Result run(StoredMessage beginning, boolean suspected, @Nullable Ticket place) {
+    Result run(List<StoredMessage> events, boolean suspected, @Nullable Ticket place) {
+        return events.size() == 1 ? runAlone(events.get(0), suspected, place) : runBatch(events);
+    }
+
+    private Result runAlone(StoredMessage beginning, boolean suspected, @Nullable Ticket place) {
         StoredMessage event = parts.table().events().whole(beginning);
         if (event == null) {
             return Result.NO_LONGER_DUE;
@@ -67,7 +72,7 @@ record ListenerCall(ListenerParts parts, Reception reception, RunningMethods met
     }
 
     /** Calls the method once for several small events that have not failed before. The result holds for each. */
-    Result runBatch(List<StoredMessage> events) {
+    private Result runBatch(List<StoredMessage> events) {
         return deliver(events.stream()
                 .map(event -> new Attempt(parts, parts.services(), parts.transactions(), event, false))
                 .toList());
@@ -85,7 +90,7 @@ record ListenerCall(ListenerParts parts, Reception reception, RunningMethods met
 
     /** It gives up its place meanwhile, because a message that has the last chance may need that. */
     private Result lastChance(Attempt attempt, @Nullable Ticket place) {
-        Ticket alone = reception.lastChance(() -> {});
+        Ticket alone = lastChances.apply(() -> {});
         try {
             boolean givesUp = !alone.acquire() && place != null && place.isGranted();
             if (givesUp) {

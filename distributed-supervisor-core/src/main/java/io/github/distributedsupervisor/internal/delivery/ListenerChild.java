@@ -29,7 +29,7 @@ final class ListenerChild implements Child, QueueOwner {
         assembly = context -> {
             Transactions transactions = host.transactions();
             MessageTable table = Objects.requireNonNull(transactions.messages());
-            return new ParallelReader(new ListenerParts(
+            ListenerParts parts = new ListenerParts(
                     context.name(),
                     context.incarnation(),
                     type,
@@ -37,8 +37,17 @@ final class ListenerChild implements Child, QueueOwner {
                     host,
                     transactions,
                     table,
-                    services.timer().on(threads)));
+                    services.timer().on(threads));
+            return new ParallelReader(parts, nodesOf(services));
         };
+    }
+
+    /** A supervisor of the test kit has no other nodes. */
+    private static Lending.Nodes nodesOf(ProcessServices services) {
+        return services.supervisor().get().messages() instanceof MessageSender sender
+                        && sender.parts() instanceof MessageSender.Parts node
+                ? new LendingNodes(node.context(), node.borrower())
+                : Lending.Nodes.NONE;
     }
 
     @Override

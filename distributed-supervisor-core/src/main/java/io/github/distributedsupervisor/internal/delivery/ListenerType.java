@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The type of the one child that owns a listener.
  *
- * @param followsPool whether work outside its own transaction waits at the gate of the pool too, because the concurrency is the default
+ * @param followsPool whether the concurrency is the default. It then holds for each node instead of for the cluster, and
+ *     work outside its own transaction waits at the gate of the pool too
  * @param interval the least time between the beginnings of two attempts
  * @param timeout the time after which a call of the method is interrupted; null for none
  */

@@ -61,7 +61,8 @@ public record MessageSender(SendingNode parts, Duration delay) implements Durabl
             CallerContexts contexts,
             @Nullable Observing observing,
             MessageTable table,
-            PostOffice office)
+            PostOffice office,
+            Borrower borrower)
             implements SendingNode {
 
         @Override

@@ -17,11 +17,13 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
@@ -29,7 +31,7 @@ import org.slf4j.Logger;
  * Reads the events of one listener in batches, runs them within its limits, and deletes the finished ones together. Each change ends
  * in {@link #advance}, which begins what can begin. Any thread.
  */
-final class ParallelReader implements QueueOwner.Attempts {
+final class ParallelReader implements QueueOwner.Attempts, Lending.Reader {
 
     private static final Logger LOG = LogText.logger(ParallelReader.class);
 
@@ -69,14 +71,15 @@ final class ParallelReader implements QueueOwner.Attempts {
     private final EventReads source;
     private final ReadyEvents ready = new ReadyEvents();
     private final ReadAhead readAhead;
+    private final Lending lending;
     private final EventBatches batches;
     private final List<Event> finished = new ArrayList<>();
 
     /** The keys of the events that a read must leave out. An id goes only when the change of its row has committed. */
     private final Map<Long, Long> known = new HashMap<>();
 
-    /** Those that may have been running when the last host was lost. */
-    private final Set<Long> suspects = new HashSet<>();
+    /** The events that may have been running on a lost node if they were due by then, with that time in epoch millis. */
+    private final Map<Long, Long> suspects = new HashMap<>();
 
     /** The events whose attempts have begun and not ended, by id. */
     private final Map<Long, StoredMessage> begun = new HashMap<>();
@@ -120,16 +123,16 @@ final class ParallelReader implements QueueOwner.Attempts {
         }
 
         boolean mayBegin() {
-            return mayBeginAfter(0);
+            return underWay < most && isDueAfter(0);
         }
 
-        boolean mayBeginAfter(long nanos) {
+        boolean isDueAfter(long nanos) {
             long early = Math.max(nanos, notBefore - parts.time().nanos());
-            if (underWay < most && early > 0 && !alarmIsSet) {
+            if (early > 0 && !alarmIsSet) {
                 alarmIsSet = true;
                 after(early, () -> alarmIsSet = false);
             }
-            return underWay < most && early <= 0;
+            return early <= 0;
         }
 
         /** @param work blocks, and returns what follows from it */
@@ -154,7 +157,7 @@ final class ParallelReader implements QueueOwner.Attempts {
         }
     }
 
-    ParallelReader(ListenerParts parts) {
+    ParallelReader(ListenerParts parts, Lending.Nodes nodes) {
         Reception reception =
                 parts.host().receptionOf(parts.name(), parts.table().policies());
         this.parts = parts;
@@ -164,7 +167,15 @@ final class ParallelReader implements QueueOwner.Attempts {
                 : new KeysInTurn(rows.keys(), KeyRows.Scope.of(parts.listener()), parts.time()::nanos);
         this.warnings = new LimitedWarnings(LOG, parts.time(), 1, Duration.ofMinutes(1));
         this.methods = new RunningMethods(parts);
-        this.listener = new ListenerCall(parts, reception, methods);
+        this.listener = new ListenerCall(parts, reception::lastChance, methods);
+        this.lending = new Lending(
+                parts.name(),
+                parts.incarnation(),
+                parts.type().concurrency(),
+                nodes,
+                this,
+                parts.services().timer(),
+                parts.time());
         this.nextPlace = new NextPlace(parts, () -> change(() -> {}));
         this.batches =
                 new EventBatches(parts.listener().batchSize(), parts.type().concurrency());
@@ -186,7 +197,8 @@ final class ParallelReader implements QueueOwner.Attempts {
         return stage == Stage.OPEN;
     }
 
-    private synchronized void change(Runnable change) {
+    @Override
+    public synchronized void change(Runnable change) {
         change.run();
         notifyAll();
         try {
@@ -203,15 +215,19 @@ final class ParallelReader implements QueueOwner.Attempts {
 
     private void advance() {
         ready.removeOlder(parts.time().nanos() - FRESH).forEach(this::readAgain);
-        if (stage == Stage.OPEN && move != null && runs.underWay == 0) {
+        if (stage != Stage.OVER) {
+            lending.look(methods, runs.underWay > 0 || ready.hasNext(places()));
+        }
+        if (stage == Stage.OPEN && move != null && !any()) {
             stage = Stage.HELD;
             move.run();
         }
-        while (mayRun() && nextPlace.ask()) {
-            begin(ready.next(places(), batches.size));
+        boolean hasPlace = true;
+        while (hasPlace && mayRun()) {
+            hasPlace = beginNext();
         }
         // while nothing can be deleted, each further run might have to be repeated
-        if (stage == Stage.OPEN && source.mayFind(true) && known.size() < 5 * batch) {
+        if (stage == Stage.OPEN && lending.knowsAll() && source.mayFind(true) && known.size() < 5 * batch) {
             readIfNeeded();
         }
         if (stage != Stage.OVER && !finished.isEmpty() && deletions.mayBegin()) {
@@ -225,31 +241,62 @@ final class ParallelReader implements QueueOwner.Attempts {
     }
 
     private boolean mayRun() {
-        return stage == Stage.OPEN && ready.hasNext(places()) && runs.mayBeginAfter(pauseForMove());
+        return stage == Stage.OPEN && ready.hasNext(places()) && room() > 0 && runs.isDueAfter(pauseForMove());
     }
 
+    /** How many attempts may run in the cluster. */
     private int places() {
-        return runs.most;
+        return runs.most * (parts.type().followsPool() ? 1 + lending.takers() : 1);
+    }
+
+    /** How many more may begin. */
+    private int room() {
+        return runs.most - runs.underWay + (parts.type().followsPool() ? lending.room() : -lending.count());
+    }
+
+    /** Begins an attempt on the node that has the fewest. Returns false when no node has a place. */
+    private boolean beginNext() {
+        boolean hasRoom = runs.underWay < runs.most;
+        boolean staysHere = hasRoom && lending.idlest(runs.underWay) == null && nextPlace.ask();
+        String node = staysHere ? null : lending.idlest(Integer.MAX_VALUE);
+        if (staysHere || node != null) {
+            begin(ready.next(places(), batches.size), node);
+        }
+        return staysHere || node != null;
     }
 
     private long pauseForMove() {
         if (move == null) {
             return 0;
         }
-        return methods.oldest()
-                .map(call -> call.beganNanos + SHORT_METHOD - parts.time().nanos())
+        return oldestAttempt()
+                .map(oldest -> oldest.beganNanos() + SHORT_METHOD - parts.time().nanos())
                 .orElse(SHORT_METHOD);
+    }
+
+    private record Running(int number, long beganNanos, Supplier<StackTraceElement[]> stack) {}
+
+    private synchronized Optional<Running> oldestAttempt() {
+        Optional<Running> here =
+                methods.oldest().map(call -> new Running(call.number, call.beganNanos, call.thread::getStackTrace));
+        Optional<Running> lent = lending.oldest()
+                .map(loan -> new Running(
+                        (int) loan.number | Integer.MIN_VALUE, loan.beganNanos, () -> new StackTraceElement[] {
+                            new StackTraceElement("The log of node " + loan.node + " has the stack", "", null, -1)
+                        }));
+        return Stream.concat(here.stream(), lent.stream())
+                .min((one, other) -> Long.signum(one.beganNanos() - other.beganNanos()));
     }
 
     private void readIfNeeded() {
         long now = parts.time().nanos();
         // the first read after a failover must find all suspects
-        int wanted = Math.min(batch, batches.size * readAhead.size(runs.most - runs.underWay, now));
+        int wanted = Math.min(batch, batches.size * readAhead.size(Math.max(0, room()), now));
         int size = failedOverAt > 0 && !hasRead ? batch : wanted;
         boolean withRetries = 2 * ready.retries() < size;
         boolean needed = 2 * ready.untried() < size && source.mayFind(withRetries);
         // an event would expire during a long interval, whose end comes back here
-        if (needed && (runs.notBefore - now <= FRESH / 2 || runs.mayBegin()) && reads.mayBegin()) {
+        if (needed && (runs.notBefore - now <= FRESH / 2 || runs.isDueAfter(0)) && reads.mayBegin()) {
             recalled.clear();
             EventReads.Read read = source.plan(new EventReads.Need(Map.copyOf(known), size, withRetries, places()), now);
             reads.begin(() -> read(read));
@@ -266,7 +313,7 @@ final class ParallelReader implements QueueOwner.Attempts {
             long now = parts.time().nanos();
             EventReads.Found found = read.end(now - began);
             if (failedOverAt > 0 && suspects.size() < MOST_SUSPECTS) {
-                suspects.addAll(found.firstSeen());
+                found.firstSeen().forEach(id -> suspects.putIfAbsent(id, failedOverAt));
             }
             for (Event event : found.events()) {
                 known.put(event.id(), event.key());
@@ -302,11 +349,15 @@ final class ParallelReader implements QueueOwner.Attempts {
     }
 
     private boolean isSuspect(Event event) {
-        return suspects.contains(event.id()) && event.row().dueSince() < failedOverAt;
+        return event.row().dueSince() < suspects.getOrDefault(event.id(), Long.MIN_VALUE);
     }
 
-    /** A suspect comes alone. */
-    private void begin(List<Event> events) {
+    /**
+     * A suspect comes alone.
+     *
+     * @param node null for this one
+     */
+    private void begin(List<Event> events, @Nullable String node) {
         boolean suspected = isSuspect(events.get(0));
         runs.pause(parts.type().interval().toNanos());
         readAhead.attemptBegins(parts.time().nanos());
@@ -314,15 +365,38 @@ final class ParallelReader implements QueueOwner.Attempts {
             suspects.remove(event.id());
             begun.put(event.id(), event.row());
         }
+        if (node != null) {
+            lending.lend(node, events, suspected, result -> events.forEach(event -> ended(event, result)));
+            return;
+        }
         Ticket place = nextPlace.ticket();
         runs.begin(() -> {
+            long began = parts.time().nanos();
             ListenerCall.Result result = attempt(events.stream().map(Event::row).toList(), suspected, place);
+            long duration = parts.time().nanos() - began;
             if (place != null) {
                 place.release();
             }
-            return () -> events.forEach(event -> ended(event, result));
+            return () -> {
+                lending.measured(duration);
+                events.forEach(event -> ended(event, result));
+            };
         });
         nextPlace.taken();
+    }
+
+    @Override
+    public Runnable inherit(long id, long key) {
+        known.put(id, key);
+        return () -> {
+            known.remove(id);
+            source.hinted();
+        };
+    }
+
+    @Override
+    public void suspect(Set<Long> ids) {
+        ids.forEach(id -> suspects.put(id, Long.MAX_VALUE));
     }
 
     private void readAgain(Event event) {
@@ -335,9 +409,14 @@ final class ParallelReader implements QueueOwner.Attempts {
         source.gone(event.id(), event.key());
     }
 
-    private void ended(Event event, ListenerCall.Result result) {
+    /** @param result null if another node has refused the attempt, or has not told its result */
+    private void ended(Event event, ListenerCall.@Nullable Result result) {
         begun.remove(event.id());
         ready.ended(event);
+        if (result == null) {
+            readAgain(event);
+            return;
+        }
         batches.ended(event.row(), result);
         switch (result) {
             case FINISHED -> finished.add(event);
@@ -350,7 +429,7 @@ final class ParallelReader implements QueueOwner.Attempts {
 
     private ListenerCall.Result attempt(List<StoredMessage> events, boolean suspected, @Nullable Ticket place) {
         try {
-            return events.size() == 1 ? listener.run(events.get(0), suspected, place) : listener.runBatch(events);
+            return listener.run(events, suspected, place);
         } catch (Throwable e) {
             warn(e);
             return ListenerCall.Result.UNCHANGED;
@@ -363,17 +442,17 @@ final class ParallelReader implements QueueOwner.Attempts {
 
     @Override
     public synchronized boolean any() {
-        return runs.underWay > 0;
+        return runs.underWay > 0 || lending.count() > 0;
     }
 
     @Override
     public int oldest() {
-        return methods.oldest().map(call -> call.number).orElse(0);
+        return oldestAttempt().map(Running::number).orElse(0);
     }
 
     @Override
     public StackTraceElement[] stackOfOldest() {
-        return methods.oldest().map(call -> call.thread.getStackTrace()).orElse(new StackTraceElement[0]);
+        return oldestAttempt().map(oldest -> oldest.stack().get()).orElse(new StackTraceElement[0]);
     }
 
     @Override
@@ -388,13 +467,15 @@ final class ParallelReader implements QueueOwner.Attempts {
     }
 
     @Override
-    public void interrupt() {
+    public synchronized void interrupt() {
         methods.interruptAll();
+        lending.interruptionOfCurrent().run();
     }
 
     @Override
-    public Runnable interruptionOfCurrent() {
-        return methods.interruptionOfCurrent();
+    public synchronized Runnable interruptionOfCurrent() {
+        List<Runnable> both = List.of(methods.interruptionOfCurrent(), lending.interruptionOfCurrent());
+        return () -> both.forEach(Runnable::run);
     }
 
     @Override
@@ -435,9 +516,10 @@ final class ParallelReader implements QueueOwner.Attempts {
         change(() -> stage = Stage.FINISHING);
         methods.close();
         boolean interrupts = atOnce;
-        while (runs.underWay > 0) {
+        // a node that is cut off gets no results, and the next instance inherits the loans
+        while (runs.underWay > 0 || (lending.awaitsResults() && !interrupts)) {
             if (interrupts) {
-                interrupt();
+                methods.interruptAll();
             }
             try {
                 wait(TimeUnit.NANOSECONDS.toMillis(AFTER_FAILURE));

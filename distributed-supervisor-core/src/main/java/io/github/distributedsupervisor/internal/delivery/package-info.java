@@ -46,6 +46,18 @@
  *
  * <p>{@code messages.pml} checks the first two with {@code KEYED}.
  *
+ * <h2>Other nodes</h2>
+ *
+ * <p>Only the child chooses events, so the order and the limits need no agreement. {@code Lending} gives an attempt to the
+ * node that has the fewest, whose {@code Borrower} begins it at once or refuses it.
+ *
+ * <ul>
+ *   <li><b>A loan keeps its place and its key</b> until its node says that it is over, or the lease of that node has ended.
+ *   <li><b>A new instance asks all nodes before it reads</b>, and takes over the loans that still run.
+ *   <li><b>A node refuses a loan that a question has overtaken</b>, so its answer stays true.
+ *   <li><b>Nothing is lent beside a node of 0.6.0</b>, whose listener would not ask.
+ * </ul>
+ *
  * <h2>Outbox</h2>
  *
  * <p>The outbox of durable messages and events: inserts them, notifies their receivers, and polls for those that are due.

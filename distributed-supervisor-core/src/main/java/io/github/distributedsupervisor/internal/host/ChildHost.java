@@ -18,6 +18,7 @@ import io.github.distributedsupervisor.internal.transport.NodeReply;
 import io.github.distributedsupervisor.internal.turn.Delivery;
 import io.github.distributedsupervisor.internal.turn.Mailbox;
 import io.github.distributedsupervisor.internal.turn.MailboxAlarm;
+import io.github.distributedsupervisor.internal.turn.ProcessOwner;
 import io.github.distributedsupervisor.internal.turn.RunningChild;
 import io.github.distributedsupervisor.internal.turn.transactions.DurableListener;
 import java.time.Duration;
@@ -55,6 +56,7 @@ public class ChildHost {
     private final StuckChildren stuck = new StuckChildren();
     private long stuckLookedForMillis = Long.MIN_VALUE / 2;
     private boolean refusesNew;
+    private volatile Runnable closing = () -> {};
 
     public ChildHost(HostParts parts) {
         Settings settings = parts.settings();
@@ -273,8 +275,19 @@ public class ChildHost {
         return changed;
     }
 
+    /** For the events that this node runs without a child. */
+    public ProcessOwner owner() {
+        return life.owner;
+    }
+
+    /** Lets {@link #close} interrupt those too. */
+    public void onClose(Runnable action) {
+        closing = action;
+    }
+
     /** Interrupts the remaining children and answers their callers, because the supervisor is closed. Any thread. */
     public void close() {
+        closing.run();
         failedMessages.summarizeNow();
         for (HostedChild child : children.view()) {
             child.mailbox.seal(null);

@@ -75,7 +75,7 @@ final class ChildLife {
     private final HostParts parts;
     private final HostedChildren children;
     private final DueRuns dueRuns;
-    private final ProcessOwner owner;
+    final ProcessOwner owner;
     private final CrashRestarts restarts;
     private final Timer control;
     private final Time time;

@@ -134,6 +134,11 @@ public final class ChildTypes {
                 .noneMatch(each -> ChildClass.of(each).reentrant());
     }
 
+    /** Null for a type that this node lacks. */
+    public @Nullable ChildFactory factoryOf(String type) {
+        return factories.get(type);
+    }
+
     /** Null for an ordinary type. */
     public @Nullable DurableListener listenerOf(String type) {
         return factories.get(type) instanceof DurableListener.Factory factory ? factory.listener() : null;

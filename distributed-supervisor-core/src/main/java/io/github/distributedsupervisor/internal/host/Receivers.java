@@ -45,6 +45,11 @@ public final class Receivers {
         return roomAtNanos - parts.time().nanos() <= 0 && (places == null || places.hasRoom(Group.ofTurns(type)));
     }
 
+    /** See {@link Reception#lastChance}. */
+    public Ticket lastChance(String receiver, Runnable granted) {
+        return lastChances.ticket(Group.ofTurns(MessageTable.typeOf(receiver)), any -> granted.run());
+    }
+
     private synchronized long millisAfterWake(long bytes) {
         long now = parts.time().nanos();
         long ahead = Math.max(roomAtNanos - now, -periodNanos) + (long) ((double) periodNanos * bytes / WAKING_BYTES);
@@ -73,7 +78,7 @@ public final class Receivers {
 
             @Override
             public Ticket lastChance(Runnable granted) {
-                return lastChances.ticket(type, any -> granted.run());
+                return Receivers.this.lastChance(child.name, granted);
             }
 
             @Override

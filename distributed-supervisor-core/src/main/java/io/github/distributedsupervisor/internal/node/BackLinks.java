@@ -1,12 +1,16 @@
 package io.github.distributedsupervisor.internal.node;
 
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
+import io.github.distributedsupervisor.internal.delivery.Borrower;
 import io.github.distributedsupervisor.internal.delivery.PostOffice;
 import io.github.distributedsupervisor.internal.delivery.WaitingMessages;
 import io.github.distributedsupervisor.internal.placement.decisions.Placement;
+import io.github.distributedsupervisor.internal.transport.NodeReply;
+import io.github.distributedsupervisor.internal.transport.NodeRequest;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 /**
  * Leads from the parts of a node that are created first to those that are created later. The host, the rows and the
@@ -18,6 +22,20 @@ public final class BackLinks {
 
     /** Empty in a set-up without durable messages. */
     private volatile Optional<WaitingMessages> messages = Optional.empty();
+
+    private volatile Optional<Borrower> borrower = Optional.empty();
+
+    void follow(Borrower created) {
+        borrower = Optional.of(created);
+    }
+
+    void borrow(NodeRequest.LoanRequest request, Consumer<NodeReply> replyTo) {
+        borrower.ifPresentOrElse(each -> each.handle(request, replyTo), () -> replyTo.accept(NodeReply.NONE));
+    }
+
+    boolean hasBorrowed() {
+        return borrower.filter(Borrower::isBusy).isPresent();
+    }
 
     public void follow(PostOffice office) {
         messages = Optional.of(office.waiting);

@@ -150,8 +150,9 @@ public final class CoordinatorAssembly {
                 guard,
                 keeper.policy,
                 assignments,
-                checks);
-        Drain drain = new Drain(context, host, checks::all);
+                checks,
+                links::borrow);
+        Drain drain = new Drain(context, host, links::hasBorrowed, checks::all);
         SplitMerge merge = new SplitMerge(context, host, unsaved, keeper);
         return links.parts.set(new NodeParts(
                 context,

@@ -12,6 +12,7 @@ import io.github.distributedsupervisor.internal.support.Timer;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 
 /**
@@ -32,6 +33,7 @@ public final class Drain {
     private final ChildHost host;
     private final Threads threads;
     private final Time time;
+    private final BooleanSupplier hasBorrowed;
     private final Runnable wake;
     private final Timer thread;
     private final Executor blocking;
@@ -41,7 +43,9 @@ public final class Drain {
     /** When the children must have left. */
     private volatile long deadline;
 
-    Drain(NodeContext context, ChildHost host, Runnable wake) {
+    /** @param hasBorrowed whether this node runs events for the listeners of others */
+    Drain(NodeContext context, ChildHost host, BooleanSupplier hasBorrowed, Runnable wake) {
+        this.hasBorrowed = hasBorrowed;
         this.context = context;
         this.directory = context.directory();
         this.host = host;
@@ -114,6 +118,10 @@ public final class Drain {
         return directory.view().readyNodes().isEmpty();
     }
 
+    private boolean isEmpty() {
+        return host.count() == 0 && !hasBorrowed.getAsBoolean();
+    }
+
     private boolean isNeeded() {
         int others = directory.view().readyNodes().size();
         return others < context.settings().quorum().needed(others);
@@ -121,7 +129,7 @@ public final class Drain {
 
     /** Lets the children stop that have stayed for the requests. Their time begins only now. */
     void endServing(Duration timeout) {
-        if (host.all().stream().anyMatch(child -> !child.leaving())) {
+        if (hasBorrowed.getAsBoolean() || host.all().stream().anyMatch(child -> !child.leaving())) {
             allow(timeout);
         }
         host.stops().keepChildrenWithoutTarget(false);
@@ -228,10 +236,10 @@ public final class Drain {
      * that ignore their stop.
      */
     private CompletableFuture<Boolean> awaitChildrenGone() {
-        if (host.count() == 0) {
+        if (isEmpty()) {
             return CompletableFuture.completedFuture(true);
         }
-        if (!serving && (time.millis() >= deadline || host.onlyAbandonedLeft())) {
+        if (!serving && (time.millis() >= deadline || (host.onlyAbandonedLeft() && !hasBorrowed.getAsBoolean()))) {
             return CompletableFuture.completedFuture(false);
         }
         if (!serving && isAlone()) {
@@ -269,7 +277,7 @@ public final class Drain {
     }
 
     private CompletableFuture<Boolean> stopped(long end) {
-        boolean empty = host.count() == 0;
+        boolean empty = isEmpty();
         return empty || time.millis() >= end
                 ? CompletableFuture.completedFuture(empty)
                 : after(STEP_MILLIS).thenComposeAsync(done -> stopped(end), thread);

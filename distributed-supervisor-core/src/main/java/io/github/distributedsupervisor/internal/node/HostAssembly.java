@@ -32,7 +32,8 @@ record HostAssembly(
         Streams streams,
         CallRules calls,
         @Nullable Observing observing,
-        SharedSpace space) {
+        SharedSpace space,
+        ProcessServices ofListeners) {
 
     static HostAssembly of(Foundation base, ClusterAssembly cluster) {
         NodePlan plan = base.plan();
@@ -79,7 +80,7 @@ record HostAssembly(
                 threads,
                 base.time(),
                 settings));
-        return new HostAssembly(host, streams, calls, observing, space);
+        return new HostAssembly(host, streams, calls, observing, space, ofShort);
     }
 
     private static BiFunction<ChildRecord, Mailbox, RunningChild> processes(

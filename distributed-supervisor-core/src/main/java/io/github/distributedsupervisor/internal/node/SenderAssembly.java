@@ -9,6 +9,7 @@ import io.github.distributedsupervisor.internal.calls.RequestLimit;
 import io.github.distributedsupervisor.internal.calls.TimeoutCauses;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
+import io.github.distributedsupervisor.internal.delivery.Borrower;
 import io.github.distributedsupervisor.internal.delivery.MessageSender;
 import io.github.distributedsupervisor.internal.delivery.PostOffice;
 import io.github.distributedsupervisor.internal.host.ChildHost;
@@ -91,10 +92,20 @@ record SenderAssembly(
                         children.calls().contexts(),
                         children.observing(),
                         table,
-                        new PostOffice(context, table, channels, host, base.types())))
+                        new PostOffice(context, table, channels, host, base.types()),
+                        new Borrower(
+                                context,
+                                base.types(),
+                                host,
+                                children.ofListeners(),
+                                base.watch().hold(threads.urgentChildren()))))
                 .orElse(null);
         Optional<PostOffice> office = Optional.ofNullable(messages).map(MessageSender.Parts::office);
         office.ifPresent(base.links()::follow);
+        if (messages != null) {
+            base.links().follow(messages.borrower());
+            host.onClose(messages.borrower()::close);
+        }
         return new SenderAssembly(messenger, messages, hostList, bottlenecks, causes);
     }
 

@@ -15,6 +15,7 @@ import io.github.distributedsupervisor.internal.transport.NodeRequest.ChildReque
 import io.github.distributedsupervisor.internal.transport.NodeRequest.MembershipRequest;
 import io.github.distributedsupervisor.internal.transport.NodeRequest.Query;
 import io.github.distributedsupervisor.internal.transport.Receiver;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 
@@ -27,7 +28,8 @@ public record RequestHandler(
         Authority guard,
         LeasePolicy policy,
         Assignments assignments,
-        Checks checks)
+        Checks checks,
+        BiConsumer<NodeRequest.LoanRequest, Consumer<NodeReply>> loans)
         implements Receiver {
 
     private static final Logger LOG = LogText.logger(RequestHandler.class);
@@ -56,6 +58,8 @@ public record RequestHandler(
                 handle(about, replyTo);
             } else if (request instanceof AuditRequest audit) {
                 handle(audit, replyTo);
+            } else if (request instanceof NodeRequest.LoanRequest loan) {
+                loans.accept(loan, replyTo);
             } else if (request instanceof Query query) {
                 queries.handle(query, replyTo);
             } else {

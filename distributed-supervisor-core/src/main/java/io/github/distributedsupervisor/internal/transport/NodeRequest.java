@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A request from the supervisor of one node to that of another. All requests are idempotent and can be repeated. Each
- * belongs to one of four families, and each family has one handler. {@code WireNodeRequest} defines their bytes.
+ * belongs to one of five families, and each family has one handler. {@code WireNodeRequest} defines their bytes.
  *
  * <p>A {@code startId} is the id of the start request that created a child. It stays the same when the child restarts
  * or moves, but a later child with the same name has another id.
@@ -213,6 +213,32 @@ public sealed interface NodeRequest {
                 @Nullable Set<Integer> partitions) implements AuditRequest {}
     }
 
+    /**
+     * From the child of a listener, about the attempts that it lends to other nodes. Begins on the thread that receives it.
+     * A loan must not be repeated, and is refused after a question of a later instance or with a higher number.
+     */
+    sealed interface LoanRequest extends NodeRequest {
+
+        /** The name of the child. */
+        String listener();
+
+        long incarnation();
+
+        /** Grows with each request of that instance. */
+        long number();
+
+        /** Make one attempt at these events now, and answer when it has ended. RETRY says that it has not begun. */
+        record Lend(String listener, long incarnation, long number, boolean suspected, List<byte[]> events)
+                implements LoanRequest {}
+
+        /**
+         * Which events of this listener do you run? The answer has their keys by their ids.
+         *
+         * @param interruptsBelow interrupt the loans with a lower number, and those of earlier instances; 0 for none
+         */
+        record AskLoans(String listener, long incarnation, long number, long interruptsBelow) implements LoanRequest {}
+    }
+
     /** The question of an operator. Changes nothing, and is answered on the threads for queries. */
     sealed interface Query extends NodeRequest {
 
@@ -315,7 +341,9 @@ public sealed interface NodeRequest {
         UPDATE(ChildRequest.Update.class),
         DECLARED(Query.Declared.class),
         DIFFERENCES(Query.Differences.class),
-        SLEEPERS_CHANGED(Query.SleepersChanged.class);
+        SLEEPERS_CHANGED(Query.SleepersChanged.class),
+        LEND(LoanRequest.Lend.class),
+        ASK_LOANS(LoanRequest.AskLoans.class);
 
         private static final Map<Class<?>, Kind> OF_CLASS =
                 Arrays.stream(values()).collect(Collectors.toUnmodifiableMap(kind -> kind.type, kind -> kind));

@@ -13,6 +13,7 @@ import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.transport.NodeRequest.AuditRequest;
 import io.github.distributedsupervisor.internal.transport.NodeRequest.ChildRequest;
 import io.github.distributedsupervisor.internal.transport.NodeRequest.Kind;
+import io.github.distributedsupervisor.internal.transport.NodeRequest.LoanRequest;
 import io.github.distributedsupervisor.internal.transport.NodeRequest.MembershipRequest;
 import io.github.distributedsupervisor.internal.transport.NodeRequest.Query;
 import java.io.IOException;
@@ -56,6 +57,8 @@ final class WireNodeRequest {
             wire.fill(membership);
         } else if (request instanceof AuditRequest audit) {
             wire.fill(audit);
+        } else if (request instanceof LoanRequest loan) {
+            wire.fill(loan);
         } else {
             wire.fill((Query) request);
         }
@@ -149,6 +152,17 @@ final class WireNodeRequest {
         }
     }
 
+    private void fill(LoanRequest request) {
+        name = request.listener();
+        id = new UUID(request.incarnation(), request.number());
+        if (request instanceof LoanRequest.Lend lend) {
+            number = lend.suspected() ? 1 : 0;
+            states = lend.events();
+        } else if (request instanceof LoanRequest.AskLoans question) {
+            number = question.interruptsBelow();
+        }
+    }
+
     private void fill(Query request) {
         if (request instanceof Query.Listing list) {
             listing = list;
@@ -212,7 +226,17 @@ final class WireNodeRequest {
             case DECLARED -> new Query.Declared(number);
             case DIFFERENCES -> new Query.Differences();
             case SLEEPERS_CHANGED -> new Query.SleepersChanged(number);
+            case LEND -> new LoanRequest.Lend(name, incarnationOfLoan(), numberOfLoan(), number == 1, states);
+            case ASK_LOANS -> new LoanRequest.AskLoans(name, incarnationOfLoan(), numberOfLoan(), number);
         };
+    }
+
+    private long incarnationOfLoan() {
+        return requireNonNull(id).getMostSignificantBits();
+    }
+
+    private long numberOfLoan() {
+        return requireNonNull(id).getLeastSignificantBits();
     }
 
     private long numberOfChild() {

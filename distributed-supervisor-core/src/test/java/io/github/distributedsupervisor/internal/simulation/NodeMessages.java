@@ -64,7 +64,7 @@ final class NodeMessages implements MemberListener {
         office = new PostOffice(context, table, channels, node.host(), TYPES);
         node.links.follow(office);
         MessageSender.Parts parts = new MessageSender.Parts(
-                context, TYPES, node.host(), AccountProcess.RULES.contexts(), null, table, office);
+                context, TYPES, node.host(), AccountProcess.RULES.contexts(), null, table, office, null);
         account = new MessageSender(parts, Duration.ZERO).to(SimulatedClients.TYPE, "account", AccountMessages.class);
     }
 

@@ -97,6 +97,8 @@ class RequestBytesTest {
                 new Sample(new Query.Declared(5)),
                 new Sample(new Query.Differences()),
                 new Sample(new Query.SleepersChanged(5)),
+                new Sample(new NodeRequest.LoanRequest.Lend("child", 5, 6, true, List.of(new byte[] {1}, new byte[] {2}))),
+                new Sample(new NodeRequest.LoanRequest.AskLoans("child", 5, 6, 4)),
                 new Sample(new Query.Inspect("child")),
                 new Sample(new Query.IfLost()));
     }
@@ -166,7 +168,8 @@ class RequestBytesTest {
                 "node-requests.properties",
                 "node-requests-0.3.properties",
                 "node-requests-0.4.properties",
-                "node-requests-0.6.properties")) {
+                "node-requests-0.6.properties",
+                "node-requests-0.7.properties")) {
             try (InputStream in = RequestBytesTest.class.getResourceAsStream("/fixtures/" + file)) {
                 all.load(in);
             }

@@ -201,4 +201,23 @@ class KeyedListenersTest extends Nodes {
         await().until(() -> messages(node).backlog().due() == 0);
         assertThat(endpoints.accepted()).isEqualTo(60);
     }
+
+    static class WithoutListener {}
+
+    @Test
+    void onlyTheNodesWithTheBeanAddPlaces() {
+        ConfigurableApplicationContext first = start(WithoutKey.class);
+        start(WithoutListener.class);
+        CountDownLatch end = new CountDownLatch(1);
+        endpoints.behaviour = (key, number) -> end.await();
+        publish(first, upTo(20).stream().map(key -> new Notice("e" + key, 0)));
+        await().during(Duration.ofSeconds(1)).until(() -> endpoints.open() == 4);
+
+        start(WithoutKey.class);
+
+        await().until(() -> endpoints.open() == 8);
+        end.countDown();
+        await().until(() -> endpoints.accepted() == 20);
+        assertThat(endpoints.peaks).containsEntry("", 8);
+    }
 }

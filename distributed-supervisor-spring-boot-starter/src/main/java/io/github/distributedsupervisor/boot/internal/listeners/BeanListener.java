@@ -31,7 +31,6 @@ import org.springframework.context.event.EventListener;
 import org.springframework.core.MethodIntrospector;
 import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.AnnotatedElementUtils;
-import org.springframework.core.annotation.MergedAnnotation;
 import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.util.ReflectionUtils;
@@ -43,6 +42,8 @@ public record BeanListener(
 
     private static final Pattern RATE = Pattern.compile("([1-9]\\d{0,8}) */ *([1-9]\\d{0,3})?(ms|s|m|h|d)");
     private static final int MOST_AT_ONCE = 1_000;
+    private static final int UNSET = -1;
+    private static final int ON_EACH_NODE = 4;
     private static final Duration MAX_TIMEOUT = Duration.ofDays(7);
     private static final List<Class<?>> NO_VALUES = List.of(
             AutoCloseable.class,
@@ -179,13 +180,13 @@ public record BeanListener(
 
     ListenerType typeWith(SupervisorProperties.@Nullable MessageType properties) {
         Optional<SupervisorProperties.MessageType> own = Optional.ofNullable(properties);
-        int concurrency = own.map(SupervisorProperties.MessageType::concurrency).orElse(annotation.concurrency());
+        boolean isDefault =
+                own.map(SupervisorProperties.MessageType::concurrency).isEmpty() && annotation.concurrency() == UNSET;
+        int concurrency = own.map(SupervisorProperties.MessageType::concurrency)
+                .orElse(isDefault ? ON_EACH_NODE : annotation.concurrency());
         if (concurrency < 1 || concurrency > MOST_AT_ONCE) {
             throw refusal("has the concurrency " + concurrency, "Choose one from 1 to " + MOST_AT_ONCE + ".");
         }
-        boolean isDefault =
-                own.map(SupervisorProperties.MessageType::concurrency).isEmpty()
-                        && MergedAnnotation.from(annotation).hasDefaultValue("concurrency");
         return new ListenerType(
                 this,
                 concurrency,

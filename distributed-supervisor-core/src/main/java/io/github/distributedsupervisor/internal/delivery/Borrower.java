@@ -1,0 +1,241 @@
+package io.github.distributedsupervisor.internal.delivery;
+
+import io.github.distributedsupervisor.internal.cluster.NodeContext;
+import io.github.distributedsupervisor.internal.delivery.EventReads.Event;
+import io.github.distributedsupervisor.internal.delivery.ListenerCall.Result;
+import io.github.distributedsupervisor.internal.host.ChildHost;
+import io.github.distributedsupervisor.internal.host.ChildTypes;
+import io.github.distributedsupervisor.internal.placement.decisions.NodeState;
+import io.github.distributedsupervisor.internal.support.LimitedWarnings;
+import io.github.distributedsupervisor.internal.support.LogText;
+import io.github.distributedsupervisor.internal.support.Timer;
+import io.github.distributedsupervisor.internal.transport.NodeReply;
+import io.github.distributedsupervisor.internal.transport.NodeRequest.LoanRequest;
+import io.github.distributedsupervisor.internal.turn.ProcessOwner;
+import io.github.distributedsupervisor.internal.turn.ProcessServices;
+import io.github.distributedsupervisor.internal.turn.transactions.Gate.Ticket;
+import io.github.distributedsupervisor.internal.turn.transactions.MessageTable;
+import io.github.distributedsupervisor.internal.turn.transactions.StoredMessage;
+import io.github.distributedsupervisor.internal.turn.transactions.Transactions;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+
+/**
+ * Runs the attempts that the listeners of other nodes lend to this one. An attempt begins at once or is refused, so
+ * nothing waits here. It is interrupted like a listener of this node would be. Any thread; no method blocks.
+ */
+public final class Borrower {
+
+    private static final Logger LOG = LogText.logger(Borrower.class);
+
+    private static final long LOOK_MILLIS = 100;
+    private static final long LONG_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+    private final NodeContext context;
+    private final ChildTypes types;
+    private final ChildHost host;
+    private final ProcessServices services;
+    private final Timer threads;
+    private final LimitedWarnings warnings;
+
+    // guarded by this object
+    private final Set<Loan> loans = new HashSet<>();
+
+    /** By listener, the last question. Its answer must stay true, so no earlier loan may begin. */
+    private final Map<String, LoanRequest> questions = new HashMap<>();
+
+    private boolean isWatching;
+    private boolean closed;
+    private long readyAtMillis;
+
+    private static final class Loan {
+        final LoanRequest.Lend request;
+        final List<Event> events;
+        final ListenerParts parts;
+        final RunningMethods methods;
+
+        /** Whether an answer has named it, so that perhaps nobody waits for its result. */
+        boolean wasNamed;
+
+        boolean wasReported;
+
+        Loan(LoanRequest.Lend request, ListenerParts parts) {
+            this.request = request;
+            this.events = request.events().stream()
+                    .map(bytes -> LentEvents.of(request.listener(), bytes))
+                    .toList();
+            this.parts = parts;
+            this.methods = new RunningMethods(parts);
+        }
+
+        List<StoredMessage> rows() {
+            return events.stream().map(Event::row).toList();
+        }
+    }
+
+    /** @param threads those of listeners */
+    public Borrower(NodeContext context, ChildTypes types, ChildHost host, ProcessServices services, Executor threads) {
+        this.context = context;
+        this.types = types;
+        this.host = host;
+        this.services = services;
+        this.threads = services.timer().on(threads);
+        this.warnings = new LimitedWarnings(LOG, context.time(), 1, Duration.ofMinutes(1));
+    }
+
+    public void handle(LoanRequest request, Consumer<NodeReply> replyTo) {
+        if (!(types.factoryOf(MessageTable.typeOf(request.listener())) instanceof ListenerType type)) {
+            replyTo.accept(NodeReply.NONE);
+        } else if (request instanceof LoanRequest.AskLoans question) {
+            replyTo.accept(answer(question));
+        } else if (!begin((LoanRequest.Lend) request, type, replyTo)) {
+            replyTo.accept(NodeReply.RETRY);
+        }
+    }
+
+    private synchronized NodeReply answer(LoanRequest.AskLoans question) {
+        questions.merge(question.listener(), question, (last, next) -> isBefore(last, next) ? next : last);
+        Map<String, Long> keys = new HashMap<>();
+        for (Loan loan : loans) {
+            if (loan.request.listener().equals(question.listener())) {
+                loan.wasNamed = true;
+                loan.events.forEach(event -> keys.put(Long.toString(event.id()), event.key()));
+                if (question.interruptsBelow() > 0
+                        && isBefore(loan.request, question.incarnation(), question.interruptsBelow())) {
+                    loan.methods.interruptAll();
+                }
+            }
+        }
+        return NodeReply.collected(keys);
+    }
+
+    private static boolean isBefore(LoanRequest one, LoanRequest other) {
+        return isBefore(one, other.incarnation(), other.number());
+    }
+
+    private static boolean isBefore(LoanRequest one, long incarnation, long number) {
+        return one.incarnation() == incarnation ? one.number() < number : one.incarnation() < incarnation;
+    }
+
+    private synchronized boolean begin(LoanRequest.Lend request, ListenerType type, Consumer<NodeReply> replyTo) {
+        LoanRequest question = questions.get(request.listener());
+        ProcessOwner owner = host.owner();
+        if (closed
+                || question == null
+                || isBefore(request, question)
+                || context.directory().state() != NodeState.READY
+                || !services.permit().getAsBoolean()
+                || owner.outage() != null) {
+            return false;
+        }
+        Transactions transactions = owner.transactions();
+        MessageTable table = Objects.requireNonNull(transactions.messages());
+        Loan loan = new Loan(
+                request,
+                new ListenerParts(
+                        request.listener(),
+                        request.incarnation(),
+                        type,
+                        services,
+                        owner,
+                        transactions,
+                        table,
+                        threads));
+        threads.execute(() -> replyTo.accept(run(loan)));
+        loans.add(loan);
+        readyAtMillis = context.time().millis();
+        watch();
+        return true;
+    }
+
+    /** Blocks. */
+    private NodeReply run(Loan loan) {
+        Result result = Result.UNCHANGED;
+        try {
+            NextPlace place = new NextPlace(loan.parts, () -> {});
+            try {
+                if (!place.ask()) {
+                    return NodeReply.RETRY;
+                }
+                result = attempt(loan, place.ticket());
+            } finally {
+                place.release();
+            }
+            if (!endUnlessNamed(loan) && result == Result.FINISHED) {
+                loan.parts.table().events().delete(loan.rows());
+                result = Result.NO_LONGER_DUE;
+            }
+        } catch (Throwable e) {
+            warnings.warn(loan.parts.subject() + " cannot read or change its events: " + LogText.explain(e));
+        } finally {
+            end(loan);
+        }
+        return NodeReply.text(0, result.name());
+    }
+
+    private Result attempt(Loan loan, @Nullable Ticket place) {
+        String name = loan.request.listener();
+        return new ListenerCall(loan.parts, granted -> host.receivers.lastChance(name, granted), loan.methods)
+                .run(loan.rows(), loan.request.suspected(), place);
+    }
+
+    private synchronized boolean endUnlessNamed(Loan loan) {
+        return !loan.wasNamed && loans.remove(loan);
+    }
+
+    private synchronized void end(Loan loan) {
+        loans.remove(loan);
+    }
+
+    private void watch() {
+        if (!isWatching && !loans.isEmpty()) {
+            isWatching = true;
+            services.timer().after(LOOK_MILLIS, this::look);
+        }
+    }
+
+    /** Others may count on the end of the attempts when the lease is over, and a drain waits for them. */
+    private synchronized void look() {
+        long now = context.time().millis();
+        readyAtMillis = context.directory().state() == NodeState.READY ? now : readyAtMillis;
+        boolean isLate = now - readyAtMillis > context.settings().drainTimeout().toMillis() * 3 / 4;
+        if (isLate || !services.permit().getAsBoolean()) {
+            loans.forEach(loan -> loan.methods.interruptAll());
+        }
+        loans.forEach(this::reportIfStuck);
+        isWatching = false;
+        watch();
+    }
+
+    /** The node of the listener reports it too, but cannot see the stack. */
+    private void reportIfStuck(Loan loan) {
+        loan.methods
+                .oldest()
+                .filter(call -> !loan.wasReported && context.time().nanos() - call.beganNanos > LONG_NANOS)
+                .ifPresent(call -> {
+                    Exception where = new Exception("stack trace of the listener");
+                    where.setStackTrace(call.thread.getStackTrace());
+                    LOG.warn("{} has been handling one event on this node for 30 s", loan.parts.subject(), where);
+                    loan.wasReported = true;
+                });
+    }
+
+    public synchronized boolean isBusy() {
+        return !loans.isEmpty();
+    }
+
+    public synchronized void close() {
+        closed = true;
+        loans.forEach(loan -> loan.methods.interruptAll());
+    }
+}

@@ -1,0 +1,322 @@
+package io.github.distributedsupervisor.internal.delivery;
+
+import io.github.distributedsupervisor.exception.OutcomeUnknownException;
+import io.github.distributedsupervisor.internal.delivery.EventReads.Event;
+import io.github.distributedsupervisor.internal.delivery.ListenerCall.Result;
+import io.github.distributedsupervisor.internal.support.Time;
+import io.github.distributedsupervisor.internal.support.Timer;
+import io.github.distributedsupervisor.internal.transport.NodeReply;
+import io.github.distributedsupervisor.internal.transport.NodeRequest.LoanRequest;
+import io.github.distributedsupervisor.internal.turn.transactions.MessageTable;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The attempts of one listener that run on other nodes. An attempt counts until its node has said that it is over, or
+ * until the cluster agrees that this node runs nothing. So do those of earlier instances, for which a new one asks all
+ * nodes before it reads. Its {@link ParallelReader} guards it. Times are in nanoseconds.
+ */
+final class Lending {
+
+    private static final long LOOK_MILLIS = 100;
+    private static final long LOOK = LOOK_MILLIS * 1_000_000;
+
+    /** A loan costs a round trip, so quicker methods stay on this node. */
+    private static final long SLOW = 5_000_000;
+
+    /** Any thread; no method blocks. */
+    interface Nodes {
+
+        Nodes NONE = new Nodes() {
+            @Override
+            public View view(String type) {
+                return new View(Set.of(), Set.of(), true);
+            }
+
+            @Override
+            public CompletableFuture<NodeReply> send(String node, LoanRequest request) {
+                throw new IllegalArgumentException("there is no node " + node);
+            }
+        };
+
+        View view(String type);
+
+        CompletableFuture<NodeReply> send(String node, LoanRequest request);
+    }
+
+    /**
+     * The nodes at one moment.
+     *
+     * @param witnesses those that may run attempts
+     * @param takers the other nodes that are ready and have the listener
+     * @param isClear whether no node but the witnesses can still run any
+     */
+    record View(Set<String> witnesses, Set<String> takers, boolean isClear) {}
+
+    interface Reader {
+
+        /** Makes a change under the lock, and begins what can begin then. Any thread. */
+        void change(Runnable change);
+
+        /** An earlier instance has lent this event, and it still runs. Returns what follows its end. */
+        Runnable inherit(long id, long key);
+
+        /** These events may have been running on a node that is lost. */
+        void suspect(Set<Long> ids);
+    }
+
+    /** One attempt on another node. */
+    static final class Loan {
+        final String node;
+        final long number;
+        final long beganNanos;
+        private final Set<Long> ids;
+        private final Consumer<@Nullable Result> end;
+
+        /** Whether no result will come, so that only a question can tell of its end. */
+        private boolean isInDoubt;
+
+        private Loan(String node, long number, long beganNanos, Set<Long> ids, Consumer<@Nullable Result> end) {
+            this.node = node;
+            this.number = number;
+            this.beganNanos = beganNanos;
+            this.ids = ids;
+            this.end = end;
+        }
+    }
+
+    private static final class Peer {
+        final Set<Loan> loans = new HashSet<>();
+        boolean isAsked;
+        boolean hasAnswered;
+        boolean hasListener;
+        boolean takes;
+    }
+
+    private final String name;
+    private final long incarnation;
+    private final int placesOfNode;
+    private final Nodes nodes;
+    private final Reader reader;
+    private final Timer timer;
+    private final Time time;
+    private final Map<String, Peer> peers = new HashMap<>();
+    private long lastNumber;
+    private long lookedAt;
+    private long usualNanos = SLOW;
+    private int count;
+    private int takers;
+    private boolean isSlow = true;
+    private boolean knowsAll;
+    private boolean alarmIsSet;
+
+    /** @param placesOfNode how many attempts one node may get */
+    Lending(String name, long incarnation, int placesOfNode, Nodes nodes, Reader reader, Timer timer, Time time) {
+        this.name = name;
+        this.incarnation = incarnation;
+        this.placesOfNode = placesOfNode;
+        this.nodes = nodes;
+        this.reader = reader;
+        this.timer = timer;
+        this.time = time;
+        this.lookedAt = time.nanos() - LOOK;
+    }
+
+    /** Whether the attempts of earlier instances are known. Until then, nothing may begin. */
+    boolean knowsAll() {
+        return knowsAll;
+    }
+
+    int count() {
+        return count;
+    }
+
+    /** How many other nodes share the work. */
+    int takers() {
+        return takers;
+    }
+
+    /** How many more attempts they would get now. */
+    int room() {
+        int room = 0;
+        for (Peer peer : peers.values()) {
+            room += isSlow && peer.takes ? Math.max(0, placesOfNode - peer.loans.size()) : 0;
+        }
+        return room;
+    }
+
+    /** The node with the fewest attempts, if it has room and fewer than some; otherwise null. */
+    @Nullable
+    String idlest(int fewerThan) {
+        String found = null;
+        int least = isSlow ? Math.min(fewerThan, placesOfNode) : 0;
+        for (Map.Entry<String, Peer> each : peers.entrySet()) {
+            if (each.getValue().takes && each.getValue().loans.size() < least) {
+                found = each.getKey();
+                least = each.getValue().loans.size();
+            }
+        }
+        return found;
+    }
+
+    /** An attempt on this node has taken so long. */
+    void measured(long nanos) {
+        usualNanos += (Math.min(nanos, 4 * SLOW) - usualNanos) / 8;
+        isSlow = usualNanos >= SLOW;
+    }
+
+    /**
+     * Follows the nodes. Called after each change.
+     *
+     * @param methods those that run on this node
+     * @param isBusy whether an attempt runs here or waits for a place
+     */
+    void look(RunningMethods methods, boolean isBusy) {
+        long now = time.nanos();
+        if (now - lookedAt >= LOOK) {
+            lookedAt = now;
+            isSlow |= methods.oldest()
+                    .filter(call -> now - call.beganNanos > 4 * SLOW)
+                    .isPresent();
+            follow(nodes.view(MessageTable.typeOf(name)));
+        }
+        if (!alarmIsSet && (!knowsAll || count > 0 || (isBusy && peers.size() > 1))) {
+            alarmIsSet = true;
+            timer.after(LOOK_MILLIS, () -> reader.change(() -> alarmIsSet = false));
+        }
+    }
+
+    private void follow(View view) {
+        view.witnesses().forEach(node -> peers.computeIfAbsent(node, any -> new Peer()));
+        takers = 0;
+        Map.copyOf(peers).forEach((node, peer) -> {
+            boolean isWitness = view.witnesses().contains(node);
+            peer.takes = isWitness && peer.hasListener && view.takers().contains(node);
+            takers += peer.takes ? 1 : 0;
+            if (!isWitness && view.isClear()) {
+                for (Loan loan : List.copyOf(peer.loans)) {
+                    reader.suspect(loan.ids);
+                    end(peer, loan, null);
+                }
+                peers.remove(node);
+            } else if (isWitness
+                    && !peer.isAsked
+                    && (!peer.hasAnswered || peer.loans.stream().anyMatch(loan -> loan.isInDoubt))) {
+                ask(node, peer);
+            }
+        });
+        knowsAll |= view.isClear() && peers.values().stream().allMatch(peer -> peer.hasAnswered);
+    }
+
+    private void ask(String node, Peer peer) {
+        List<Loan> inDoubt = peer.loans.stream().filter(loan -> loan.isInDoubt).toList();
+        peer.isAsked = true;
+        send(node, new LoanRequest.AskLoans(name, incarnation, ++lastNumber, 0), reply -> {
+            peer.isAsked = false;
+            if (reply == null || reply.status() == NodeReply.Status.RETRY) {
+                return;
+            }
+            Map<String, Long> running = reply.incarnations();
+            inDoubt.stream()
+                    .filter(loan -> loan.ids.stream().noneMatch(id -> running.containsKey(Long.toString(id))))
+                    .forEach(loan -> end(peer, loan, null));
+            if (!peer.hasAnswered) {
+                if (!knowsAll && peer.equals(peers.get(node))) {
+                    running.forEach((id, key) -> inherit(node, peer, Long.parseLong(id), key));
+                }
+                lookedAt = time.nanos() - LOOK;
+            }
+            peer.hasAnswered = true;
+            peer.hasListener = reply.isOk();
+        });
+    }
+
+    private void inherit(String node, Peer peer, long id, long key) {
+        Runnable ended = reader.inherit(id, key);
+        add(peer, new Loan(node, ++lastNumber, time.nanos(), Set.of(id), result -> ended.run())).isInDoubt = true;
+    }
+
+    /**
+     * Lets a node make an attempt.
+     *
+     * @param end gets the result under the lock; null if the attempt has not begun or its result is lost
+     */
+    void lend(String node, List<Event> events, boolean suspected, Consumer<@Nullable Result> end) {
+        Peer peer = Objects.requireNonNull(peers.get(node));
+        Set<Long> ids = events.stream().map(Event::id).collect(Collectors.toSet());
+        Loan loan = add(peer, new Loan(node, ++lastNumber, time.nanos(), ids, end));
+        List<byte[]> bytes = events.stream().map(LentEvents::toBytes).toList();
+        send(node, new LoanRequest.Lend(name, incarnation, loan.number, suspected, bytes), reply -> {
+            if (reply != null && reply.isOk()) {
+                end(peer, loan, Result.valueOf(reply.text()));
+                return;
+            }
+            peer.takes = false; // until the next look
+            if (reply == null) {
+                loan.isInDoubt = true;
+            } else {
+                if (suspected) {
+                    reader.suspect(ids);
+                }
+                end(peer, loan, null);
+            }
+        });
+    }
+
+    private Loan add(Peer peer, Loan loan) {
+        peer.loans.add(loan);
+        count++;
+        return loan;
+    }
+
+    private void end(Peer peer, Loan loan, @Nullable Result result) {
+        if (peer.loans.remove(loan)) {
+            count--;
+            loan.end.accept(result);
+        }
+    }
+
+    /** @param then gets null if the request may have arrived without an answer */
+    private void send(String node, LoanRequest request, Consumer<@Nullable NodeReply> then) {
+        var unused = nodes.send(node, request)
+                .whenCompleteAsync(
+                        (reply, failure) -> {
+                            // a node of 0.6.0 cannot read the question, and has no loans
+                            boolean isOlder = failure instanceof OutcomeUnknownException
+                                    && request instanceof LoanRequest.AskLoans;
+                            reader.change(() -> then.accept(isOlder ? NodeReply.NONE : reply));
+                        },
+                        timer);
+    }
+
+    /** Whether a result is still to come. */
+    boolean awaitsResults() {
+        return loans().anyMatch(loan -> !loan.isInDoubt);
+    }
+
+    Optional<Loan> oldest() {
+        return loans().min(Comparator.comparingLong(loan -> loan.number));
+    }
+
+    private Stream<Loan> loans() {
+        return peers.values().stream().flatMap(peer -> peer.loans.stream());
+    }
+
+    /** Returns what interrupts the attempts that run now, and no later one. It needs no lock. */
+    Runnable interruptionOfCurrent() {
+        long next = ++lastNumber;
+        Set<String> busy = loans().map(loan -> loan.node).collect(Collectors.toSet());
+        return () -> busy.forEach(node -> send(node, new LoanRequest.AskLoans(name, incarnation, next, next), any -> {}));
+    }
+}

@@ -1,0 +1,51 @@
+package io.github.distributedsupervisor.internal.delivery;
+
+import com.hazelcast.core.HazelcastInstanceNotActiveException;
+import io.github.distributedsupervisor.internal.cluster.NodeContext;
+import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
+import io.github.distributedsupervisor.internal.placement.decisions.ClusterView;
+import io.github.distributedsupervisor.internal.transport.NodeReply;
+import io.github.distributedsupervisor.internal.transport.NodeRequest.LoanRequest;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+
+/** The cluster as the child of a listener sees it. Any thread. */
+record LendingNodes(NodeContext context, Borrower own) implements Lending.Nodes {
+
+    /** The first format whose listeners ask for the loans of their predecessors. */
+    private static final int FORMAT = 12;
+
+    @Override
+    public Lending.View view(String type) {
+        try {
+            return viewOfMember(type);
+        } catch (HazelcastInstanceNotActiveException e) {
+            return new Lending.View(Set.of(), Set.of(), false); // the listener is about to stop
+        }
+    }
+
+    private Lending.View viewOfMember(String type) {
+        NodeDirectory directory = context.directory();
+        ClusterView view = directory.view();
+        Set<String> witnesses = new HashSet<>(context.takeovers().witnesses(view));
+        witnesses.add(view.self()); // it may have borrowed from the last instance
+        Set<String> takers = directory.allRead(FORMAT) ? view.nodesFor(type) : new HashSet<>();
+        takers.removeIf(node -> node.equals(view.self()) || directory.isSilent(node));
+        return new Lending.View(witnesses, takers, context.takeovers().isClear(view.members()));
+    }
+
+    @Override
+    public CompletableFuture<NodeReply> send(String node, LoanRequest request) {
+        CompletableFuture<NodeReply> reply = new CompletableFuture<>();
+        try {
+            if (!node.equals(context.directory().self())) {
+                return context.transport().control(node, request);
+            }
+            own.handle(request, reply::complete);
+        } catch (RuntimeException e) {
+            reply.completeExceptionally(e);
+        }
+        return reply;
+    }
+}
