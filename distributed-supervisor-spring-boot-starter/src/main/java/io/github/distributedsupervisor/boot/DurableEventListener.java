@@ -78,7 +78,7 @@ import org.springframework.core.annotation.AliasFor;
  * </ul>
  *
  * <p>The events of a renamed listener move when the last node with the old name has left. Until then, each name has its
- * own limits. Retries alternate with new events, and take at most half of the concurrency.
+ * own limits. Retries alternate with new events, and take half of the concurrency, rounded up.
  *
  * <p>A process that has the method but no bean of its class, for example because of {@code @Profile}, saves its events if
  * a node of the cluster has had such a bean within thirty days. The {@link #condition} is evaluated in that process.

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The events that a listener has read. New ones and retries take turns, and retries get at most half of the places. It has no clock and no threads. */
+/** The events that a listener has read. New ones and retries take turns, and retries get half of the places. It has no clock and no threads. */
 final class ReadyEvents {
 
     /** @param group see {@link EventBatches#groupOf} */

@@ -107,9 +107,9 @@ public record Shares(int places, int forCalls, int forFirst, int forTurns, ToInt
                 type -> forRetries(ofGroup.applyAsInt(type)));
     }
 
-    /** A retry may well hang again, so retries leave the other half of some places to new work. */
+    /** A retry may well hang again, so retries get half of some places, rounded up. */
     public static int forRetries(int places) {
-        return Math.max(1, places / 2);
+        return places - places / 2;
     }
 
     public static int mostReceivers(Settings settings) {
