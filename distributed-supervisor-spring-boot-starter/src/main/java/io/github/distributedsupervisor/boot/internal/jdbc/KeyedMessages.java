@@ -2,7 +2,6 @@ package io.github.distributedsupervisor.boot.internal.jdbc;
 
 import static io.github.distributedsupervisor.boot.internal.jdbc.DueMessages.DUE;
 
-import io.github.distributedsupervisor.internal.support.Portions;
 import io.github.distributedsupervisor.internal.turn.transactions.KeyRows;
 import io.github.distributedsupervisor.internal.turn.transactions.MessageFailure;
 import io.github.distributedsupervisor.internal.turn.transactions.StoredMessage;
@@ -13,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.springframework.context.annotation.Scope;
 
 /**
@@ -84,7 +84,8 @@ record KeyedMessages(DueMessages due) implements KeyRows {
             Statements.ArrayOf array = new Statements.ArrayOf("bigint", keys.toArray(Long[]::new));
             return firstOf(scope, Sql.of("UNNEST(?) AS k (event_key)", array));
         }
-        return Portions.split(keys, KEYS_IN_UNION).stream()
+        return IntStream.iterate(0, from -> from < keys.size(), from -> from + KEYS_IN_UNION)
+                .mapToObj(from -> keys.subList(from, Math.min(keys.size(), from + KEYS_IN_UNION)))
                 .flatMap(some -> due.hints().run(() -> describe(scope, union(scope, some))).stream())
                 .toList();
     }
