@@ -66,6 +66,7 @@ class ArchitectureTest {
             "DatabaseOfBuilder",
             "ClusterDatabase",
             "StoreBusyException",
+            "ReceiptTable",
             "RecordColumns",
             "RowTable",
             "SleepingChildren",

@@ -127,7 +127,7 @@ class KitParityTest extends ParityContract {
     @Test
     void aReceiptOfATerminatedEntityExpires() {
         card("1").close("last");
-        test.advance(Duration.ofHours(2));
+        test.advance(Duration.ofDays(15));
 
         assertThatThrownBy(() -> existing("1").close("last")).isInstanceOf(ChildNotFoundException.class);
     }

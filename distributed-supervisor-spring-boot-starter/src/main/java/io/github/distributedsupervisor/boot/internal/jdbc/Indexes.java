@@ -77,8 +77,9 @@ final class Indexes {
             List<Index> present = indexesOf(tables.message());
             List<Index> ofKeys = dialect == Dialect.POSTGRESQL ? OF_KEYS : List.of();
             List<Index> missing = Stream.concat(ofMessages().stream(), ofKeys.stream())
-                    .filter(index -> !anyServes(present, index)
-                            && namesakeIn(present, index).isEmpty())
+                    // on H2, the index of the keys would pass for that of the awaited messages
+                    .filter(index -> dialect == Dialect.H2 || !anyServes(present, index))
+                    .filter(index -> namesakeIn(present, index).isEmpty())
                     .toList();
             if (!missing.isEmpty() && mayCreate.getAsBoolean() && hasFewRows(tables.message())) {
                 for (Index index : missing) {

@@ -157,6 +157,8 @@ public final class StoreSchema {
                 if (dialect == Dialect.H2 && exists) {
                     require(tables.member(), OF_MEMBERS);
                     H2Upgrade.runAlone(dataSource, tables, statement);
+                } else if (statement.startsWith("CREATE INDEX")) {
+                    createIndex(statement);
                 } else {
                     Ddl.run(dataSource, dialect, statement);
                 }
@@ -164,6 +166,15 @@ public final class StoreSchema {
             return null;
         } catch (SQLException e) {
             return e;
+        }
+    }
+
+    /** On H2, it fails while another node creates the same index. The later ones must still follow. */
+    private void createIndex(String statement) {
+        try {
+            Ddl.run(dataSource, dialect, statement);
+        } catch (SQLException e) {
+            LOGGER.debug("This node has not created an index: {}", statement, e);
         }
     }
 
