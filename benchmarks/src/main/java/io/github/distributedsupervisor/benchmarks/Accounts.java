@@ -1,6 +1,6 @@
 package io.github.distributedsupervisor.benchmarks;
 
-import io.github.distributedsupervisor.benchmarks.TransactionBenchmark.Account;
+import io.github.distributedsupervisor.benchmarks.Deposits.Account;
 
 /** Accounts, as one contestant of {@link WorkBenchmark} keeps them. */
 interface Accounts {

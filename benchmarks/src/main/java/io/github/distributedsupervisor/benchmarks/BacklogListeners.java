@@ -5,8 +5,8 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.LockSupport;
 import org.springframework.context.annotation.Profile;
 
-/** The listeners of {@link BacklogCosts}. Each needs a method of its own, because its name is a constant. */
-@Profile(BacklogCosts.PROFILE)
+/** The listeners of {@link BacklogBenchmark}. Each needs a method of its own, because its name is a constant. */
+@Profile(BacklogBenchmark.PROFILE)
 class BacklogListeners {
 
     /** Gets a permit for each {@link Fresh} or {@link Limited} event that was handled. */

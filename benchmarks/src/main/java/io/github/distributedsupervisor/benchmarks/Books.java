@@ -8,7 +8,7 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.IntStream;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** The tables of the application in {@link WorkBenchmark}, and the SQL that its contestants share. */
+/** The tables of the application in {@link WorkBenchmark} and {@link BuildsBenchmark}, and the SQL that its contestants share. */
 final class Books {
 
     static final int ACCOUNTS = 16;
@@ -58,7 +58,7 @@ final class Books {
     }
 
     void book(String order) {
-        TransactionBenchmark.book(jdbc, order, 1);
+        Deposits.book(jdbc, order, 1);
         DONE.increment();
     }
 

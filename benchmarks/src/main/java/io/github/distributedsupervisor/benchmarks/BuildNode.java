@@ -5,7 +5,7 @@ import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.Durable;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.SupervisedChild;
-import io.github.distributedsupervisor.benchmarks.TransactionBenchmark.Account;
+import io.github.distributedsupervisor.benchmarks.Deposits.Account;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Profile;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -32,7 +32,7 @@ final class BuildNode {
     }
 
     private BuildNode(ApplicationContext context) {
-        TransactionBenchmark.createTables(context.getBean(JdbcTemplate.class));
+        new Books(context.getBean(JdbcTemplate.class)).create();
         supervisor = context.getBean(DistributedSupervisor.class);
         orders = new Orders(context);
     }
@@ -43,8 +43,8 @@ final class BuildNode {
         System.setProperty("distributed-supervisor.defaults", "v0.6");
         System.setProperty("distributed-supervisor.cluster.type", "database");
         System.setProperty("distributed-supervisor.store.initialize-schema", "always");
-        BuildNode node = new BuildNode(TransactionBenchmark.start(
-                TransactionBenchmark.Application.class, TransactionBenchmark.PROFILE, Orders.PROFILE, PROFILE));
+        BuildNode node = new BuildNode(Deposits.start(
+                Deposits.Application.class, Deposits.PROFILE, Orders.PROFILE, PROFILE));
         MeasuredNode.serve((command, number) -> new double[] {node.run(Command.valueOf(command), number)});
     }
 
@@ -59,7 +59,7 @@ final class BuildNode {
     }
 
     private double calls(String type, int callers) {
-        return TransactionBenchmark.perSecond(callers, TransactionBenchmark.children(supervisor, type));
+        return Deposits.perSecond(callers, Deposits.children(supervisor, type));
     }
 
     @Profile(PROFILE)

@@ -53,7 +53,7 @@ public final class BuildsBenchmark {
             Figures.print(load.name(), Rounds.median(own));
             for (Build other : builds.subList(1, builds.size())) {
                 Figures.print(
-                        load.name() + ", ratio to " + other.name() + " (target 0.95)",
+                        load.name() + ", ratio to " + other.name() + " (target 0.97)",
                         Figures.ratio(own, other.figures().of(load.name())));
             }
         }

@@ -5,7 +5,7 @@ import java.util.Objects;
 import java.util.function.DoubleSupplier;
 import java.util.stream.DoubleStream;
 
-/** The sizes and measurements that the parts of {@link CostsBenchmark} share. */
+/** The sizes and measurements of {@link BacklogBenchmark}. */
 final class Costs {
 
     /** Shrinks all sizes and rounds, for a trial of the program. */
@@ -20,11 +20,6 @@ final class Costs {
     /** Returns the usual size, and ten times that. */
     static List<Integer> sizes(int usual) {
         return List.of(scaled(usual), 10 * scaled(usual));
-    }
-
-    /** Measures both in turns, and returns the median of their ratios. */
-    static double ratio(int rounds, DoubleSupplier one, DoubleSupplier other) {
-        return median(rounds, () -> one.getAsDouble() / other.getAsDouble());
     }
 
     static double median(int rounds, DoubleSupplier round) {

@@ -2,7 +2,7 @@ package io.github.distributedsupervisor.benchmarks;
 
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** The server of {@code .ci/postgresql}. {@link TransactionBenchmark} and {@link ListenerBenchmark} also run behind {@code .ci/mariadb --mysql}. */
+/** The server of {@code .ci/postgresql}. {@link WorkBenchmark} and {@link ListenerBenchmark} also run behind {@code .ci/mariadb --mysql}. */
 enum DatabaseServer {
     POSTGRESQL(
             "postgresql.url",

@@ -65,7 +65,7 @@ final class MailNode {
         System.setProperty("spring.modulith.events.completion-mode", "delete");
         System.setProperty("spring.modulith.events.jdbc.schema-initialization.enabled", "true");
         System.setProperty("spring.task.execution.pool.core-size", Integer.toString(Mailers.THREADS));
-        MailNode node = new MailNode(TransactionBenchmark.start(Application.class, kind.name()));
+        MailNode node = new MailNode(Deposits.start(Application.class, kind.name()));
         MeasuredNode.serve((command, number) -> new double[] {node.run(Command.valueOf(command), number)});
     }
 

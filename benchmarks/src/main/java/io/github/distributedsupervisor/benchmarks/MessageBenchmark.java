@@ -66,7 +66,7 @@ public final class MessageBenchmark {
         database.execute(
                 "CREATE TABLE outbox (id BIGINT GENERATED ALWAYS AS IDENTITY PRIMARY KEY, receiver INT NOT NULL, amount BIGINT NOT NULL)");
         database.execute("INSERT INTO wallet SELECT generate_series(0, " + ACCOUNTS + "), 0");
-        MessageBenchmark benchmark = new MessageBenchmark(TransactionBenchmark.start(Application.class, PROFILE));
+        MessageBenchmark benchmark = new MessageBenchmark(Deposits.start(Application.class, PROFILE));
         if (List.of(arguments).contains("backlog")) {
             benchmark.backlog();
         } else {

@@ -32,19 +32,18 @@ final class Orders {
         supervisor = context.getBean(DistributedSupervisor.class);
         jdbc = context.getBean(JdbcTemplate.class);
         transaction = context.getBean(TransactionTemplate.class);
-        DatabaseServer.current().create(jdbc, "CREATE TABLE orders (id TEXT PRIMARY KEY)");
     }
 
     /** Returns the orders per second when each sends a message to one of 100 children. */
     double byMessages(int count) {
-        return perSecond(count, "supervised_message", order -> {
+        return perSecond(count, order -> {
             String ledger = Integer.toString(Math.floorMod(order.hashCode(), LEDGERS));
             supervisor.messages().to("ledger", ledger, Ledger.class).book(order);
         });
     }
 
     /** Returns the orders per second, until all are booked and the table of the waiting work is empty. */
-    double perSecond(int count, String table, Consumer<String> requestBooking) {
+    private double perSecond(int count, Consumer<String> requestBooking) {
         AtomicInteger left = new AtomicInteger(count);
         long began = System.nanoTime();
         MessageBenchmark.inThreads(SENDERS, () -> {
@@ -55,7 +54,7 @@ final class Orders {
                 .join();
         BOOKED.acquireUninterruptibly(count);
         Rounds.until(
-                () -> jdbc.queryForList("SELECT 1 FROM " + table + " LIMIT 1").isEmpty());
+                () -> jdbc.queryForList("SELECT 1 FROM supervised_message LIMIT 1").isEmpty());
         return count * 1e9 / (System.nanoTime() - began);
     }
 
@@ -66,8 +65,8 @@ final class Orders {
         });
     }
 
-    static void book(JdbcTemplate jdbc, String order) {
-        TransactionBenchmark.book(jdbc, order, 1);
+    private static void book(JdbcTemplate jdbc, String order) {
+        Deposits.book(jdbc, order, 1);
         BOOKED.release();
     }
 

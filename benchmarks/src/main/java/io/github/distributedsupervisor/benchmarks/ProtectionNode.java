@@ -5,7 +5,7 @@ import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.EntityChild;
 import io.github.distributedsupervisor.SupervisedChild;
 import io.github.distributedsupervisor.SupervisedEntity;
-import io.github.distributedsupervisor.benchmarks.TransactionBenchmark.Account;
+import io.github.distributedsupervisor.benchmarks.Deposits.Account;
 import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.Locale;
@@ -49,7 +49,7 @@ final class ProtectionNode {
     public static void main(String[] arguments) throws Exception {
         HostProcess.endOnFailure();
         ProtectionNode node =
-                new ProtectionNode(TransactionBenchmark.start(TransactionBenchmark.Application.class, PROFILE)
+                new ProtectionNode(Deposits.start(Deposits.Application.class, PROFILE)
                         .getBean(DistributedSupervisor.class));
         MeasuredNode.serve((command, number) -> new double[] {node.run(Command.valueOf(command), number)});
     }
@@ -78,7 +78,7 @@ final class ProtectionNode {
                     return call.applyAsLong(sink);
                 })
                 .toList();
-        return TransactionBenchmark.perSecond(callers, remote);
+        return Deposits.perSecond(callers, remote);
     }
 
     private boolean isRemote(String type, String id) {

@@ -3,7 +3,7 @@ package io.github.distributedsupervisor.benchmarks;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.SupervisorNode;
 import io.github.distributedsupervisor.benchmarks.Outbox.Task;
-import io.github.distributedsupervisor.benchmarks.TransactionBenchmark.Account;
+import io.github.distributedsupervisor.benchmarks.Deposits.Account;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -63,7 +63,7 @@ final class WorkNode {
                     case DB_SCHEDULER -> WorkOfScheduler.class;
                     case NAMASTACK -> WorkOfNamastack.tuned();
                 };
-        WorkNode node = new WorkNode(TransactionBenchmark.start(application, "work-" + kind));
+        WorkNode node = new WorkNode(Deposits.start(application, "work-" + kind));
         MeasuredNode.serve((command, number) -> new double[] {node.run(Command.valueOf(command), number)});
     }
 
@@ -124,7 +124,7 @@ final class WorkNode {
 
     private double calls(int callers, int count, boolean large) {
         Accounts accounts = context.getBean(Accounts.class);
-        return TransactionBenchmark.perSecond(
+        return Deposits.perSecond(
                 callers,
                 IntStream.range(0, count)
                         .mapToObj(number -> accounts.account(number, large))
@@ -141,7 +141,7 @@ final class WorkNode {
             accounts.pay(wallet, newKey());
             return 0;
         };
-        return TransactionBenchmark.perSecond(1, List.of(paying));
+        return Deposits.perSecond(1, List.of(paying));
     }
 
     /** Each order is inserted in a transaction that also sends its task. */

@@ -4,7 +4,7 @@ import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.EntityChild;
 import io.github.distributedsupervisor.RequestKey;
 import io.github.distributedsupervisor.SupervisedEntity;
-import io.github.distributedsupervisor.benchmarks.TransactionBenchmark.Account;
+import io.github.distributedsupervisor.benchmarks.Deposits.Account;
 import io.github.distributedsupervisor.boot.DurableEventListener;
 import java.util.List;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -158,7 +158,7 @@ class WorkOfLibrary implements Accounts, Outbox {
         @Override
         @Transactional
         public long deposit(long amount) {
-            TransactionBenchmark.book(jdbc, context().id(), amount);
+            Deposits.book(jdbc, context().id(), amount);
             return add(amount);
         }
 

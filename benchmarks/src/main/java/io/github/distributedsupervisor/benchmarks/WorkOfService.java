@@ -1,6 +1,6 @@
 package io.github.distributedsupervisor.benchmarks;
 
-import io.github.distributedsupervisor.benchmarks.TransactionBenchmark.Account;
+import io.github.distributedsupervisor.benchmarks.Deposits.Account;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.annotation.Import;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -49,7 +49,7 @@ class WorkOfService implements Accounts {
         @Transactional
         public long deposit(String id, long amount) {
             long balance = books.credit(id, amount);
-            TransactionBenchmark.book(jdbc, id, amount);
+            Deposits.book(jdbc, id, amount);
             return balance;
         }
 

@@ -12,13 +12,18 @@ import io.github.distributedsupervisor.exception.SupervisorException;
 import java.util.UUID;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Profile;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Measures work beside backlogs. SQL makes each backlog from a message that the library has written. */
-final class BacklogCosts {
+/**
+ * Measures work beside backlogs, at a usual size and at ten times that. SQL makes each backlog from a message that the
+ * library has written. It needs a PostgreSQL that has loaded {@code pg_stat_statements}.
+ */
+public final class BacklogBenchmark {
 
     static final String PROFILE = "backlogs";
 
@@ -36,14 +41,26 @@ final class BacklogCosts {
     private final Semaphore handled;
     private int failedCalls;
 
-    BacklogCosts(ApplicationContext context) {
+    private BacklogBenchmark(ApplicationContext context) {
         this.context = context;
         supervisor = context.getBean(DistributedSupervisor.class);
         jdbc = context.getBean(JdbcTemplate.class);
         handled = context.getBean(BacklogListeners.class).handled;
     }
 
-    void print() {
+    public static void main(String[] arguments) {
+        HostProcess.endOnFailure();
+        HostProcess.takeProperties(arguments);
+        SupervisedCarts.database().execute("CREATE EXTENSION pg_stat_statements");
+        new BacklogBenchmark(Deposits.start(Application.class, PROFILE)).print();
+        HostProcess.end();
+    }
+
+    @EnableAutoConfiguration
+    @Import(BacklogListeners.class)
+    static class Application {}
+
+    private void print() {
         context.publishEvent(new ForFifty());
         Rounds.until(() ->
                 jdbc.queryForList("SELECT 1 FROM supervised_message LIMIT 1").isEmpty());
