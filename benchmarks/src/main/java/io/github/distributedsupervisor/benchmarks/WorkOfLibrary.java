@@ -53,7 +53,13 @@ class WorkOfLibrary implements Accounts, Outbox {
 
     @Override
     public void copyReceipt(String wallet, int copies) {
-        //RECEIPTS
+        String hash = DatabaseServer.current() == DatabaseServer.MYSQL ? "unhex(md5(n))" : "decode(md5(n::text), 'hex')";
+        jdbc.update(
+                "INSERT INTO supervised_receipt SELECT cluster_name, supervisor_name, child_name, "
+                        + hash + ", expires_at, 0, content FROM supervised_receipt, "
+                        + Books.numbers(copies) + " WHERE child_name = ?",
+                ACCOUNT + ":" + wallet);
+        jdbc.execute(DatabaseServer.current().analyze + "supervised_receipt");
     }
 
     @Override
@@ -66,6 +72,11 @@ class WorkOfLibrary implements Accounts, Outbox {
             case MAIL -> events.publishEvent(new Mail(key));
             case ORDERED_MAIL -> events.publishEvent(new OrderedMail(key));
         }
+    }
+
+    @Override
+    public void sendAll(Task task, List<String> keys) {
+        supervisor.messages().inBulk(() -> keys.forEach(key -> send(task, key)));
     }
 
     private Ledger to(String id) {
@@ -108,7 +119,7 @@ class WorkOfLibrary implements Accounts, Outbox {
             Books.DONE.increment();
         }
 
-        @DurableEventListener(value = "work-ordered-mail", concurrency = Mailers.THREADS) //KEY
+        @DurableEventListener(value = "work-ordered-mail", key = "#event.key", concurrency = Mailers.THREADS)
         public void on(OrderedMail mail) {
             Books.DONE.increment();
         }
@@ -120,9 +131,9 @@ class WorkOfLibrary implements Accounts, Outbox {
         }
 
         @Transactional
-        @DurableEventListener("work-bookings")
-        public void on(BookingInBatch booking) { //BATCH
-            books.bookAll(List.of(booking.order()));
+        @DurableEventListener(value = "work-bookings", batchSize = 100)
+        public void on(List<BookingInBatch> bookings) {
+            books.bookAll(bookings.stream().map(BookingInBatch::order).toList());
         }
     }
 
