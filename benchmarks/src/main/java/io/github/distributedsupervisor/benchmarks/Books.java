@@ -14,7 +14,8 @@ final class Books {
     static final int ACCOUNTS = 16;
 
     /** What makes a state large: 20,000 random letters, which do not compress well. */
-    static final String NOTES = new String(new Random(1).ints(20_000, 'a', 'z' + 1).toArray(), 0, 20_000);
+    static final String NOTES =
+            new String(new Random(1).ints(20_000, 'a', 'z' + 1).toArray(), 0, 20_000);
 
     /** The tasks that have run in this process. */
     static final LongAdder DONE = new LongAdder();

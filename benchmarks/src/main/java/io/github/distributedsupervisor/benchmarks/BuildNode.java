@@ -43,8 +43,8 @@ final class BuildNode {
         System.setProperty("distributed-supervisor.defaults", "v0.6");
         System.setProperty("distributed-supervisor.cluster.type", "database");
         System.setProperty("distributed-supervisor.store.initialize-schema", "always");
-        BuildNode node = new BuildNode(Deposits.start(
-                Deposits.Application.class, Deposits.PROFILE, Orders.PROFILE, PROFILE));
+        BuildNode node =
+                new BuildNode(Deposits.start(Deposits.Application.class, Deposits.PROFILE, Orders.PROFILE, PROFILE));
         MeasuredNode.serve((command, number) -> new double[] {node.run(Command.valueOf(command), number)});
     }
 

@@ -53,8 +53,8 @@ final class Orders {
                 })
                 .join();
         BOOKED.acquireUninterruptibly(count);
-        Rounds.until(
-                () -> jdbc.queryForList("SELECT 1 FROM supervised_message LIMIT 1").isEmpty());
+        Rounds.until(() ->
+                jdbc.queryForList("SELECT 1 FROM supervised_message LIMIT 1").isEmpty());
         return count * 1e9 / (System.nanoTime() - began);
     }
 

@@ -48,9 +48,8 @@ final class ProtectionNode {
 
     public static void main(String[] arguments) throws Exception {
         HostProcess.endOnFailure();
-        ProtectionNode node =
-                new ProtectionNode(Deposits.start(Deposits.Application.class, PROFILE)
-                        .getBean(DistributedSupervisor.class));
+        ProtectionNode node = new ProtectionNode(
+                Deposits.start(Deposits.Application.class, PROFILE).getBean(DistributedSupervisor.class));
         MeasuredNode.serve((command, number) -> new double[] {node.run(Command.valueOf(command), number)});
     }
 

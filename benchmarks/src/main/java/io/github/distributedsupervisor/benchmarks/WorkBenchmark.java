@@ -60,9 +60,8 @@ public final class WorkBenchmark {
 
     /** The proxy stays open until the benchmark ends. */
     private MeasuredCluster start(Kind kind, int nodes) throws IOException {
-        String classPath = kind == Kind.NAMASTACK
-                ? HostProcess.classPathWith("namastack")
-                : System.getProperty("java.class.path");
+        String classPath =
+                kind == Kind.NAMASTACK ? HostProcess.classPathWith("namastack") : System.getProperty("java.class.path");
         return new MeasuredCluster(
                 classPath, kind, nodes, new DistantDatabase().option(distant), "-XX:MaxHeapSize=512m");
     }

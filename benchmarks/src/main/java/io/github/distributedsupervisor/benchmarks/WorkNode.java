@@ -2,8 +2,8 @@ package io.github.distributedsupervisor.benchmarks;
 
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.SupervisorNode;
-import io.github.distributedsupervisor.benchmarks.Outbox.Task;
 import io.github.distributedsupervisor.benchmarks.Deposits.Account;
+import io.github.distributedsupervisor.benchmarks.Outbox.Task;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -56,13 +56,12 @@ final class WorkNode {
         HostProcess.endOnFailure();
         Kind kind = Kind.valueOf(arguments[0]);
         System.setProperty("distributed-supervisor.enabled", Boolean.toString(kind == Kind.SUPERVISOR));
-        Class<?> application =
-                switch (kind) {
-                    case SUPERVISOR -> WorkOfLibrary.class;
-                    case SERVICE -> WorkOfService.class;
-                    case DB_SCHEDULER -> WorkOfScheduler.class;
-                    case NAMASTACK -> WorkOfNamastack.tuned();
-                };
+        Class<?> application = switch (kind) {
+            case SUPERVISOR -> WorkOfLibrary.class;
+            case SERVICE -> WorkOfService.class;
+            case DB_SCHEDULER -> WorkOfScheduler.class;
+            case NAMASTACK -> WorkOfNamastack.tuned();
+        };
         WorkNode node = new WorkNode(Deposits.start(application, "work-" + kind));
         MeasuredNode.serve((command, number) -> new double[] {node.run(Command.valueOf(command), number)});
     }
@@ -74,7 +73,9 @@ final class WorkNode {
             case LEAVE_WORK_TO_OTHERS -> {
                 List<SupervisorNode> nodes = supervisor().nodes();
                 if (nodes.size() > 1) {
-                    nodes.stream().filter(SupervisorNode::local).forEach(supervisor().operations()::drain);
+                    nodes.stream()
+                            .filter(SupervisorNode::local)
+                            .forEach(supervisor().operations()::drain);
                 }
             }
             case MEASURE -> {
@@ -105,9 +106,12 @@ final class WorkNode {
             case BOOKING -> orders(tasks, MANY_CALLERS, Task.BOOKING, WorkNode::newKey);
             case MAILS -> orders(tasks, MANY_CALLERS, Task.MAIL, WorkNode::newKey);
             case MAIL -> orders(tasks, 1, Task.MAIL, WorkNode::newKey);
-            case BACKLOG_OF_ONE -> backlog(tasks, Task.CREDIT, () -> Books.accountId(0, false)).drained();
-            case LARGE_BACKLOG_OF_ONE -> backlog(tasks, Task.CREDIT, () -> Books.accountId(0, true)).drained();
-            case BATCHES -> backlog(tasks, Task.BOOKING_IN_BATCH, WorkNode::newKey).drained();
+            case BACKLOG_OF_ONE ->
+                backlog(tasks, Task.CREDIT, () -> Books.accountId(0, false)).drained();
+            case LARGE_BACKLOG_OF_ONE ->
+                backlog(tasks, Task.CREDIT, () -> Books.accountId(0, true)).drained();
+            case BATCHES ->
+                backlog(tasks, Task.BOOKING_IN_BATCH, WorkNode::newKey).drained();
             case MANY_AT_ONCE -> backlog(tasks, Task.MAIL, WorkNode::newKey).sent();
             case ORDERED_MAILS -> orders(tasks, MANY_CALLERS, Task.ORDERED_MAIL, () -> oneOf(100));
             case ORDERED_MAILS_OF_MANY -> orders(tasks, MANY_CALLERS, Task.ORDERED_MAIL, () -> oneOf(100_000));
@@ -151,9 +155,13 @@ final class WorkNode {
             jdbc.update("INSERT INTO orders VALUES (?)", newKey());
             outbox.send(task, keys.get());
         });
-        return untilFinished(count, outbox, () -> MessageBenchmark.inThreads(
-                        publishers, () -> IntStream.range(0, count / publishers).forEach(i -> order.run()))
-                .join());
+        return untilFinished(
+                count,
+                outbox,
+                () -> MessageBenchmark.inThreads(
+                                publishers,
+                                () -> IntStream.range(0, count / publishers).forEach(i -> order.run()))
+                        .join());
     }
 
     /** The tasks per second, while one transaction sends them and while they run. */

@@ -53,7 +53,8 @@ class WorkOfLibrary implements Accounts, Outbox {
 
     @Override
     public void copyReceipt(String wallet, int copies) {
-        String hash = DatabaseServer.current() == DatabaseServer.MYSQL ? "unhex(md5(n))" : "decode(md5(n::text), 'hex')";
+        String hash =
+                DatabaseServer.current() == DatabaseServer.MYSQL ? "unhex(md5(n))" : "decode(md5(n::text), 'hex')";
         jdbc.update(
                 "INSERT INTO supervised_receipt SELECT cluster_name, supervisor_name, child_name, "
                         + hash + ", expires_at, 0, content FROM supervised_receipt, "
@@ -65,7 +66,8 @@ class WorkOfLibrary implements Accounts, Outbox {
     @Override
     public void send(Task task, String key) {
         switch (task) {
-            case BOOKING_BY_MESSAGE -> to("ledger-" + Math.floorMod(key.hashCode(), LEDGERS)).book(key);
+            case BOOKING_BY_MESSAGE ->
+                to("ledger-" + Math.floorMod(key.hashCode(), LEDGERS)).book(key);
             case CREDIT -> to(key).credit(1);
             case BOOKING -> events.publishEvent(new Booking(key));
             case BOOKING_IN_BATCH -> events.publishEvent(new BookingInBatch(key));
@@ -85,14 +87,13 @@ class WorkOfLibrary implements Accounts, Outbox {
 
     @Override
     public void setPaused(Task task, boolean paused) {
-        String type =
-                switch (task) {
-                    case BOOKING_BY_MESSAGE, CREDIT -> ACCOUNT;
-                    case BOOKING -> "work-booking";
-                    case BOOKING_IN_BATCH -> "work-bookings";
-                    case MAIL -> "work-mail";
-                    case ORDERED_MAIL -> "work-ordered-mail";
-                };
+        String type = switch (task) {
+            case BOOKING_BY_MESSAGE, CREDIT -> ACCOUNT;
+            case BOOKING -> "work-booking";
+            case BOOKING_IN_BATCH -> "work-bookings";
+            case MAIL -> "work-mail";
+            case ORDERED_MAIL -> "work-ordered-mail";
+        };
         if (paused) {
             supervisor.operations().messages().pause(type);
         } else {
@@ -162,7 +163,8 @@ class WorkOfLibrary implements Accounts, Outbox {
         }
 
         private long add(long amount) {
-            setState(new State(state().balance() + amount, Books.isLarge(context().id()) ? Books.NOTES : ""));
+            setState(new State(
+                    state().balance() + amount, Books.isLarge(context().id()) ? Books.NOTES : ""));
             return state().balance();
         }
 
