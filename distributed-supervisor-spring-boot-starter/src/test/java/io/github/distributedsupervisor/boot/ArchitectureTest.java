@@ -18,6 +18,7 @@ import io.github.distributedsupervisor.internal.delivery.ListenerType;
 import io.github.distributedsupervisor.internal.support.BackOff;
 import io.github.distributedsupervisor.internal.support.LaterAnswer;
 import io.github.distributedsupervisor.internal.support.LogText;
+import io.github.distributedsupervisor.internal.support.NodeKillers;
 import io.github.distributedsupervisor.internal.support.RestartDefaults;
 import io.github.distributedsupervisor.internal.support.Settings;
 import java.util.List;
@@ -97,6 +98,7 @@ class ArchitectureTest {
                         .and(resideOutsideOfPackage(ROOT + ".internal.turn.*"))
                         .and(DescribedPredicate.not(JavaClass.Predicates.equivalentTo(LogText.class)))
                         .and(DescribedPredicate.not(JavaClass.Predicates.equivalentTo(BackOff.class)))
+                        .and(DescribedPredicate.not(JavaClass.Predicates.equivalentTo(NodeKillers.class)))
                         .and(DescribedPredicate.not(JavaClass.Predicates.equivalentTo(Settings.class)))
                         .and(DescribedPredicate.not(JavaClass.Predicates.equivalentTo(RestartDefaults.class)))
                         .and(DescribedPredicate.not(JavaClass.Predicates.equivalentTo(ListenerType.class)))
