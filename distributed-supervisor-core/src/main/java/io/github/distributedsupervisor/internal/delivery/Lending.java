@@ -259,7 +259,7 @@ final class Lending {
         List<byte[]> bytes = events.stream().map(LentEvents::toBytes).toList();
         send(node, new LoanRequest.Lend(name, incarnation, loan.number, suspected, bytes), reply -> {
             if (reply != null && reply.isOk()) {
-                end(peer, loan, Result.valueOf(reply.text()));
+                end(peer, loan, Result.valueOf(Objects.requireNonNull(reply.text())));
                 return;
             }
             peer.takes = false; // until the next look

@@ -80,7 +80,7 @@ final class ChildLife {
     private final Timer control;
     private final Time time;
 
-    /** @param owner hears the events of the processes, and passes them to this class */
+    /** The owner hears the events of the processes, and passes them to this class. */
     ChildLife(
             HostParts parts,
             HostedChildren children,

@@ -26,7 +26,7 @@ public final class TypeReplies {
         return numbers;
     }
 
-    /** @param allAnswered whether there is a reply of each node */
+    /** Combines the replies. With {@code allAnswered}, there is one of each node. */
     public static Inventory.Types read(Map<SupervisorNode, NodeReply> replies, boolean allAnswered) {
         Set<String> all = new TreeSet<>();
         Set<String> onDemand = new TreeSet<>();

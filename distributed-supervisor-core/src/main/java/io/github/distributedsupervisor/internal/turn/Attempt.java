@@ -150,7 +150,7 @@ public final class Attempt {
      */
     public record Failure(End end, @Nullable Throwable thrown, String cause, boolean cheap) {
 
-        /** @param more continues the text of the exception */
+        /** Takes the cause from the text of the exception, which {@code more} continues. */
         public static Failure of(End end, @Nullable Throwable thrown, String more, boolean cheap) {
             return new Failure(end, thrown, thrown == null ? ASKED_FOR_ROLLBACK : LogText.explain(thrown) + more, cheap);
         }

@@ -48,7 +48,7 @@ public interface DurableListener {
     /** Saves an event for a listener, by the rules for sending a message. */
     interface Publisher {
 
-        /** @param key null if the listener has none */
+        /** Saves an event. Its key is null if the listener has none. */
         void publish(String listener, Method method, Object event, @Nullable String key);
 
         /** Allows the package of a listener's events, although only other nodes have that listener. */
