@@ -96,4 +96,17 @@ check fails KEYED CURSOR                           # a key is read only above it
 check fails KEYED PASS_FAILED                      # the first due event runs although an earlier one is put off
 check fails KEYED HOLDER_READ_LATER                # a second statement looks for that earlier one
 check fails KEYED NEXT_BEFORE_DELETION             # the next event begins before the last one is deleted
+
+cp "$models/names.pml" model.pml
+check holds SENDERS=2
+check holds CANCEL
+check holds SENDERS=3 CANCEL FAILURES=0
+check holds OLD_LISTENER MAY_RUN_REPLACED ONE_BY_ONE # a node of 0.6.0 loses no replacement
+check fails OLD_LISTENER                             # but runs what it has read ahead
+check fails ONLY_LOOKS                               # an attempt begins while its marker is still there
+check fails BEGUN_OUTDATES                           # a row outdates a lower one that commits during its attempt
+check fails MARKERS_FIRST                            # the markers are deleted before the rows are withdrawn
+check fails DELETES_DUE                              # a row is deleted during its attempt
+check fails FAILURE_STAYS                            # an attempt does not look again after its failure
+check fails DELETES_ONCE                             # or it fails just before its row loses the name
 exit $wrong
