@@ -18,11 +18,13 @@ import io.github.distributedsupervisor.internal.turn.transactions.StoredMessage;
 import io.github.distributedsupervisor.operations.MessageBacklog;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** The rest of a {@link MessageTable}, which the simulation lacks: delays, listeners, ends and operators. */
@@ -309,5 +311,65 @@ public abstract class MessageTableContract extends MessageDeliveryContract {
         table().setPaused("hook", true);
 
         assertThat(keys().withIds("hook:events", List.of(id))).isEmpty();
+    }
+
+    private void withName(String name, long until, String... receivers) {
+        List<NewMessage> rows = new ArrayList<>(List.of(NewMessage.marker("a:1", name)));
+        for (String receiver : receivers) {
+            rows.add(new NewMessage(receiver, Math.max(1, until), until > 0, new byte[1], KeyRows.NONE, name));
+        }
+        table().insertAll(rows);
+    }
+
+    @Test
+    void aMarkerRemovesTheRowsWithItsNameThatWait() {
+        withName("e1", 50, "a:1", "b:1");
+        withName("e2", 50, "a:2");
+        withName("e3", 0, "a:3");
+        fail(table().first("a:3").orElseThrow(), NEVER);
+        withName("e1", 50, "c:1");
+        withName("e3", 0);
+
+        assertThat(table().settleNames(10)).isFalse();
+
+        assertThat(table().withMessages(List.of("a:1", "a:2", "a:3", "b:1", "c:1"), true))
+                .containsExactlyInAnyOrder("a:2", "c:1");
+        List.of("e1", "e2").forEach(name -> withName(name, 0));
+        table().settleNames(10);
+        assertThat(table().hasAny()).isFalse();
+    }
+
+    @Test
+    void aRowThatMayBeInAnAttemptStaysUntilTheNextOneAsks() {
+        withName("m1", 0, "a:1");
+        StoredMessage first = table().first("a:1").orElseThrow();
+        assertThat(table().dropIfWithdrawn(first, "m1", 10)).isFalse();
+        withName("m1", 0, "a:2");
+        table().settleNames(10);
+
+        assertThat(due("a:1")).containsExactly(first.id());
+        assertThat(table().dropIfWithdrawn(first, "m1", 10)).isTrue();
+        assertThat(due("a:1")).isEmpty();
+        assertThat(table().dropIfWithdrawn(table().first("a:2").orElseThrow(), "m1", 10))
+                .isFalse();
+    }
+
+    @Test
+    void anAttemptSettlesANameWithMoreRowsThanOneStatementReads() {
+        withName("m1", 0, "a:1");
+        StoredMessage first = table().first("a:1").orElseThrow();
+        List<NewMessage> many = Collections.nCopies(
+                        100,
+                        List.of(
+                                NewMessage.marker("a:2", "m1"),
+                                new NewMessage("a:2", 50, true, new byte[1], KeyRows.NONE, "m1")))
+                .stream()
+                .flatMap(List::stream)
+                .toList();
+        IntStream.range(0, 26).forEach(each -> table().insertAll(many));
+
+        assertThat(table().dropIfWithdrawn(first, "m1", 10)).isTrue();
+
+        assertThat(table().backlog(10).get("a").delayed()).isOne();
     }
 }

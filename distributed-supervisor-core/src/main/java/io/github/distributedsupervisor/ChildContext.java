@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor;
 
 import io.github.distributedsupervisor.exception.MessageTooLargeException;
+import io.github.distributedsupervisor.exception.RetryLaterException;
 import io.github.distributedsupervisor.exception.SupervisorException;
 import io.github.distributedsupervisor.exception.TooManyRemindersException;
 import java.time.Duration;
@@ -167,6 +168,31 @@ public interface ChildContext {
     void remind(String name, Instant due);
 
     /**
+     * Runs {@link Child#onSchedule} at each time of a schedule, until the reminder is cancelled or replaced. The first run is at the
+     * next time after now. It is saved like {@linkplain #remind(String, Duration) any other reminder}, and its runs fail and are
+     * missed like those of a {@link Schedule}.
+     *
+     * <pre>{@code
+     * context().remind("invoice", Schedule.cron("0 0 6 1 * *", ZoneId.of("Europe/Berlin")));
+     * }</pre>
+     *
+     * <p>If the reminder has this schedule already, its next run stays as it is. {@link Child#onStart} keeps any pending reminder, so
+     * change a schedule in another method, such as {@code onSchedule}.
+     *
+     * <p>A node of 0.6.0 would run it only once. So it cannot be set while such a node is in the cluster, and it ends after a
+     * rollback to that release.
+     *
+     * @param name replaces the reminder of that name
+     * @param schedule a cron expression with its zone, or a period
+     * @throws RetryLaterException while a node of 0.6.0 is in the cluster
+     * @throws IllegalArgumentException when the schedule has no further time
+     * @throws TooManyRemindersException when the child has 10,000 other reminders, of which each recurring one counts twice
+     * @throws IllegalStateException when this is not called on the child's own thread
+     * @since 0.7.0
+     */
+    void remind(String name, Schedule schedule);
+
+    /**
      * Removes a reminder. Call this only from the child's own methods and timers. It blocks like {@link #remind}.
      *
      * @param name the name of the reminder
@@ -205,6 +231,28 @@ public interface ChildContext {
      * @throws IllegalStateException when the child is not handling such a message
      */
     String messageId();
+
+    /**
+     * The number of this attempt at a durable message, a reminder or a scheduled run, which is 1 for the first. It grows with
+     * each failure that is retried. An attempt that a stop or the loss of its node has ended is repeated with the same number.
+     * For a run, a move or a failover also takes back the failures since the child last woke.
+     *
+     * @return the number
+     * @throws IllegalStateException when the child is handling something else, such as a call
+     * @since 0.7.0
+     */
+    int attempt();
+
+    /**
+     * Whether this attempt has reached a limit. For a durable message, that is {@code max-attempts} or {@code retry-later-limit},
+     * and a failure of that kind now makes it a dead letter. A run has a {@linkplain Schedule limit} only on the conflicts and
+     * timeouts of its transaction, so give up after other failures by its {@link #attempt}.
+     *
+     * @return true for the last attempt
+     * @throws IllegalStateException when the child is handling something else, such as a call
+     * @since 0.7.0
+     */
+    boolean isLastAttempt();
 
     /**
      * Stops this child normally after the current message. A {@linkplain Restart#PERMANENT permanent} child is then

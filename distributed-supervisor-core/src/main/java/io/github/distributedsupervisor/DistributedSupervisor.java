@@ -372,6 +372,14 @@ public interface DistributedSupervisor extends AutoCloseable {
     DurableMessages messages();
 
     /**
+     * Publishes events for durable listeners with a delay or a name, and cancels them.
+     *
+     * @return the publisher
+     * @since 0.7.0
+     */
+    DurableEvents events();
+
+    /**
      * Like {@link #entity(String, String, Class)}, but calls only an {@linkplain ChildRef#existing existing} child.
      *
      * @param type the type of the child

@@ -163,4 +163,22 @@ public interface DurableMessages {
      * @since 0.7.0
      */
     void inBulk(Runnable sends);
+
+    /**
+     * Lets each message replace the waiting one with this name, whichever receiver and method that has. All messages of a tenant
+     * share their names, so put an id into each. {@link DurableEvents} has the rules.
+     *
+     * @param name 1 to 1,000 characters
+     * @return a sender with this name
+     * @since 0.7.0
+     */
+    DurableMessages named(String name);
+
+    /**
+     * Removes the waiting message with this name, if there is one. This commits like a send.
+     *
+     * @param name what was given to {@link #named}
+     * @since 0.7.0
+     */
+    void cancel(String name);
 }

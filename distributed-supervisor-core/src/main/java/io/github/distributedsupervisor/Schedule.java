@@ -12,8 +12,8 @@ import java.util.ServiceLoader;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Defines the times at which a child runs {@link Child#onSchedule}. Add it to a child with {@link ChildSpec#schedule}.
- * Immutable.
+ * Defines the times at which a child runs {@link Child#onSchedule}. Add it to a child with {@link ChildSpec#schedule},
+ * or let the child set it with {@link ChildContext#remind(String, Schedule)}. Immutable.
  *
  * <p>{@code Schedule.every} runs at a fixed rate, at most once a second. Cron expressions have the syntax of
  * {@code @Scheduled}. When the clocks change, a skipped time is left out and a repeated time runs twice. All nodes use

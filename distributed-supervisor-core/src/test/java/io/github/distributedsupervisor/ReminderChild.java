@@ -31,6 +31,8 @@ public class ReminderChild implements Child {
             context.remind("wake-up", delay);
         } else if (message instanceof String reminder && reminder.startsWith("remind ")) {
             context.remind(reminder.substring("remind ".length()), Duration.ZERO);
+        } else if (message.equals("hourly, skipping")) {
+            context.remind("wake-up", Schedule.every(Duration.ofHours(1)).missed(Schedule.Missed.SKIP));
         } else if (message.equals("cancel")) {
             return context.cancelReminder("wake-up");
         }

@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.github.distributedsupervisor.operations.ChildReport;
 import io.github.distributedsupervisor.operations.HistoryEvent;
 import io.github.distributedsupervisor.operations.SupervisorOperations;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -317,5 +319,29 @@ class SchedulesTest {
         assertThatThrownBy(() -> Schedule.cron("0 0 6 1 * *", java.time.ZoneOffset.UTC))
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessageContaining("starter");
+    }
+
+    @Tag("slow")
+    @Test
+    void recurringReminderSkipsMissedRunsAndIsListedWithItsSchedule() {
+        start(1);
+        ChildRef child = cluster.first().startChild(spec("recurring"));
+        child.call("hourly, skipping");
+        Supplier<List<ChildReport.ScheduleReport>> listed = () ->
+                cluster.first().operations().child(child.name()).orElseThrow().schedules();
+        Instant first = listed.get().get(0).next();
+
+        cluster.setClocksForward(HOUR.multipliedBy(2).plusMinutes(1).toMillis());
+        await().until(() -> listed.get().get(0).next().equals(first.plus(HOUR.multipliedBy(2))));
+        Instant now = Instant.now().plus(HOUR.multipliedBy(2).plusMinutes(1));
+        cluster.setClocksForward(Duration.between(now, first.plus(HOUR.multipliedBy(2))).toMillis() - 1_000);
+
+        await().until(() -> listed.get().get(0).next().equals(first.plus(HOUR.multipliedBy(3))));
+        assertThat(timesOf("recurring")).containsExactly(first.plus(HOUR.multipliedBy(2)));
+        assertThat(listed.get())
+                .extracting(ChildReport.ScheduleReport::schedule)
+                .containsExactly(Schedule.every(HOUR).missed(Schedule.Missed.SKIP));
+        child.call("cancel");
+        assertThat(listed.get()).isEmpty();
     }
 }

@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.boot;
 
 import io.github.distributedsupervisor.internal.turn.transactions.CurrentEvent;
+import io.github.distributedsupervisor.internal.turn.transactions.Numbered;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +16,8 @@ public final class DurableEvent {
     private static final ThreadLocal<@Nullable String> GIVEN = new ThreadLocal<>();
 
     private static final ThreadLocal<@Nullable List<String>> GIVEN_IDS = new ThreadLocal<>();
+
+    private static final ThreadLocal<@Nullable Numbered> GIVEN_ATTEMPT = new ThreadLocal<>();
 
     private DurableEvent() {}
 
@@ -69,10 +72,7 @@ public final class DurableEvent {
         String delivered = CurrentEvent.id();
         String id = delivered != null ? delivered : GIVEN.get();
         if (id == null) {
-            throw new IllegalStateException(
-                    "DurableEvent.id() works only on the thread on which the supervisor delivers an event to a @DurableEventListener."
-                            + " Read the id there, and pass it on to other threads. In a test, add @AutoConfigureTestSupervisor and publish the event,"
-                            + " or call the method inside DurableEvent.withId");
+            throw outsideListener("id", "withId");
         }
         return id;
     }
@@ -106,5 +106,69 @@ public final class DurableEvent {
         } finally {
             GIVEN_IDS.set(outer);
         }
+    }
+
+    /**
+     * Supplies the {@link #attempt} and {@link #isLastAttempt} while a unit test calls a listener on this thread.
+     *
+     * @param attempt what {@link #attempt} returns, at least 1
+     * @param last what {@link #isLastAttempt} returns
+     * @param call calls the listener
+     * @param <E> what the listener throws
+     * @throws E when the listener does
+     * @since 0.7.0
+     */
+    public static <E extends Throwable> void withAttempt(int attempt, boolean last, Call<E> call) throws E {
+        if (attempt < 1) {
+            throw new IllegalArgumentException("the first attempt has the number 1, so there is none with " + attempt);
+        }
+        Numbered outer = GIVEN_ATTEMPT.get();
+        GIVEN_ATTEMPT.set(new Numbered.Given(attempt, last));
+        try {
+            call.run();
+        } finally {
+            GIVEN_ATTEMPT.set(outer);
+        }
+    }
+
+    /**
+     * The number of this attempt, which is 1 for the first. It grows with each failure, also with a {@code RetryLaterException} or a
+     * conflict that {@code max-attempts} does not count. An attempt that a stop or the loss of its node has ended is repeated
+     * with the same number, and an operator's retry begins at 1 again.
+     *
+     * @return the number
+     * @throws IllegalStateException on a thread that is not handling a durable event
+     * @since 0.7.0
+     */
+    public static int attempt() {
+        return current("attempt").number();
+    }
+
+    /**
+     * Whether the event has reached {@code max-attempts} or {@code retry-later-limit}, so that a failure of that kind now makes it a
+     * dead letter. To give up in your own way, catch the exception and return.
+     *
+     * @return true for the last attempt
+     * @throws IllegalStateException on a thread that is not handling a durable event
+     * @since 0.7.0
+     */
+    public static boolean isLastAttempt() {
+        return current("isLastAttempt").isLast();
+    }
+
+    private static Numbered current(String method) {
+        Numbered delivered = CurrentEvent.attempt();
+        Numbered attempt = delivered != null ? delivered : GIVEN_ATTEMPT.get();
+        if (attempt == null && GIVEN.get() == null && GIVEN_IDS.get() == null) {
+            throw outsideListener(method, "withAttempt");
+        }
+        return attempt != null ? attempt : Numbered.FIRST;
+    }
+
+    private static IllegalStateException outsideListener(String method, String inTest) {
+        return new IllegalStateException("DurableEvent." + method
+                + "() works only on the thread on which the supervisor delivers an event to a @DurableEventListener."
+                + " Read the value there, and pass it on to other threads. In a test, add @AutoConfigureTestSupervisor and publish the event,"
+                + " or call the method inside DurableEvent." + inTest);
     }
 }

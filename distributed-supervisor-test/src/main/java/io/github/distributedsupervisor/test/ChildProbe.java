@@ -199,6 +199,28 @@ public final class ChildProbe<C extends Child> {
     }
 
     /**
+     * The events that a transactional child has published through {@code context.supervisor().events()}, including those that it has
+     * replaced or cancelled since. Those of a turn that was rolled back are not among them.
+     *
+     * @return copies of the events, oldest first
+     * @since 0.7.0
+     */
+    public List<Object> publishedEvents() {
+        return lone().messages.published();
+    }
+
+    /**
+     * Whether the child has committed an event or a message with this name, and has not cancelled it.
+     *
+     * @param name what the child has given to {@code named}
+     * @return true until the cancellation, because a probe delivers nothing that its child sends
+     * @since 0.7.0
+     */
+    public boolean isWaiting(String name) {
+        return lone().messages.isWaiting(name);
+    }
+
+    /**
      * Returns a proxy whose methods send durable messages to a transactional child. Each is tried at once. One that fails
      * is repeated when you let time pass.
      *

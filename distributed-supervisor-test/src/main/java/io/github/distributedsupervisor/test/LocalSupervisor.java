@@ -6,6 +6,7 @@ import io.github.distributedsupervisor.ChildRef;
 import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.ChildStatus;
 import io.github.distributedsupervisor.DistributedSupervisor;
+import io.github.distributedsupervisor.DurableEvents;
 import io.github.distributedsupervisor.DurableMessages;
 import io.github.distributedsupervisor.EntityName;
 import io.github.distributedsupervisor.StartReason;
@@ -178,6 +179,11 @@ final class LocalSupervisor implements DistributedSupervisor {
     @Override
     public <T> T existingEntity(Class<T> api, String id) {
         return existingEntity(node.types().typeWith(api, "existingEntity"), id, api);
+    }
+
+    @Override
+    public DurableEvents events() {
+        return MessageSender.of(node).events();
     }
 
     @Override

@@ -13,8 +13,10 @@ import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.support.SizeLimits;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.turn.classes.ChildClass;
+import io.github.distributedsupervisor.internal.turn.transactions.DurableListener;
 import io.github.distributedsupervisor.internal.turn.transactions.MessagePolicies;
 import io.github.distributedsupervisor.internal.turn.transactions.MessageTable;
+import io.github.distributedsupervisor.internal.turn.transactions.NameRules;
 import io.github.distributedsupervisor.test.internal.transactions.MemoryMessages;
 import io.github.distributedsupervisor.test.internal.transactions.MessageRows;
 import io.github.distributedsupervisor.test.internal.transactions.TransactionsWithoutSql;
@@ -23,12 +25,24 @@ import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The durable messages that a child which is tested alone sends and receives. */
 final class ProbedMessages implements LocalSending {
+
+    /** Stands for the listeners, which a child that is tested alone does not know. */
+    private static final DurableListener.Selected ANY_LISTENER =
+            new DurableListener.Selected("~listener", AnyListener.class.getMethods()[0], null);
+
+    private interface AnyListener {
+
+        @SuppressWarnings("UnusedMethod") // only its signature is saved
+        void on(Object event);
+    }
 
     private static final String NO_SUPERVISOR =
             "a child that is tested alone has no supervisor; give it what it needs of one by its"
@@ -38,7 +52,8 @@ final class ProbedMessages implements LocalSending {
     final MemoryMessages inbox = tableOf(new MessageRows());
 
     private final List<SentMessage> sent = new ArrayList<>();
-    private final MemoryMessages outbox = tableOf(new MessageRows(message -> sent.add(describe(message))));
+    private final List<Object> published = new ArrayList<>();
+    private final MemoryMessages outbox = tableOf(new MessageRows(this::note));
     private final DefaultCodec codec;
     private final CallerContexts contexts;
     private final Time time;
@@ -54,17 +69,36 @@ final class ProbedMessages implements LocalSending {
         this.ofChild = ofChild;
         this.life = life;
         this.types = new ChildTypes(Map.of(), Map.of(), codec, SizeLimits.NONE, null);
+        types.listenerSelection = event -> List.of(ANY_LISTENER);
     }
 
     private static MemoryMessages tableOf(MessageRows rows) {
         return new MemoryMessages(() -> rows, TransactionsWithoutSql::new, MessagePolicies.USUAL);
     }
 
+    private void note(MessageTable.NewMessage message) {
+        SentMessage described = describe(message);
+        if (described.type().equals(ANY_LISTENER.listener())) {
+            published.add(Objects.requireNonNull(described.arguments().get(0)));
+        } else {
+            sent.add(described);
+        }
+    }
+
+    List<Object> published() {
+        return List.copyOf(published);
+    }
+
+    boolean isWaiting(String name) {
+        return Stream.of(NameRules.OF_EVENT, NameRules.OF_MESSAGE)
+                .anyMatch(kind -> outbox.rows().get().hasName(NameRules.stored(kind, null, name)));
+    }
+
     List<SentMessage> sent() {
         return List.copyOf(sent);
     }
 
-    /** A supervisor that has nothing but {@code messages()}. */
+    /** A supervisor that has nothing but {@code messages()} and {@code events()}. */
     DistributedSupervisor supervisor() {
         if (!ChildClass.of(ofChild).transactional()) {
             throw new IllegalStateException(NO_SUPERVISOR);
@@ -75,6 +109,9 @@ final class ProbedMessages implements LocalSending {
                 (proxy, method, arguments) -> {
                     if (method.getName().equals("messages")) {
                         return MessageSender.of(this);
+                    }
+                    if (method.getName().equals("events")) {
+                        return MessageSender.of(this).events();
                     }
                     throw new IllegalStateException(NO_SUPERVISOR);
                 });

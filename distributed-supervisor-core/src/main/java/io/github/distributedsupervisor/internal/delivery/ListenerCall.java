@@ -115,19 +115,28 @@ record ListenerCall(ListenerParts parts, Function<Runnable, Ticket> lastChances,
         return false;
     }
 
-    private Result deliver(List<Attempt> attempts) {
-        Attempt first = attempts.get(0);
+    private Result deliver(List<Attempt> chosen) {
+        Attempt first = chosen.get(0);
+        List<Attempt> attempts = new ArrayList<>();
         List<Object> values = new ArrayList<>();
         try {
-            for (Attempt attempt : attempts) {
-                values.add(valueOf(attempt));
+            for (Attempt attempt : chosen) {
+                Object value = valueOf(attempt);
+                if (!attempt.isWithdrawn()) {
+                    attempts.add(attempt);
+                    values.add(value);
+                }
             }
+            if (attempts.isEmpty()) {
+                return Result.NO_LONGER_DUE;
+            }
+            first = attempts.get(0);
             Map<String, String> common = new HashMap<>(first.content().headers());
             attempts.forEach(attempt ->
                     common.entrySet().retainAll(attempt.content().headers().entrySet()));
             first.enter(parts.services().calls().contexts(), common);
         } catch (IOException | RuntimeException | LinkageError e) {
-            return attempts.size() > 1 ? Result.BATCH_FAILED : Result.of(first.putOff(LogText.explain(e)));
+            return chosen.size() > 1 ? Result.BATCH_FAILED : Result.of(first.putOff(LogText.explain(e)));
         }
         try {
             return call(attempts, parts.listener().batchSize() > 0 ? List.copyOf(values) : values.get(0));

@@ -16,6 +16,7 @@ import io.github.distributedsupervisor.internal.turn.TurnRules.WorkKind;
 import io.github.distributedsupervisor.internal.turn.transactions.CurrentEvent;
 import io.github.distributedsupervisor.internal.turn.transactions.DurableListener;
 import io.github.distributedsupervisor.internal.turn.transactions.NotCommittedException;
+import io.github.distributedsupervisor.internal.turn.transactions.Numbered;
 import io.github.distributedsupervisor.internal.turn.transactions.ServiceTransactions;
 import io.github.distributedsupervisor.internal.turn.transactions.Transaction;
 import io.github.distributedsupervisor.internal.turn.transactions.Transactions;
@@ -83,7 +84,9 @@ final class ListenerMethod implements TransactionDriver.Party {
                 : null;
         List<String> ids =
                 attempts.stream().map(each -> each.content().key().toString()).toList();
-        Transactions.Code call = () -> CurrentEvent.during(ids.get(0), services, () -> listener.invoke(bean, value));
+        Numbered attempt = attempts.size() == 1 ? attempts.get(0) : Numbered.FIRST; // a failed batch is tried again singly
+        Transactions.Code call =
+                () -> CurrentEvent.during(ids.get(0), attempt, services, () -> listener.invoke(bean, value));
         Transactions.Code method = listener.batchSize() > 0 ? () -> CurrentEvent.inBatch(ids, call) : call;
         if (boundary == null) {
             return new TransactionOutcome(Stage.NONE, null, null, thrownBy(method), null, false);

@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.delivery;
 
+import io.github.distributedsupervisor.DurableEvents;
 import io.github.distributedsupervisor.DurableMessages;
 import io.github.distributedsupervisor.EntityName;
 import io.github.distributedsupervisor.Stateful;
@@ -17,7 +18,6 @@ import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
 import io.github.distributedsupervisor.internal.host.HostedChild;
 import io.github.distributedsupervisor.internal.support.CurrentChild;
-import io.github.distributedsupervisor.internal.support.CurrentChild.InTransaction;
 import io.github.distributedsupervisor.internal.support.DurableCodec;
 import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.support.Time;
@@ -26,6 +26,7 @@ import io.github.distributedsupervisor.internal.turn.classes.ChildClass;
 import io.github.distributedsupervisor.internal.turn.transactions.DurableListener;
 import io.github.distributedsupervisor.internal.turn.transactions.KeyRows;
 import io.github.distributedsupervisor.internal.turn.transactions.MessageTable;
+import io.github.distributedsupervisor.internal.turn.transactions.NameRules;
 import io.github.distributedsupervisor.spi.MessageObserver;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
@@ -40,9 +41,16 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** Checks and encodes durable messages, and inserts them in the transaction of their sender. Any thread. */
-public record MessageSender(SendingNode parts, Duration delay) implements DurableMessages, DurableListener.Publisher {
+public record MessageSender(SendingNode parts, Duration delay, @Nullable String name)
+        implements DurableMessages, DurableListener.Publisher {
 
     private static final Duration LONGEST_DELAY = Duration.ofDays(36_500);
+
+    private static final int LONGEST_NAME = 1_000;
+
+    public MessageSender(SendingNode parts, Duration delay) {
+        this(parts, delay, null);
+    }
 
     /** Refuses null, which stands for a set-up without durable messages. */
     public static MessageSender of(@Nullable SendingNode node) {
@@ -104,12 +112,44 @@ public record MessageSender(SendingNode parts, Duration delay) implements Durabl
     }
 
     @Override
-    public DurableMessages after(Duration newDelay) {
+    public MessageSender after(Duration newDelay) {
         if (newDelay.isNegative() || newDelay.compareTo(LONGEST_DELAY) > 0) {
             throw new IllegalArgumentException(
                     "the delay of a message must be from zero to 100 years, but is " + newDelay);
         }
-        return new MessageSender(parts, newDelay);
+        return new MessageSender(parts, newDelay, name);
+    }
+
+    @Override
+    public MessageSender named(String newName) {
+        if (newName.isEmpty() || newName.length() > LONGEST_NAME) {
+            throw new IllegalArgumentException("the name of an event or a message must have 1 to " + LONGEST_NAME
+                    + " characters, but has " + newName.length());
+        }
+        return new MessageSender(parts, delay, newName);
+    }
+
+    @Override
+    public void cancel(String cancelled) {
+        named(cancelled).publication(NameRules.OF_MESSAGE, Publication.NOBODY).insert();
+    }
+
+    public DurableEvents events() {
+        return new EventSender(this);
+    }
+
+    @Override
+    public void selectWith(DurableListener.Selection selection) {
+        parts.types().listenerSelection = selection;
+    }
+
+    /** Refuses a child that could not send. */
+    Publication publication(String kind, String receiver) {
+        if (name == null) {
+            return new Publication(parts);
+        }
+        requireSender(receiver, kind.equals(NameRules.OF_EVENT));
+        return new Publication(parts, kind, name, receiver);
     }
 
     @Override
@@ -129,13 +169,19 @@ public record MessageSender(SendingNode parts, Duration delay) implements Durabl
 
     @Override
     public void publish(String listener, Method method, Object event, @Nullable String key) {
+        publish(new DurableListener.Selected(listener, method, key), event, null);
+    }
+
+    /** @param with null to insert the row at once */
+    void publish(DurableListener.Selected to, Object event, @Nullable Publication with) {
         send(
-                listener + ":" + DurableListener.ID,
-                method,
+                to.listener() + ":" + DurableListener.ID,
+                to.method(),
                 new Object[] {event},
                 null,
                 Map.of(MessageContent.PUBLISHER, owner()),
-                key == null ? KeyRows.NONE : KeyRows.hashOf(key));
+                to.key() == null ? KeyRows.NONE : KeyRows.hashOf(to.key()),
+                with);
     }
 
     @Override
@@ -169,7 +215,8 @@ public record MessageSender(SendingNode parts, Duration delay) implements Durabl
                                 arguments == null ? new Object[0] : arguments,
                                 onlyFor(receiver, creates),
                                 owner.isEmpty() ? Map.of() : Map.of(MessageContent.SENDER, owner),
-                                KeyRows.NONE);
+                                KeyRows.NONE,
+                                null);
                         return null;
                     }
                     return switch (method.getName()) {
@@ -241,29 +288,39 @@ public record MessageSender(SendingNode parts, Duration delay) implements Durabl
             @Nullable Object[] arguments,
             @Nullable UUID onlyFor,
             Map<String, String> origin,
-            long key) {
+            long key,
+            @Nullable Publication with) {
         String signature = ChildMethods.signatureOf(method);
         if (method.getReturnType() != void.class) {
             throw new IllegalArgumentException(
                     signature + " cannot be sent to child '" + receiver + "' as a durable message, because"
                             + " it has a result, which nobody would get. Only void methods can");
         }
-        requireSender(receiver);
-        byte[] encoded = encode(receiver, method, arguments, origin.containsKey(MessageContent.PUBLISHER));
+        boolean isEvent = origin.containsKey(MessageContent.PUBLISHER);
+        requireSender(receiver, isEvent);
+        byte[] encoded = encode(receiver, method, arguments, isEvent);
+        Publication rows = with != null ? with : publication(NameRules.OF_MESSAGE, receiver);
         Map<String, String> context = parts.contexts().capture(receiver);
         MessageObserver.Sending sending = observe(receiver, signature);
         try {
             Map<String, String> headers =
                     new HashMap<>(Messenger.merged(sending == null ? Map.of() : sending.headers(), context));
             headers.putAll(origin);
-            insert(
+            if (rows.name != null) {
+                headers.put(MessageContent.NAME, rows.name);
+            }
+            rows.add(
                     new MessageTable.NewMessage(
                             receiver,
                             parts.time().epochMillis() + delay.toMillis(),
                             !delay.isZero(),
                             new MessageContent(UUID.randomUUID(), signature, headers, encoded, onlyFor).toBytes(),
-                            key),
+                            key,
+                            rows.name),
                     onlyFor == null);
+            if (with == null) {
+                rows.insert();
+            }
         } catch (RuntimeException e) {
             ended(sending, e);
             throw e;
@@ -272,27 +329,27 @@ public record MessageSender(SendingNode parts, Duration delay) implements Durabl
     }
 
     /** Refuses a child whose state could be lost after the message is committed. */
-    private void requireSender(String receiver) {
+    private void requireSender(String receiver, boolean isEvent) {
         List<String> running = CurrentChild.waiting();
         HostedChild sender = running.isEmpty() || CurrentChild.outgoing() != null
                 ? null
                 : parts.find(running.get(running.size() - 1));
-        if (sender == null || maySendAlone(sender.record().spec().type(), receiver)) {
+        if (sender == null || maySendAlone(sender.record().spec().type(), receiver, isEvent)) {
             return;
         }
         String type = MessageTable.typeOf(receiver);
-        boolean isEvent = parts.types().listenerOf(type) != null;
+        String what = isEvent
+                ? "publish an event for " + describeListener(type)
+                : "send a durable message to child '" + receiver + "'";
         throw new IllegalStateException("child '" + sender.name + "' cannot "
-                + (isEvent
-                        ? "publish an event for " + describeListener(type)
-                        : "send a durable message to child '" + receiver + "'")
+                + (receiver.equals(Publication.NOBODY) ? "cancel an event or a message" : what)
                 + ", because that would not commit with its state. Annotate its class with @Durable(transactional = true),"
                 + " and send from a method or a run, not from onStart or onStop"
                 + (isEvent ? ". Another worker can publish in a @Transactional method, together with its SQL" : ""));
     }
 
     /** An event in a worker's ordinary transaction belongs to the SQL, which also commits without the worker's state. */
-    private boolean maySendAlone(String senderType, String receiver) {
+    private boolean maySendAlone(String senderType, String receiver, boolean isEvent) {
         if (!parts.types().kindOf(senderType).canHaveState()) {
             return true;
         }
@@ -303,8 +360,7 @@ public record MessageSender(SendingNode parts, Duration delay) implements Durabl
             return false;
         }
         return !Stateful.class.isAssignableFrom(sender)
-                || (parts.types().listenerOf(MessageTable.typeOf(receiver)) != null
-                        && parts.table().hasTransaction(receiver));
+                || (isEvent && parts.table().hasTransaction(receiver));
     }
 
     private byte[] encode(String receiver, Method method, @Nullable Object[] arguments, boolean isEvent) {
@@ -334,32 +390,6 @@ public record MessageSender(SendingNode parts, Duration delay) implements Durabl
             throw new InvalidMessageException(what + " cannot be sent to " + target + ": " + e.getMessage(), e);
         }
         return encoded;
-    }
-
-    private void insert(MessageTable.NewMessage message, boolean creates) {
-        Runnable committed = parts.sending(message, creates);
-        List<Runnable> ofTurn = CurrentChild.outgoing();
-        if (ofTurn != null && CurrentChild.transaction() == InTransaction.NO) {
-            insertWithTurn(message, committed, ofTurn);
-        } else if (!parts.table().insertInTransaction(message, committed)) {
-            parts.table().insert(message);
-            committed.run();
-        }
-    }
-
-    private void insertWithTurn(MessageTable.NewMessage message, Runnable committed, List<Runnable> ofTurn) {
-        if (parts.table().hasTransaction(message.receiver())) {
-            throw new IllegalStateException(
-                    "nothing was sent to child '" + message.receiver()
-                            + "', because the transaction of the sender is not that of"
-                            + " its child's turn, so a repeated turn would send again. Put @Transactional on the method of the child");
-        }
-        ofTurn.add(() -> {
-            if (!parts.table().insertInTransaction(message, committed)) {
-                throw new IllegalStateException(
-                        "the turn has no transaction for its message to '" + message.receiver() + "'");
-            }
-        });
     }
 
     private MessageObserver.@Nullable Sending observe(String receiver, String signature) {

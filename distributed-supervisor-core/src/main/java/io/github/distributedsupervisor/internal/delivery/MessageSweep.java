@@ -14,6 +14,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongPredicate;
 import org.slf4j.Logger;
 
 /**
@@ -95,7 +96,8 @@ public final class MessageSweep {
             return;
         }
         paused = table.pausedTypes();
-        releaseDelayed();
+        guarded(() -> inBatches(table::settleNames)); // it may meet a lock, and each attempt settles its own name
+        inBatches(table::releaseDelayed);
         MessageTable.Types types = counts.types(paused);
         List<MessageTable.Head> page = table.readyHeads(context.time().epochMillis(), afterOfAll, PAGE, types);
         if (page.size() == PAGE || !afterOfAll.isEmpty()) {
@@ -108,10 +110,10 @@ public final class MessageSweep {
     }
 
     /** Many messages can become due together, and the receivers that are due already must not wait for all of them. */
-    private void releaseDelayed() {
+    private void inBatches(LongPredicate batch) {
         long until =
                 context.time().millis() + context.settings().sweepInterval().toMillis() / 2;
-        while (table.releaseDelayed(context.time().epochMillis())) {
+        while (batch.test(context.time().epochMillis())) {
             if (context.time().millis() >= until) {
                 begin();
                 return;

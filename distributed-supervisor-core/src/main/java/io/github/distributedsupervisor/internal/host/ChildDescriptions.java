@@ -12,6 +12,7 @@ import io.github.distributedsupervisor.internal.records.SleepingChildren;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.records.StoredSpec.PastRun;
 import io.github.distributedsupervisor.internal.records.StoredSpec.PlannedRun;
+import io.github.distributedsupervisor.internal.time.Recurrence;
 import io.github.distributedsupervisor.internal.time.RunPlanner;
 import io.github.distributedsupervisor.operations.ChildReport.RunReport;
 import io.github.distributedsupervisor.operations.ChildReport.ScheduleReport;
@@ -105,7 +106,14 @@ public record ChildDescriptions(NodeDirectory directory, long sweepMillis) {
 
     /** The schedules and reminders of a child. */
     public static List<ScheduleReport> schedulesOf(StoredSpec spec) {
-        return spec.runs().stream().map(ChildDescriptions::describe).toList();
+        Map<String, Recurrence> recurring = Recurrence.among(spec.runs().stream().map(PlannedRun::name));
+        return spec.runs().stream()
+                .filter(run -> !Recurrence.isEntry(run.name()))
+                .map(run -> {
+                    Recurrence recurrence = run.isReminder() ? recurring.get(run.name()) : null;
+                    return describe(recurrence == null ? run : recurrence.asScheduled(run.next(), run.last()));
+                })
+                .toList();
     }
 
     private static ScheduleReport describe(PlannedRun run) {

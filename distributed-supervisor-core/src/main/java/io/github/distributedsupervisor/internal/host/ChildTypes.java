@@ -54,6 +54,9 @@ public final class ChildTypes {
     /** By type, a spec with the times after which its children sleep and expire. */
     private final Map<String, ChildSpec> idleTimes = new HashMap<>();
 
+    /** Null until the application has given its listeners to this supervisor. */
+    public volatile DurableListener.@Nullable Selection listenerSelection;
+
     /**
      * @param onDemand by type, the specs of children that start with their first message
      * @param usual the restart intensity for specs that do not set one; null if the application has set none

@@ -8,10 +8,12 @@ import io.github.distributedsupervisor.internal.records.RecordSaves;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.records.StoredSpec.PastRun;
 import io.github.distributedsupervisor.internal.records.StoredSpec.PlannedRun;
+import io.github.distributedsupervisor.internal.support.AttemptCount;
 import io.github.distributedsupervisor.internal.support.ControlThread;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.support.Timer;
+import io.github.distributedsupervisor.internal.time.Recurrence;
 import io.github.distributedsupervisor.internal.time.RunPlanner;
 import io.github.distributedsupervisor.internal.turn.ChildChange;
 import io.github.distributedsupervisor.internal.turn.RunningChild;
@@ -192,9 +194,22 @@ public final class DueRuns {
                 : spec.withRuns(spec.runs().stream()
                         .map(run -> {
                             HostedChild.RunRetry retry = retries.get(run);
-                            return retry == null ? run : run.attempted(retry.firedAt(), retry.failure(), retry.at());
+                            return retry == null ? run : attempted(run, retry);
                         })
                         .toList());
+    }
+
+    private static PlannedRun attempted(PlannedRun run, HostedChild.RunRetry retry) {
+        int failures = failuresOf(run, retry);
+        String text = failures > 1 ? AttemptCount.addTo(retry.failure(), failures, Integer.MAX_VALUE) : retry.failure();
+        return run.attempted(retry.firedAt(), text, retry.at());
+    }
+
+    /** Those that are noted in the record, and those on this node. */
+    private static int failuresOf(PlannedRun run, HostedChild.@Nullable RunRetry retry) {
+        PastRun last = run.last();
+        int noted = last != null && run.awaitsRetry() ? AttemptCount.in(String.valueOf(last.failure()), 1) : 0;
+        return noted + (retry == null ? 0 : retry.failures());
     }
 
     private void setTimer() {
@@ -236,22 +251,27 @@ public final class DueRuns {
         PlannedRun run = firstOf(child);
         if (run == null || dueAt(child, run) > now || !child.is(HostedChild.Stage.RUNNING)) {
             setAlarm(child);
-        } else if (child.inRun == null
+            return;
+        }
+        Recurrence recurrence = Recurrence.of(child.record().spec(), run);
+        PlannedRun timed = recurrence == null ? run : recurrence.asScheduled(run.next(), run.last());
+        if (child.inRun == null
                 && !child.retries.containsKey(run)
-                && RunPlanner.isSkipped(run, now)) { // else it has begun before
+                && RunPlanner.isSkipped(timed, now)) { // else it has begun before
             child.inRun = child.process();
-            PlannedRun next = RunPlanner.skip(run, now);
+            PlannedRun next = RunPlanner.skip(timed, now);
             logMissed(child, run, next);
-            skip(child, run, next);
+            skip(child, run, run.isReminder() ? PlannedRun.reminder(run.name(), next.next(), next.last()) : next);
         } else {
             PastRun over = new PastRun(run.next(), now, now, null);
-            RunPlanner.ended(
-                    child.record().spec(), run, over, null); // if this fails, the run would be repeated for ever
+            // if this fails, the run would be repeated for ever
+            RunPlanner.ended(child.record().spec().withRuns(List.of(timed)), timed, over, null);
             child.inRun = child.process();
             child.touchedMillis = time.millis();
             HostedChild.RunRetry retry = child.retries.get(run);
             boolean isRetry = run.awaitsRetry() || retry != null;
-            begin(new GivenRun(this, child, child.process(), run, isRetry, retry == null ? 0 : retry.obstacles()));
+            int obstacles = retry == null ? 0 : retry.obstacles();
+            begin(new GivenRun(this, child, child.process(), run, isRetry, obstacles, failuresOf(run, retry)));
         }
     }
 
@@ -296,7 +316,13 @@ public final class DueRuns {
 
     /** A run that was given to a child. Its methods are called on the child's thread. */
     private record GivenRun(
-            DueRuns runs, HostedChild child, RunningChild process, PlannedRun run, boolean isRetry, int obstacles)
+            DueRuns runs,
+            HostedChild child,
+            RunningChild process,
+            PlannedRun run,
+            boolean isRetry,
+            int obstacles,
+            int failures)
             implements DueRun {
 
         @Override

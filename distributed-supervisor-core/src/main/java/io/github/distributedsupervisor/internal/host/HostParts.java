@@ -50,6 +50,11 @@ public record HostParts(
             return 1;
         }
 
+        /** Whether all other nodes read this format. */
+        default boolean allRead(int format) {
+            return true;
+        }
+
         /** An instance that was replaced has left. Its record may still name this node. */
         void replacedHasLeft(String name);
 

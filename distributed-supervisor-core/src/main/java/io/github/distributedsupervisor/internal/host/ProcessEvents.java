@@ -228,6 +228,11 @@ public class ProcessEvents implements ProcessOwner {
     }
 
     @Override
+    public boolean allRepeatReminders() {
+        return parts.node().allRead(12);
+    }
+
+    @Override
     public void stateNotCaptured(RunningChild process, String why) {
         life.onControl(process, child -> life.events.stateNotCaptured(child, why));
     }

@@ -6,6 +6,7 @@ import io.github.distributedsupervisor.ChildInfo;
 import io.github.distributedsupervisor.ChildRef;
 import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.DistributedSupervisor;
+import io.github.distributedsupervisor.DurableEvents;
 import io.github.distributedsupervisor.DurableMessages;
 import io.github.distributedsupervisor.EntityName;
 import io.github.distributedsupervisor.StartResult;
@@ -92,6 +93,11 @@ final class ClientSupervisor implements DistributedSupervisor {
     public synchronized void close() {
         closed = true;
         started.ifPresent(DistributedSupervisor::close);
+    }
+
+    @Override
+    public DurableEvents events() {
+        return MessageSender.of(sender.orElse(null)).events();
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.github.distributedsupervisor.ChildInfo;
 import io.github.distributedsupervisor.ChildRef;
 import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.DistributedSupervisor;
+import io.github.distributedsupervisor.DurableEvents;
 import io.github.distributedsupervisor.DurableMessages;
 import io.github.distributedsupervisor.EntityName;
 import io.github.distributedsupervisor.StartResult;
@@ -156,6 +157,11 @@ public final class DefaultSupervisor implements DistributedSupervisor {
     @Override
     public <T> T existingEntity(Class<T> api, String id) {
         return existingEntity(parts.types().typeWith(api, "existingEntity"), id, api);
+    }
+
+    @Override
+    public DurableEvents events() {
+        return MessageSender.of(parts.messages()).events();
     }
 
     @Override

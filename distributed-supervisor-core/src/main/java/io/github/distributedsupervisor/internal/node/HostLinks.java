@@ -45,6 +45,11 @@ public class HostLinks implements HostParts.Node {
     }
 
     @Override
+    public boolean allRead(int format) {
+        return links.context().directory().allRead(format);
+    }
+
+    @Override
     public int countNodesFor(String type) {
         return links.context().directory().view().nodesFor(type).size();
     }

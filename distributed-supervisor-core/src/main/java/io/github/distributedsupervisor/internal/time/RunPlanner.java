@@ -188,8 +188,11 @@ public final class RunPlanner {
                     .map(each -> isScheduled(each, run.name()) ? planned(each, each.next(), past) : each)
                     .toList());
         }
-        long known = run.next();
-        return spec.withRun(planned(run, next(run, known, isLate(run, past.firedAt()) ? past.firedAt() : known), past));
+        return spec.withRun(planned(run, after(run, past.firedAt()), past));
+    }
+
+    static long after(PlannedRun run, long firedAt) {
+        return next(run, run.next(), isLate(run, firedAt) ? firedAt : run.next());
     }
 
     private static boolean isScheduled(PlannedRun run, String name) {

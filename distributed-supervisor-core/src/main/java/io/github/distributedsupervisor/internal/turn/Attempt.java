@@ -11,6 +11,7 @@ import io.github.distributedsupervisor.internal.turn.TurnRules.End;
 import io.github.distributedsupervisor.internal.turn.TurnRules.WorkKind;
 import io.github.distributedsupervisor.internal.turn.transactions.MessageFailure;
 import io.github.distributedsupervisor.internal.turn.transactions.NotCommittedException;
+import io.github.distributedsupervisor.internal.turn.transactions.Numbered;
 import io.github.distributedsupervisor.internal.turn.transactions.RetryRules;
 import io.github.distributedsupervisor.internal.turn.transactions.StoredMessage;
 import io.github.distributedsupervisor.internal.turn.transactions.Transaction;
@@ -26,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * One attempt at a durable message or event. A reader chooses the row, and {@link MessageTurn} or {@code ListenerCall}
  * runs the method. All else is here, in the order of its steps. Used by one thread at a time.
  */
-public final class Attempt {
+public final class Attempt implements Numbered {
 
     private static final String ASKED_FOR_ROLLBACK = "its method has asked for a rollback";
 
@@ -55,6 +56,7 @@ public final class Attempt {
     private final Transactions transactions;
     private final StoredMessage message;
     private final int losses;
+    private final long beganAt;
 
     private @Nullable MessageContent content;
     private Runnable leaveContext = () -> {};
@@ -67,11 +69,22 @@ public final class Attempt {
         this.services = services;
         this.transactions = transactions;
         this.message = message;
+        this.beganAt = services.time().epochMillis();
         this.losses = hostWasLost || message.failure() != null ? rules().losses(hostWasLost) : 0;
     }
 
     public StoredMessage message() {
         return message;
+    }
+
+    @Override
+    public int number() {
+        return RetryRules.failedAttempts(message.failure()) + 1;
+    }
+
+    @Override
+    public boolean isLast() {
+        return rules().isLast(beganAt);
     }
 
     // ---- before the method
@@ -88,13 +101,34 @@ public final class Attempt {
 
     /** Notes the attempt in advance, because nobody may be left to do that afterwards. It may begin if its row is due. */
     public Row announce() {
-        return note(rules().beforeAttempt(losses), NodeKillers.isSuspect(losses));
+        return note(uncounted(rules().beforeAttempt(losses)), NodeKillers.isSuspect(losses));
     }
 
     /** Returns the arguments. Runs user code. */
     public @Nullable Object[] read() throws IOException {
         content = MessageContent.of(message.content());
         return content.decode(services.codec());
+    }
+
+    /** Whether the row was replaced or cancelled, and is deleted now. Follows {@link #read}, and comes just before the method. */
+    public boolean isWithdrawn() {
+        return isWithdrawn(content().headers().get(MessageContent.NAME));
+    }
+
+    private boolean isWithdrawn(@Nullable String name) {
+        return name != null
+                && Objects.requireNonNull(transactions.messages())
+                        .dropIfWithdrawn(message, name, services.time().epochMillis());
+    }
+
+    /** A row that was withdrawn during its attempt must not hold back others. If this fails, its next attempt finds out. */
+    private boolean wasWithdrawnMeanwhile() {
+        try {
+            Map<String, String> headers = MessageContent.headersOf(message);
+            return headers != null && isWithdrawn(headers.get(MessageContent.NAME));
+        } catch (RuntimeException e) {
+            return false;
+        }
     }
 
     /** Known after {@link #read}. */
@@ -134,7 +168,11 @@ public final class Attempt {
 
     /** The method cannot run here, but may after a deployment. This uses up no attempt. */
     public Row putOff(String cause) {
-        return note(rules().untried(cause), true);
+        return note(uncounted(rules().untried(cause)), true);
+    }
+
+    private MessageFailure uncounted(MessageFailure failure) {
+        return RetryRules.counting(number() - 1, failure);
     }
 
     /** The receiver does not take the message. */
@@ -162,7 +200,7 @@ public final class Attempt {
      * @param reportsRetry false when the failure is in the log already
      */
     public Row failed(Failure failure, boolean reportsRetry) {
-        MessageFailure next = next(failure, rules());
+        MessageFailure next = RetryRules.counting(number(), next(failure, rules()));
         return note(next, reportsRetry || next.status() == FailedMessage.Status.DEAD_LETTER);
     }
 
@@ -190,7 +228,8 @@ public final class Attempt {
                     failure.cause(),
                     thrown instanceof RetryLaterException later
                             ? later.retryAfter().orElse(null)
-                            : null);
+                            : null,
+                    beganAt);
         }
         boolean notBegun = failure.end() == End.NO_TRANSACTION
                 || (failure.end() != End.INTERRUPTION
@@ -206,6 +245,9 @@ public final class Attempt {
     private Row note(MessageFailure failure, boolean reports) {
         if (!receiver.save(message, failure)) {
             return Row.NOT_SAVED;
+        }
+        if (wasWithdrawnMeanwhile()) {
+            return Row.SET_ASIDE;
         }
         if (reports) {
             receiver.report(message, failure);

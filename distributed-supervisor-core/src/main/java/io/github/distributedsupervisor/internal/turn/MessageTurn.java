@@ -28,7 +28,7 @@ final class MessageTurn implements Work {
     private final OrderedReader reader;
     private final Attempt attempt;
 
-    /** Whether it is deleted without running, because its key is known, or an earlier child has sent it to itself. */
+    /** Whether it is deleted without running, because it was withdrawn, its key is known, or an earlier child has sent it to itself. */
     private boolean duplicate;
 
     /** Whether its method has run without a transaction, and so may have acted on another system. */
@@ -137,6 +137,10 @@ final class MessageTurn implements Work {
     }
 
     private Admission admitReadable(Map<String, String> headers) {
+        if (attempt.isWithdrawn()) {
+            duplicate = true;
+            return skip(Attempt.Row.SET_ASIDE);
+        }
         attempt.enter(parts.child().contexts(), headers);
         if (!owner.admits(headers)) {
             return skip(attempt.refuse(RetryRules.ITS_RECEIVER + Tenants.REFUSAL));

@@ -6,13 +6,19 @@ import io.github.distributedsupervisor.ChildContext.Timer;
 import io.github.distributedsupervisor.ChildRef;
 import io.github.distributedsupervisor.Consumption;
 import io.github.distributedsupervisor.DistributedSupervisor;
+import io.github.distributedsupervisor.Due;
 import io.github.distributedsupervisor.Schedule;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.SupervisorNode;
+import io.github.distributedsupervisor.exception.RetryLaterException;
 import io.github.distributedsupervisor.exception.SupervisorException;
 import io.github.distributedsupervisor.exception.TooManyRemindersException;
 import io.github.distributedsupervisor.internal.support.Settings;
+import io.github.distributedsupervisor.internal.time.Recurrence;
+import io.github.distributedsupervisor.internal.time.RunPlanner;
+import io.github.distributedsupervisor.internal.turn.transactions.CurrentRun;
 import io.github.distributedsupervisor.internal.turn.transactions.JobContext;
+import io.github.distributedsupervisor.internal.turn.transactions.Numbered;
 import io.github.distributedsupervisor.internal.turn.transactions.SupervisorOfChild;
 import java.time.Duration;
 import java.time.Instant;
@@ -95,6 +101,26 @@ final class ProcessContext implements ChildContext, JobContext {
     }
 
     @Override
+    public int attempt() {
+        return currentAttempt("attempt").number();
+    }
+
+    @Override
+    public boolean isLastAttempt() {
+        return currentAttempt("isLastAttempt").isLast();
+    }
+
+    private Numbered currentAttempt(String method) {
+        requireOwnThread(method);
+        Numbered current = received != null ? received.attempt() : CurrentRun.attempt();
+        if (current == null) {
+            throw new IllegalStateException("child '" + name() + "' has no attempt, because it is not handling a"
+                    + " durable message, a reminder or a scheduled run");
+        }
+        return current;
+    }
+
+    @Override
     public long failedOverAt() {
         return parts.owner().owner().failedOverAt(name());
     }
@@ -160,13 +186,38 @@ final class ProcessContext implements ChildContext, JobContext {
 
     @Override
     public void remind(String name, Instant due) {
-        Long pending = reminders.dueOf(Schedule.checkName(name));
+        if (!keepsPending(name, requireRoom(name))) {
+            plan(name, due.toEpochMilli(), due.equals(Due.PUT_OFF) ? reminders.recurrenceOf(name) : null);
+        }
+    }
+
+    @Override
+    public void remind(String name, Schedule schedule) {
+        requireOwnThread("remind");
+        Long pending = requireRoom(name);
+        Recurrence recurrence = Recurrence.of(name, schedule);
+        boolean isPlanned = pending != null && recurrence.equals(reminders.recurrenceOf(name));
+        if (keepsPending(name, pending) || isPlanned) {
+            return;
+        }
+        if (!parts.owner().owner().allRepeatReminders()) {
+            throw new RetryLaterException("child '" + name() + "' cannot set the recurring reminder '" + name
+                    + "' yet, because a node of 0.6.0 would run it only once. Finish the update of all nodes");
+        }
+        Instant now = now();
+        Instant first = schedule.next(now, now)
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "the schedule '" + schedule + "' of the reminder '" + name + "' has no further time"));
+        plan(name, first.toEpochMilli(), recurrence);
+    }
+
+    /** Returns when the reminder is due so far; null for a new one. */
+    private @Nullable Long requireRoom(String reminder) {
+        Long pending = reminders.dueOf(Schedule.checkName(reminder));
         if (pending == null && reminders.count() >= MOST_REMINDERS) {
             throw new TooManyRemindersException(name(), reminders.count(), MOST_REMINDERS);
         }
-        if (!keepsPending(name, pending)) {
-            plan(name, due.toEpochMilli());
-        }
+        return pending;
     }
 
     /** Whether {@code onStart} leaves an earlier instance's reminder alone, which each start would otherwise move. */
@@ -184,8 +235,8 @@ final class ProcessContext implements ChildContext, JobContext {
     @Override
     public boolean cancelReminder(String name) {
         boolean present = reminders.dueOf(name) != null;
-        if (present) {
-            plan(name, null);
+        if (present || reminders.recurrenceOf(name) != null) { // a node of 0.6.0 leaves the schedule behind
+            plan(name, null, null);
         }
         return present;
     }
@@ -220,15 +271,22 @@ final class ProcessContext implements ChildContext, JobContext {
     }
 
     /** Sets a reminder, or cancels it when {@code due} is null. */
-    private void plan(String reminder, @Nullable Long due) {
+    private void plan(String reminder, @Nullable Long due, @Nullable Recurrence recurrence) {
         requireOwnThread(due == null ? "cancelReminder" : "remind");
         boolean transactional = parts.child().isTransactional();
         if (transactional && stopping && parts.ending().crashed()) {
             throw new IllegalStateException(
                     "child '" + name() + "' must not change a reminder after its turn was rolled back");
         }
-        boolean withTurn = transactional || parts.child().isDurable();
-        ChildChange atOnce = reminders.plan(reminder, due, withTurn && !stopping);
+        boolean withTurn = (transactional || parts.child().isDurable()) && !stopping;
+        Recurrence before = reminders.recurrenceOf(reminder);
+        ChildChange atOnce = reminders.plan(reminder, due, withTurn);
+        if (before != null && !before.equals(recurrence)) {
+            atOnce = atOnce.then(reminders.plan(before.entry(), null, withTurn));
+        }
+        if (recurrence != null && !recurrence.equals(before)) {
+            atOnce = atOnce.then(reminders.plan(recurrence.entry(), RunPlanner.NEVER, withTurn));
+        }
         if (!atOnce.isEmpty()) {
             waits.confirmed("reminder '" + reminder + "'", turns.commits.saveAhead(atOnce));
         }

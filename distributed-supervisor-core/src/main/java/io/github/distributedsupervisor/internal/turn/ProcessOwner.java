@@ -109,4 +109,9 @@ public interface ProcessOwner {
     default boolean isFirst(String name, long incarnation) {
         return false;
     }
+
+    /** Whether no node is of a release that would run a recurring reminder only once. */
+    default boolean allRepeatReminders() {
+        return true;
+    }
 }

@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.turn;
 
+import io.github.distributedsupervisor.internal.time.Recurrence;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -32,13 +33,38 @@ final class Reminders {
 
     private record View(Map<String, Long> ofHost, Map<String, Long> seen) {}
 
+    /** Those among the {@link #seen} reminders, and the map in which they were found. */
+    private Map<String, Recurrence> recurrences = Map.of();
+
+    private @Nullable Map<String, Long> searched;
+
     Reminders(OwnerLink owner) {
         this.owner = owner;
     }
 
     /** When they are due, by name, in epoch millis. */
     synchronized Map<String, Long> all() {
-        return new HashMap<>(seen());
+        Map<String, Long> all = new HashMap<>(seen());
+        all.keySet().removeIf(Recurrence::isEntry);
+        return all;
+    }
+
+    /** Null unless the reminder recurs. */
+    @SuppressWarnings("ReferenceEquality") // a turn that sets many reminders searches them only once
+    synchronized @Nullable Recurrence recurrenceOf(String name) {
+        Map<String, Long> seen = seen();
+        if (seen != searched) {
+            Map<String, Recurrence> found = Recurrence.among(seen.keySet().stream());
+            recurrences = found.isEmpty() ? Map.of() : found;
+            searched = seen;
+        }
+        return recurrences.get(name);
+    }
+
+    /** The same without the changes that no commit has taken. */
+    @Nullable
+    Recurrence savedRecurrenceOf(String name) {
+        return Recurrence.among(owner.reminders().keySet().stream()).get(name);
     }
 
     /** In epoch millis; null when there is no such reminder. */
@@ -81,6 +107,7 @@ final class Reminders {
      */
     synchronized ChildChange plan(String name, @Nullable Long due, boolean withTurn) {
         changes++;
+        searched = Recurrence.isEntry(name) ? null : searched;
         if (name.equals(running) && endOfRun == null) {
             runningDue = due;
             again = due;
@@ -147,6 +174,7 @@ final class Reminders {
             ChildChange change = ChildChange.ofRuns(changed, endOfRun);
             changed = Map.of();
             running = endOfRun == null ? running : null;
+            searched = null;
             endOfRun = null;
             view = null;
             return change;

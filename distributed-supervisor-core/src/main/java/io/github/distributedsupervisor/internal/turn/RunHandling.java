@@ -6,11 +6,13 @@ import io.github.distributedsupervisor.exception.RetryLaterException;
 import io.github.distributedsupervisor.internal.calls.content.ChildMethods;
 import io.github.distributedsupervisor.internal.support.FailureText;
 import io.github.distributedsupervisor.internal.support.LogText;
+import io.github.distributedsupervisor.internal.time.Recurrence;
 import io.github.distributedsupervisor.internal.turn.TurnRules.End;
 import io.github.distributedsupervisor.internal.turn.TurnRules.Retry;
 import io.github.distributedsupervisor.internal.turn.TurnRules.WorkKind;
 import io.github.distributedsupervisor.internal.turn.transactions.CurrentRun;
 import io.github.distributedsupervisor.internal.turn.transactions.Job;
+import io.github.distributedsupervisor.internal.turn.transactions.Numbered;
 import io.github.distributedsupervisor.internal.turn.transactions.Obstacle;
 import io.github.distributedsupervisor.spi.MessageObserver;
 import java.lang.reflect.Method;
@@ -45,13 +47,14 @@ final class RunHandling {
     }
 
     /** Its end is part of the turn's change. After a crash the run stays planned, and the next instance repeats it. */
-    private final class Run implements Work {
+    private final class Run implements Work, Numbered {
 
         private final RunningChild.DueRun due;
         private final long firedAt;
         private ChildChange.@Nullable EndOfRun end;
         private Job.Decision decision = Job.Decision.DONE;
         private Retry retry = Retry.NO;
+        private boolean recurs;
         private boolean metObstacle;
         private @Nullable Duration retryAfter;
         private @Nullable String problem;
@@ -80,6 +83,7 @@ final class RunHandling {
                 return Admission.SKIPPED;
             }
             reminders.runBegins(due);
+            recurs = due.isReminder() && reminders.recurrenceOf(due.name()) != null;
             Observing observing = parts.services().observing();
             if (observing != null && !isOfJob()) {
                 Object[] call = {ChildMethods.signatureOf(ON_SCHEDULE)};
@@ -101,7 +105,7 @@ final class RunHandling {
         @Override
         public @Nullable Object run() throws Throwable {
             Due run = new Due(due.name(), Instant.ofEpochMilli(due.scheduledFor()), Instant.ofEpochMilli(firedAt));
-            return CurrentRun.during(ends::retriesRun, () -> {
+            return CurrentRun.during(ends::retriesRun, this, () -> {
                 if (parts.child().get() instanceof Job job) {
                     decision = job.run(run, due.isRetry());
                 } else {
@@ -137,8 +141,18 @@ final class RunHandling {
         }
 
         @Override
+        public int number() {
+            return due.failures() + 1;
+        }
+
+        @Override
+        public boolean isLast() {
+            return endsAt(Obstacle.SETBACK);
+        }
+
+        @Override
         public boolean endsAt(Obstacle obstacle) {
-            RunLimit ofChild = due.isReminder() ? RunLimit.ONLY_RUN : RunLimit.SCHEDULE;
+            RunLimit ofChild = due.isReminder() && !recurs ? RunLimit.ONLY_RUN : RunLimit.SCHEDULE;
             RunLimit ofJob = decision.runsAgain() ? RunLimit.ONLY_RUN : RunLimit.JOB;
             boolean isRepeated =
                     due.isRetry() || due.scheduledFor() <= parts.owner().owner().failedOverAt(parts.name());
@@ -168,12 +182,23 @@ final class RunHandling {
             problem = failure == null
                     ? null
                     : FailureText.failureOf(failure, 0, firedAt).summary();
-            Long again = turn.savesAll() && parts.ending().terminates() ? null : reminders.again();
+            Long again = turn.savesAll() && parts.ending().terminates() ? null : nextTime(turn);
             if (givenUp && again == null && due.isReminder()) {
                 again = Long.MAX_VALUE; // it stays for an operator, like a dead letter
             }
             end = retry == Retry.NO ? due.ended(firedAt, problem, again) : null;
             reminders.runEnded(end);
+        }
+
+        /** A rollback takes back a change of the schedule, so the saved one decides then. */
+        private @Nullable Long nextTime(EndOfTurn turn) {
+            Long set = reminders.again();
+            if (!recurs || (set != null && (turn.savesAll() || set == Due.PUT_OFF.toEpochMilli()))) {
+                return set;
+            }
+            Recurrence recurrence =
+                    turn.savesAll() ? reminders.recurrenceOf(due.name()) : reminders.savedRecurrenceOf(due.name());
+            return recurrence == null ? set : recurrence.after(due.scheduledFor(), firedAt);
         }
 
         private void log(EndOfTurn turn, Throwable failure) {

@@ -238,6 +238,11 @@ public interface RunningChild {
             return 0;
         }
 
+        /** How many earlier attempts have backed off. */
+        default int failures() {
+            return 0;
+        }
+
         /** Whether an earlier attempt has backed off. */
         default boolean isRetry() {
             return false;

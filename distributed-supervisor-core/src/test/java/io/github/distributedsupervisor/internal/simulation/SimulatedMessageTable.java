@@ -166,6 +166,21 @@ record SimulatedMessageTable(Simulation simulation, SimulatedMessages messages, 
     }
 
     @Override
+    public void insertAll(List<NewMessage> all) {
+        throw new UnsupportedOperationException("each sender has a transaction");
+    }
+
+    @Override
+    public boolean settleNames(long now) {
+        return false;
+    }
+
+    @Override
+    public boolean dropIfWithdrawn(StoredMessage message, String name, long now) {
+        throw new UnsupportedOperationException("no message has a name");
+    }
+
+    @Override
     public boolean releaseDelayed(long now) {
         return false;
     }

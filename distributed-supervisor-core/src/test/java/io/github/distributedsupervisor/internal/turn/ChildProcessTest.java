@@ -10,10 +10,12 @@ import io.github.distributedsupervisor.ChildContext;
 import io.github.distributedsupervisor.ChildContext.Checkpoint;
 import io.github.distributedsupervisor.Due;
 import io.github.distributedsupervisor.Durable;
+import io.github.distributedsupervisor.Schedule;
 import io.github.distributedsupervisor.Shutdown;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.StopReason;
 import io.github.distributedsupervisor.exception.ChildStateUnreadableException;
+import io.github.distributedsupervisor.exception.RetryLaterException;
 import io.github.distributedsupervisor.internal.calls.content.Envelope;
 import io.github.distributedsupervisor.internal.calls.content.Payload;
 import io.github.distributedsupervisor.internal.calls.content.Reply;
@@ -117,6 +119,29 @@ class ChildProcessTest {
         new ChildProcess("room", 7, new Mailbox(1), services, QuietOwner.maker(reminding)).start(null, SHUTDOWN, full);
 
         assertThat(refused).succeedsWithin(SOON).asString().contains("'room' already has " + stored + " reminders");
+    }
+
+    @Test
+    void aRecurringReminderWaitsUntilAllNodesWouldRepeatIt() {
+        CompletableFuture<Throwable> refused = new CompletableFuture<>();
+        Child reminding = new Child() {
+            @Override
+            public void onStart(ChildContext context) {
+                refused.complete(catchThrowable(() -> context.remind("beat", Schedule.every(SOON))));
+            }
+        };
+        ProcessOwner besideOldNode = new QuietOwner() {
+            @Override
+            public boolean allRepeatReminders() {
+                return false;
+            }
+        };
+        ProcessServices services = QuietOwner.services(threads, scheduler, error -> {}, permit);
+
+        new ChildProcess("room", 7, new Mailbox(1), services, QuietOwner.maker(reminding))
+                .start(null, SHUTDOWN, besideOldNode);
+
+        assertThat(refused).succeedsWithin(SOON).isInstanceOf(RetryLaterException.class);
     }
 
     /** Records the scheduled tasks, so that a test can run them early. */

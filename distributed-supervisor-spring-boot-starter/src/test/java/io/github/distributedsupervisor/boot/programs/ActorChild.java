@@ -4,6 +4,7 @@ import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.ChildContext;
 import io.github.distributedsupervisor.Due;
 import io.github.distributedsupervisor.Durable;
+import io.github.distributedsupervisor.DurableMessages;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.StopReason;
 import io.github.distributedsupervisor.boot.programs.Attempt.CheckedException;
@@ -53,16 +54,22 @@ abstract class ActorChild implements Actor, Child, Stateful<List<String>> {
         return new Attempt(script, jdbc, context.supervisor(), this::make);
     }
 
+    private void sendLate(String mark) {
+        DurableMessages messages = context.supervisor().messages().after(Duration.ofHours(1));
+        Step.Naming naming = Step.Naming.of(mark);
+        if (naming == Step.Naming.CANCELS) {
+            messages.cancel(context.name());
+        }
+        (naming == Step.Naming.REPLACES ? messages.named(context.name()) : messages)
+                .to(context.name().substring(0, context.name().indexOf(':')), context.id(), Actor.class)
+                .note(mark + ".late");
+    }
+
     private void make(Effect effect, String mark) {
         switch (effect) {
             case STATE -> state.add(mark);
             case REMINDER -> context.remind(mark, Duration.ofDays(1));
-            case DELAYED_SEND ->
-                context.supervisor()
-                        .messages()
-                        .after(Duration.ofHours(1))
-                        .to(context.name().substring(0, context.name().indexOf(':')), context.id(), Actor.class)
-                        .note(mark + ".late");
+            case DELAYED_SEND -> sendLate(mark);
             case ELEMENT -> elements.tryEmitNext(mark);
             case TERMINATION -> context.terminate();
             default -> throw new IllegalArgumentException(effect.name());

@@ -1,11 +1,13 @@
 package io.github.distributedsupervisor.boot.programs;
 
 import io.github.distributedsupervisor.DistributedSupervisor;
+import io.github.distributedsupervisor.DurableEvents;
 import io.github.distributedsupervisor.boot.programs.Step.Effect;
 import io.github.distributedsupervisor.boot.programs.Step.Ending;
 import io.github.distributedsupervisor.exception.RetryLaterException;
 import java.io.IOException;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -95,20 +97,36 @@ final class Attempt {
                 switch (effect) {
                     case SQL -> Stage.insert(jdbc, script.id, Aspect.ROWS, mark);
                     case SEND -> send(mark);
-                    case PUBLISH -> publish(mark);
+                    case PUBLISH -> publish(mark, here);
                     default -> child.accept(effect, mark);
                 }
             }
         }
     }
 
-    private void publish(String mark) {
+    private void publish(String mark, Callback here) {
         ApplicationEventPublisher events = Listeners.PUBLISHERS.get(jdbc);
-        events.publishEvent(new Listeners.Happened(script.id, mark));
+        publishHappened(mark, here);
         supervisor.messages().inBulk(() -> {
             events.publishEvent(new Listeners.Packed(script.id, mark, false));
             events.publishEvent(new Listeners.Packed(script.id, mark, true));
         });
+    }
+
+    /** Every other step publishes with a name, after events that it takes back. They are due at once if they commit together. */
+    private void publishHappened(String mark, Callback here) {
+        Listeners.Happened event = new Listeners.Happened(script.id, mark);
+        if (cue.step.id() % 2 == 0) {
+            Listeners.PUBLISHERS.get(jdbc).publishEvent(event);
+            return;
+        }
+        boolean together = here == Callback.METHOD && TransactionSynchronizationManager.isActualTransactionActive();
+        DurableEvents early = supervisor.events().after(Duration.ofDays(together ? 0 : 9));
+        String name = script.id + mark;
+        early.named(name).publish(new Listeners.Happened(script.id, "replaced"));
+        early.named(name + "!").publish(new Listeners.Happened(script.id, "cancelled"));
+        supervisor.events().named(name).publish(event);
+        supervisor.events().cancel(name + "!");
     }
 
     private void send(String mark) {

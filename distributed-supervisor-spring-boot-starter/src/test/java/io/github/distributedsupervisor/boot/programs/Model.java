@@ -130,6 +130,9 @@ final class Model {
             received.add(mark);
         }
         if (rules.keeps(Effect.DELAYED_SEND)) {
+            if (Step.Naming.of(mark) != Step.Naming.NOTHING) {
+                delayed.removeIf(earlier -> Step.Naming.of(earlier.replace(".late", "")) == Step.Naming.REPLACES);
+            }
             delayed.add(mark + ".late");
         }
         if (rules.keeps(Effect.PUBLISH)) {

@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.boot.programs;
 
 import io.github.distributedsupervisor.boot.programs.Program.Kind;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -76,6 +77,19 @@ record Step(int id, Work work, String key, Set<Effect> effects, Callback callbac
         REMINDER,
         ELEMENT,
         TERMINATION
+    }
+
+    /** What a delayed message does to the waiting one that has the name of its child. */
+    enum Naming {
+        NOTHING,
+        /** It takes that name. */
+        REPLACES,
+        CANCELS;
+
+        /** Depends on the step and the attempt, so that a repetition can differ from what was rolled back. */
+        static Naming of(String mark) {
+            return List.of(REPLACES, CANCELS, REPLACES, NOTHING, REPLACES).get(Math.floorMod(mark.hashCode(), 5));
+        }
     }
 
     enum Ending {

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.DistributedSupervisor;
+import io.github.distributedsupervisor.DurableMessages;
 import io.github.distributedsupervisor.EntityName;
 import io.github.distributedsupervisor.boot.tenants.Crm.Customer;
 import io.github.distributedsupervisor.exception.OtherTenantException;
@@ -208,5 +209,23 @@ abstract class TenantContract {
         assertThat(as("acme", () -> supervisor.terminateChild(EntityName.of("branch", "acme/" + id))))
                 .isTrue();
         assertThat(seenBy("acme/" + id)).containsOnly("start for acme");
+    }
+
+    @Test
+    void eachTenantHasItsOwnNames() {
+        DurableMessages named = supervisor.messages().named(id).after(Duration.ofMillis(500));
+        for (String tenant : List.of("acme", "beta", "gamma")) {
+            runAs(tenant, () -> named.to("customer", tenant + id, Customer.class).change(tenant));
+        }
+        supervisor.messages().cancel(id);
+        runAs("gamma", () -> named.after(Duration.ofDays(1)).to("customer", id, Customer.class).change("never"));
+        runAs("gamma", () -> supervisor.messages().cancel(id));
+
+        for (String tenant : List.of("acme", "beta")) {
+            Customer customer = supervisor.entity("customer", tenant + id, Customer.class);
+            eventually(() -> assertThat(customer.email()).isEqualTo(tenant));
+        }
+        eventually(() -> assertThat(supervisor.operations().messages().backlog().delayed())
+                .isZero());
     }
 }

@@ -65,6 +65,9 @@ public record MessageContent(
     /** The same for an event. It is empty if no child has published the event, and missing if an earlier release has. */
     public static final String PUBLISHER = "!publisher";
 
+    /** The header that repeats the name of a row, which loses it when it is withdrawn. */
+    public static final String NAME = "~name";
+
     private static final Set<String> ORIGINS = Set.of(SENDER, PUBLISHER);
 
     private static final byte FORMAT = 10;

@@ -41,6 +41,11 @@ public record Tenants(@Nullable ContextPropagator context, MessageCodec codec) {
         return Objects.equals(first, second) || new ValueHash(codec).of(first) == new ValueHash(codec).of(second);
     }
 
+    /** The same for equal tenants, on all nodes. Runs user code. */
+    public long hashOf(String tenant) {
+        return new ValueHash(codec).of(identityOf(tenant));
+    }
+
     private @Nullable Object identityOf(String tenant) {
         return Objects.requireNonNull(context).identityOf(valueOf(tenant));
     }

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 public final class CurrentEvent {
 
     private static final ThreadLocal<@Nullable String> ID = new ThreadLocal<>();
+    private static final ThreadLocal<@Nullable Numbered> ATTEMPT = new ThreadLocal<>();
     private static final ThreadLocal<@Nullable ServiceTransactions> SERVICES = new ThreadLocal<>();
 
     private static final ThreadLocal<@Nullable List<String>> BATCH = new ThreadLocal<>();
@@ -40,6 +41,10 @@ public final class CurrentEvent {
         return ID.get();
     }
 
+    public static @Nullable Numbered attempt() {
+        return ATTEMPT.get();
+    }
+
     /** Names the listener whose transaction this thread runs; empty for any other code. */
     public static Optional<String> listener() {
         return CurrentChild.isListener()
@@ -52,8 +57,10 @@ public final class CurrentEvent {
         return Optional.ofNullable(SERVICES.get());
     }
 
-    public static @Nullable Object during(String id, @Nullable ServiceTransactions services, Transactions.Code code)
+    public static @Nullable Object during(
+            String id, Numbered attempt, @Nullable ServiceTransactions services, Transactions.Code code)
             throws Throwable {
+        ATTEMPT.set(attempt);
         ID.set(id);
         SERVICES.set(services);
         try {
@@ -62,6 +69,7 @@ public final class CurrentEvent {
             services().ifPresent(ServiceTransactions::release); // Spring does not report each end
             SERVICES.remove();
             ID.remove();
+            ATTEMPT.remove();
         }
     }
 }

@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 public final class CurrentRun {
 
     private static final ThreadLocal<@Nullable Retry> RETRY = new ThreadLocal<>();
+    private static final ThreadLocal<@Nullable Numbered> ATTEMPT = new ThreadLocal<>();
 
     /** Can be called on any thread. */
     public interface Retry {
@@ -21,12 +22,18 @@ public final class CurrentRun {
         return Objects.requireNonNullElse(RETRY.get(), failure -> false);
     }
 
-    public static @Nullable Object during(Retry retry, Transactions.Code code) throws Throwable {
+    public static @Nullable Numbered attempt() {
+        return ATTEMPT.get();
+    }
+
+    public static @Nullable Object during(Retry retry, Numbered attempt, Transactions.Code code) throws Throwable {
+        ATTEMPT.set(attempt);
         RETRY.set(retry);
         try {
             return code.run();
         } finally {
             RETRY.remove();
+            ATTEMPT.remove();
         }
     }
 }

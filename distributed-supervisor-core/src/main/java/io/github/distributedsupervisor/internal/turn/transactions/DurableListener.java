@@ -45,11 +45,23 @@ public interface DurableListener {
         LongAdder handled();
     }
 
+    /** Finds the listeners that take an event, here or on other nodes. Runs user code. */
+    interface Selection {
+
+        List<Selected> of(Object event);
+    }
+
+    /** @param key null if the listener has none */
+    record Selected(String listener, Method method, @Nullable String key) {}
+
     /** Saves an event for a listener, by the rules for sending a message. */
     interface Publisher {
 
         /** Saves an event. Its key is null if the listener has none. */
         void publish(String listener, Method method, Object event, @Nullable String key);
+
+        /** Enables {@code supervisor.events()}. */
+        void selectWith(Selection selection);
 
         /** Allows the package of a listener's events, although only other nodes have that listener. */
         void allow(String packageName);

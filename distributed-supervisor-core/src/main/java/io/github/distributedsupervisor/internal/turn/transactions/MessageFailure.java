@@ -12,7 +12,7 @@ public record MessageFailure(int attempts, long retryAt, String cause) {
     public static final long NEVER = Long.MAX_VALUE;
     public static final long REFUSED = -1;
 
-    private static final int LONGEST = 1_000;
+    static final int LONGEST = 1_000;
 
     public MessageFailure {
         cause = cause.substring(0, Math.min(cause.length(), LONGEST)).replace('\0', ' ');

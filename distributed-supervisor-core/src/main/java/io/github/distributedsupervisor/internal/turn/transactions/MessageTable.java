@@ -24,9 +24,24 @@ public interface MessageTable {
      * A message that is being sent. A delayed one waits until {@code dueSince}.
      *
      * @param key see {@link KeyRows#hashOf}
+     * @param name see {@link NameRules#stored}; null for none
      */
     @SuppressWarnings("ArrayRecordComponent") // messages are not compared
-    record NewMessage(String receiver, long dueSince, boolean delayed, byte[] content, long key) {
+    record NewMessage(
+            String receiver, long dueSince, boolean delayed, byte[] content, long key, @Nullable String name) {
+
+        public NewMessage(String receiver, long dueSince, boolean delayed, byte[] content, long key) {
+            this(receiver, dueSince, delayed, content, key, null);
+        }
+
+        /** Outdates the earlier rows with a name. Its receiver appears only in the text of a failure. */
+        public static NewMessage marker(String receiver, String name) {
+            return new NewMessage(receiver, 1, true, new byte[0], KeyRows.NONE, name);
+        }
+
+        public boolean isMarker() {
+            return name != null && content.length == 0;
+        }
 
         public NewMessage(String receiver, long dueSince, boolean delayed, byte[] content) {
             this(receiver, dueSince, delayed, content, KeyRows.NONE);
@@ -123,6 +138,15 @@ public interface MessageTable {
 
     /** Commits a message alone. Never repeats that by itself. */
     void insert(NewMessage message);
+
+    /** Commits several messages alone, all or none, with ascending ids. */
+    void insertAll(List<NewMessage> messages);
+
+    /** {@linkplain NameRules Settles} some names that have a marker. Returns whether it has left some for the next call. */
+    boolean settleNames(long now);
+
+    /** Settles the name of a row, and deletes the row if it is withdrawn. Returns whether it is gone. */
+    boolean dropIfWithdrawn(StoredMessage message, String name, long now);
 
     /** The due messages of a receiver with the lowest ids; none while its type is paused. Ids commit out of order, so nobody may keep a cursor. */
     Batch next(String receiver);

@@ -1,8 +1,10 @@
 package io.github.distributedsupervisor.internal.turn.transactions;
 
+import io.github.distributedsupervisor.internal.support.AttemptCount;
 import io.github.distributedsupervisor.internal.support.BackOff;
 import io.github.distributedsupervisor.internal.support.NodeKillers;
 import io.github.distributedsupervisor.internal.support.Time;
+import io.github.distributedsupervisor.operations.FailedMessage;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
@@ -58,9 +60,13 @@ public record RetryRules(StoredMessage message, MessagePolicy policy, long now) 
 
     /** Its method has asked for a retry, which says that the message itself is sound. */
     public MessageFailure retryLater(String cause, @Nullable Duration asked) {
+        return retryLater(cause, asked, now);
+    }
+
+    /** @param beganAt decides on the limit, so that the method has known that its attempt was the last */
+    public MessageFailure retryLater(String cause, @Nullable Duration asked, long beganAt) {
         Streak streak = streak();
-        boolean over =
-                now - streak.since().toEpochMilli() >= policy.retryLaterLimit().toMillis();
+        boolean over = isOver(streak, beganAt);
         long delay = asked == null ? delayAfter(streak.failures()) : asked.toMillis();
         return over ? deadLetter(streak.before(cause)) : free(delay, streak.before(cause));
     }
@@ -91,11 +97,44 @@ public record RetryRules(StoredMessage message, MessagePolicy policy, long now) 
 
     /** Its receiver could not be reached or started. */
     public MessageFailure unreached(String cause) {
-        return untried(UNREACHED + cause);
+        return counting(failedAttempts(message.failure()), untried(UNREACHED + cause));
     }
 
     public MessageFailure deadLetter(String cause) {
         return new MessageFailure(message.attempts() + 1, MessageFailure.NEVER, cause);
+    }
+
+    /** Whether an attempt that begins at this time has reached one of the limits, so that its failure makes a dead letter. */
+    public boolean isLast(long beganAt) {
+        return message.attempts() + 1 >= policy.maxAttempts()
+                || (earlier(IN_A_ROW).isPresent()
+                        ? isOver(streak(), beganAt)
+                        : policy.retryLaterLimit().isZero());
+    }
+
+    private boolean isOver(Streak streak, long beganAt) {
+        return Math.max(0, beganAt - streak.since().toEpochMilli())
+                >= policy.retryLaterLimit().toMillis();
+    }
+
+    /** How many attempts have failed, including those that the limit on attempts does not count. */
+    public static int failedAttempts(@Nullable MessageFailure last) {
+        if (last == null) {
+            return 0;
+        }
+        Matcher streak = IN_A_ROW.matcher(last.cause());
+        int inARow = streak.lookingAt() ? Integer.parseInt(streak.group(1)) : 0;
+        return AttemptCount.in(last.cause(), Math.max(last.attempts(), inARow));
+    }
+
+    /** Notes that number in a failure that is retried, unless its other counts tell it. */
+    public static MessageFailure counting(int failedAttempts, MessageFailure next) {
+        return next.status() != FailedMessage.Status.RETRYING || failedAttempts(next) == failedAttempts
+                ? next
+                : new MessageFailure(
+                        next.attempts(),
+                        next.retryAt(),
+                        AttemptCount.addTo(next.cause(), failedAttempts, MessageFailure.LONGEST));
     }
 
     /** Whether this failed message is probably sound, and so goes to the next child with its receiver's name like the others. */
@@ -148,7 +187,7 @@ public record RetryRules(StoredMessage message, MessagePolicy policy, long now) 
 
     /** The text of a failure without the count at its beginning, so that equal failures can be recognized. */
     public static String withoutCount(String cause) {
-        return IN_A_ROW.matcher(cause).replaceFirst("");
+        return IN_A_ROW.matcher(AttemptCount.without(cause)).replaceFirst("");
     }
 
     private record Streak(int failures, Instant since) {

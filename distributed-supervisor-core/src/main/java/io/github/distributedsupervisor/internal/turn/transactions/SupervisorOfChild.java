@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.internal.turn.transactions;
 
 import io.github.distributedsupervisor.DistributedSupervisor;
+import io.github.distributedsupervisor.DurableEvents;
 import io.github.distributedsupervisor.DurableMessages;
 import io.github.distributedsupervisor.internal.support.CurrentChild;
 import java.lang.reflect.InvocationHandler;
@@ -21,9 +22,11 @@ public final class SupervisorOfChild {
     public static DistributedSupervisor of(DistributedSupervisor supervisor, String child) {
         return proxy(
                 DistributedSupervisor.class,
-                (proxy, method, arguments) -> method.getName().equals("messages")
-                        ? new Messages(supervisor.messages(), child)
-                        : forward(proxy, supervisor, method, arguments));
+                (proxy, method, arguments) -> switch (method.getName()) {
+                    case "messages" -> new Messages(supervisor.messages(), child);
+                    case "events" -> new Events(supervisor.events(), child);
+                    default -> forward(proxy, supervisor, method, arguments);
+                });
     }
 
     /** For the child that this thread is creating. */
@@ -41,6 +44,17 @@ public final class SupervisorOfChild {
         @Override
         public <T> T toExisting(Class<T> api, String id) {
             return inTurn(messages.toExisting(api, id), api);
+        }
+
+        @Override
+        public DurableMessages named(String name) {
+            return new Messages(messages.named(name), child);
+        }
+
+        @Override
+        public void cancel(String name) {
+            requireTurn(child, "cancel a durable message");
+            messages.cancel(name);
         }
 
         @Override
@@ -65,16 +79,45 @@ public final class SupervisorOfChild {
 
         private <T> T inTurn(T receiver, Class<T> api) {
             return proxy(api, (proxy, method, arguments) -> {
-                if (method.getDeclaringClass() != Object.class
-                        && !CurrentChild.name().equals(child)) {
-                    throw new IllegalStateException(
-                            "child '" + child + "' cannot send a durable message for " + method.getName()
-                                    + " from outside its turn, on the thread "
-                                    + Thread.currentThread().getName()
-                                    + ", because the message would not commit with its state. A transactional child can pass the future to context.consume, and send from its handler");
+                if (method.getDeclaringClass() != Object.class) {
+                    requireTurn(child, "send a durable message for " + method.getName());
                 }
                 return forward(proxy, receiver, method, arguments);
             });
+        }
+    }
+
+    private record Events(DurableEvents events, String child) implements DurableEvents {
+
+        @Override
+        public DurableEvents after(Duration delay) {
+            return new Events(events.after(delay), child);
+        }
+
+        @Override
+        public DurableEvents named(String name) {
+            return new Events(events.named(name), child);
+        }
+
+        @Override
+        public void publish(Object event) {
+            requireTurn(child, "publish an event");
+            events.publish(event);
+        }
+
+        @Override
+        public void cancel(String name) {
+            requireTurn(child, "cancel an event");
+            events.cancel(name);
+        }
+    }
+
+    private static void requireTurn(String child, String action) {
+        if (!CurrentChild.name().equals(child)) {
+            throw new IllegalStateException("child '" + child + "' cannot " + action
+                    + " from outside its turn, on the thread "
+                    + Thread.currentThread().getName()
+                    + ", because the message would not commit with its state. A transactional child can pass the future to context.consume, and send from its handler");
         }
     }
 

@@ -50,6 +50,7 @@ public final class JdbcMessageTable implements MessageTable {
     private final DueMessages rows;
     private final ReceiverWalk walk;
     private final BacklogCounts counts;
+    private final NamedMessages names;
     private final String table;
     private final Owner owner;
     private final Dialect dialect;
@@ -104,6 +105,7 @@ public final class JdbcMessageTable implements MessageTable {
                 statements, table, owner, pauses, new IndexHints(statements, table), new EventBookmarks());
         this.walk = new ReceiverWalk(rows);
         this.counts = new BacklogCounts(rows, walk);
+        this.names = new NamedMessages(rows, NamedMessages.markersOf(owner), counts::forget);
         this.sender = sender;
     }
 
@@ -136,7 +138,22 @@ public final class JdbcMessageTable implements MessageTable {
 
     @Override
     public void insert(NewMessage message) {
-        inserts.alone(message);
+        inserts.alone(List.of(message));
+    }
+
+    @Override
+    public void insertAll(List<NewMessage> messages) {
+        inserts.alone(messages);
+    }
+
+    @Override
+    public boolean settleNames(long now) {
+        return names.settleSome(now);
+    }
+
+    @Override
+    public boolean dropIfWithdrawn(StoredMessage message, String name, long now) {
+        return names.dropIfWithdrawn(message, name, now);
     }
 
     // ---- receivers
@@ -256,10 +273,11 @@ public final class JdbcMessageTable implements MessageTable {
     @Override
     public boolean hasAny() {
         String sql =
-                "SELECT 1 FROM " + table + " WHERE cluster_name = ? AND supervisor_name IN (?, ?)" + dialect.limit(1);
+                "SELECT 1 FROM " + table + " WHERE cluster_name = ? AND supervisor_name IN (?, ?, ?)" + dialect.limit(1);
+        List<String> others = List.of(pauses.supervisor(), names.markers().supervisor());
         try {
             return exists(Purpose.BACKGROUND_READ)
-                    && statements.of(Purpose.BACKGROUND_READ).exists(sql, owner.key(), pauses.supervisor());
+                    && statements.of(Purpose.BACKGROUND_READ).exists(sql, owner.key(), others);
         } catch (DataAccessException e) {
             exists = false;
             if (MessageInserts.isDenied(e.getCause()) && !exists(Purpose.BACKGROUND_READ)) {
@@ -453,7 +471,7 @@ public final class JdbcMessageTable implements MessageTable {
 
     @Override
     public void clear() {
-        List.of(owner, pauses).forEach(whose -> deleteWhere(whose, Sql.of("1 = 1")));
+        List.of(owner, pauses, names.markers()).forEach(whose -> deleteWhere(whose, Sql.of("1 = 1")));
     }
 
     private int change(String change, List<Long> ids) {

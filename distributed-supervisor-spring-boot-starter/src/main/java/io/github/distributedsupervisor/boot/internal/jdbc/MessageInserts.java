@@ -18,8 +18,6 @@ public final class MessageInserts {
 
     static final String INSERTED = " (cluster_name, supervisor_name, receiver, due_at, due_since, content)";
 
-    private static final String WITH_KEY = INSERTED.replace(")", ", event_key)");
-
     private static final int ROWS_AT_ONCE = 500;
     private static final int BYTES_AT_ONCE = 1 << 20;
 
@@ -30,10 +28,10 @@ public final class MessageInserts {
     private final Owner owner;
     private final Dialect dialect;
 
-    /** Inserts nothing in another database. */
-    private final String inTransaction;
+    /** Lets a statement insert nothing in another database. */
+    private final String guard;
 
-    private final String inTransactionWithKey;
+    private final String inTransaction;
 
     /** A node that only sends is not checked at its start. Until a send has succeeded, the table may still be created. */
     private volatile boolean hasSent;
@@ -45,9 +43,8 @@ public final class MessageInserts {
         this.table = tables.message();
         this.owner = owner;
         this.dialect = statements.dialect();
-        String guard = place.dialect.sendingIf(place.condition());
+        this.guard = place.dialect.sendingIf(place.condition());
         this.inTransaction = "INSERT INTO " + place.message + INSERTED + " SELECT ?, ?, ?, ?, ?, ?" + guard;
-        this.inTransactionWithKey = "INSERT INTO " + place.message + WITH_KEY + " SELECT ?, ?, ?, ?, ?, ?, ?" + guard;
     }
 
     /** Inserts a message in this thread's transaction, within the timeout of that transaction. */
@@ -93,9 +90,20 @@ public final class MessageInserts {
     /** The columns and the marks for {@link #valuesOf}. */
     private static String rowsOf(List<NewMessage> messages) {
         boolean anyKey = messages.stream().anyMatch(MessageInserts::hasKey);
+        boolean anyName = messages.stream().anyMatch(message -> message.name() != null);
         return messages.stream()
-                .map(message -> "(?, ?, ?, ?, ?, ?" + (hasKey(message) ? ", ?)" : anyKey ? ", NULL)" : ")"))
-                .collect(Collectors.joining(", ", (anyKey ? WITH_KEY : INSERTED) + " VALUES ", ""));
+                .map(message -> "(" + marksOf(message, anyKey, anyName) + ")")
+                .collect(Collectors.joining(", ", columns(anyKey, anyName) + " VALUES ", ""));
+    }
+
+    private static String columns(boolean key, boolean name) {
+        return INSERTED.replace(")", (key ? ", event_key" : "") + (name ? ", message_name" : "") + ")");
+    }
+
+    private static String marksOf(NewMessage message, boolean anyKey, boolean anyName) {
+        return "?, ?, ?, ?, ?, ?"
+                + (hasKey(message) ? ", ?" : anyKey ? ", NULL" : "")
+                + (message.name() != null ? ", ?" : anyName ? ", NULL" : "");
     }
 
     private static List<NewMessage> nextStatement(List<NewMessage> left) {
@@ -138,7 +146,10 @@ public final class MessageInserts {
 
     private boolean insert(JdbcTemplate sql, NewMessage message) {
         List<?> values = List.of(valuesOf(message), place.database());
-        String insert = hasKey(message) ? inTransactionWithKey : inTransaction;
+        String insert = hasKey(message) || message.name() != null
+                ? "INSERT INTO " + place.message + columns(hasKey(message), message.name() != null) + " SELECT "
+                        + marksOf(message, false, false) + guard
+                : inTransaction;
         return sql.update(insert, statement -> statements.bind(statement, 1, values)) != 0;
     }
 
@@ -146,13 +157,14 @@ public final class MessageInserts {
         return Boolean.TRUE.equals(sql.execute((ConnectionCallback<Boolean>) place::isReachedBy));
     }
 
-    void alone(NewMessage message) {
+    void alone(List<NewMessage> messages) {
+        NewMessage message = messages.get(0);
         if (!hasSent) {
             requireSafeServer(message, statements.of(Purpose.READ)::query);
         }
         try {
-            String row = rowsOf(List.of(message));
-            statements.once(Purpose.WRITE).writeOrFail("INSERT INTO " + table + row, valuesOf(message));
+            List<?> values = messages.stream().map(this::valuesOf).toList();
+            statements.once(Purpose.WRITE).writeOrFail("INSERT INTO " + table + rowsOf(messages), values);
             hasSent = true;
         } catch (DataAccessException | StoreBusyException e) {
             if (e.getCause() instanceof SQLException cause
@@ -170,12 +182,13 @@ public final class MessageInserts {
 
     private List<?> valuesOf(NewMessage message) {
         return List.of(
-                owner.key(),
+                (message.isMarker() ? NamedMessages.markersOf(owner) : owner).key(),
                 message.receiver(),
                 message.delayed() ? message.dueSince() : 0L,
                 message.dueSince(),
                 message.content(),
-                hasKey(message) ? message.key() : List.of());
+                hasKey(message) ? message.key() : List.of(),
+                message.name() != null ? message.name() : List.of());
     }
 
     private static boolean hasKey(NewMessage message) {

@@ -58,6 +58,7 @@ public final class DurableListeners
     private volatile boolean registered;
 
     private final ListenersElsewhere elsewhere;
+    private final KnownListeners known = new KnownListeners();
 
     /** The keys, by the names of the listeners that have one. */
     private final Map<String, KeyExpression> expressions = new ConcurrentHashMap<>();
@@ -69,7 +70,7 @@ public final class DurableListeners
 
     public DurableListeners(ConfigurableListableBeanFactory beanFactory) {
         this.beanFactory = beanFactory;
-        this.elsewhere = new ListenersElsewhere(beanFactory, this::saveForOtherNodes);
+        this.elsewhere = new ListenersElsewhere(beanFactory, known, this::saveForOtherNodes);
     }
 
     public List<BeanListener> all() {
@@ -153,6 +154,26 @@ public final class DurableListeners
         earlyEvents.forEach(elsewhere::offer);
         earlyEvents.clear();
         supervisor = first;
+        try {
+            ((DurableListener.Publisher) first.messages()).selectWith(this::select);
+        } catch (IllegalStateException e) {
+            LOGGER.trace("without a database, supervisor.events() throws the same exception", e);
+        }
+    }
+
+    private List<DurableListener.Selected> select(Object event) {
+        if (!registered) {
+            PayloadApplicationEvent<?> early = new PayloadApplicationEvent<>(this, event);
+            refusals.get().forEach(refusal -> refusal.onApplicationEvent(early));
+        }
+        List<DurableListener.Selected> selected = new ArrayList<>();
+        for (KnownListeners.Known each : known.of(event)) {
+            String name = each.listener().annotation().value();
+            each.listener().eventPackage().ifPresent(publisher(name)::allow);
+            String key = keyOf(each.listener()).map(expression -> expression.of(event)).orElse(null);
+            selected.add(new DurableListener.Selected(name, each.method(), key));
+        }
+        return selected;
     }
 
     /** Refuses a listener whose events have a field that cannot be saved.  */
@@ -197,7 +218,7 @@ public final class DurableListeners
 
     private List<ApplicationListener<ApplicationEvent>> refusals() {
         return all().stream()
-                .map(listener -> EventSelection.unregistered(listener, beanFactory, event -> {
+                .<ApplicationListener<ApplicationEvent>>map(listener -> EventSelection.unregistered(listener, beanFactory, event -> {
                     throw tooEarly(listener, event);
                 }))
                 .toList();
@@ -254,7 +275,9 @@ public final class DurableListeners
                                 + beanName + "' does not tell its class.",
                         "Let its @Bean method return " + type.getName() + "."));
         registered = true;
-        return new EventSelection(beanName, type, method, event -> save(listener, method, event));
+        EventSelection selection = new EventSelection(beanName, type, method, event -> save(listener, method, event));
+        known.add(listener, method, selection);
+        return selection;
     }
 
     private DurableListener.Publisher publisher(String listener) {

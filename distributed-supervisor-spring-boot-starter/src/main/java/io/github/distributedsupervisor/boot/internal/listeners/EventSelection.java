@@ -37,7 +37,7 @@ final class EventSelection extends ApplicationListenerMethodAdapter {
      * For a listener that Spring has not registered. Only Spring's processor can give it the evaluator of its condition, so
      * one runs in a context of its own, which is never started and creates no bean.
      */
-    static ApplicationListener<ApplicationEvent> unregistered(
+    static EventSelection unregistered(
             BeanListener listener, BeanFactory beans, Consumer<Object> action) {
         GenericApplicationContext context = new GenericApplicationContext() {
             @Override
@@ -63,6 +63,11 @@ final class EventSelection extends ApplicationListenerMethodAdapter {
         processor.postProcessBeanFactory(context.getBeanFactory());
         processor.afterSingletonsInstantiated();
         return created.get(0);
+    }
+
+    /** Whether an event fits the parameter, whatever the condition says. */
+    boolean fits(PayloadApplicationEvent<?> event) {
+        return supportsEventType(event.getResolvableType());
     }
 
     @Override

@@ -29,12 +29,15 @@ final class ListenersElsewhere {
 
     private final ConfigurableListableBeanFactory beanFactory;
     private final BiConsumer<BeanListener, Object> save;
+    private final KnownListeners known;
     private final Set<String> classes = new HashSet<>();
     private final Set<String> names = new HashSet<>();
     private final List<ApplicationListener<ApplicationEvent>> selections = new CopyOnWriteArrayList<>();
 
     /** @param save gets a listener and one of its events, on the thread of the publisher */
-    ListenersElsewhere(ConfigurableListableBeanFactory beanFactory, BiConsumer<BeanListener, Object> save) {
+    ListenersElsewhere(
+            ConfigurableListableBeanFactory beanFactory, KnownListeners known, BiConsumer<BeanListener, Object> save) {
+        this.known = known;
         this.beanFactory = beanFactory;
         this.save = save;
     }
@@ -63,8 +66,9 @@ final class ListenersElsewhere {
 
     private void add(BeanListener listener) {
         if (Collections.disjoint(listener.names(), names)) {
-            ApplicationListener<ApplicationEvent> selection =
+            EventSelection selection =
                     EventSelection.unregistered(listener, beanFactory, event -> save.accept(listener, event));
+            known.add(listener, listener.method(), selection);
             selections.add(event -> select(listener, selection, event));
             names.addAll(listener.names());
             LOGGER.info(

@@ -80,6 +80,25 @@ public record MemoryMessages(
     }
 
     @Override
+    public void insertAll(List<NewMessage> messages) {
+        MessageRows reached = rows.get();
+        synchronized (reached) {
+            messages.forEach(reached::insert);
+        }
+    }
+
+    @Override
+    public boolean settleNames(long now) {
+        rows.get().settle(now);
+        return false;
+    }
+
+    @Override
+    public boolean dropIfWithdrawn(StoredMessage message, String name, long now) {
+        return rows.get().dropIfWithdrawn(message.id(), now);
+    }
+
+    @Override
     public Batch next(String receiver) {
         List<StoredMessage> next = rows.get().next(receiver, batchSize);
         return Batch.limited(next, next.size() == batchSize);

@@ -6,10 +6,12 @@ import io.github.distributedsupervisor.internal.turn.transactions.MessageFailure
 import io.github.distributedsupervisor.internal.turn.transactions.MessageTable;
 import io.github.distributedsupervisor.internal.turn.transactions.MessageTable.Head;
 import io.github.distributedsupervisor.internal.turn.transactions.MessageTable.NewMessage;
+import io.github.distributedsupervisor.internal.turn.transactions.NameRules;
 import io.github.distributedsupervisor.internal.turn.transactions.StoredMessage;
 import io.github.distributedsupervisor.operations.FailedMessage.Status;
 import io.github.distributedsupervisor.operations.MessageBacklog;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -33,6 +35,7 @@ public final class MessageRows {
     private final Map<Long, StoredMessage> rows = new TreeMap<>();
     private final Set<Long> delayed = new HashSet<>();
     private final Map<Long, Long> keys = new HashMap<>();
+    private final Map<Long, String> names = new TreeMap<>();
     private final Set<String> paused = new HashSet<>();
     private final Consumer<NewMessage> inserted;
     private long lastId;
@@ -50,6 +53,7 @@ public final class MessageRows {
         copy.rows.putAll(rows);
         copy.delayed.addAll(delayed);
         copy.keys.putAll(keys);
+        copy.names.putAll(names);
         copy.paused.addAll(paused);
         copy.lastId = lastId;
         return copy;
@@ -60,6 +64,11 @@ public final class MessageRows {
     }
 
     synchronized void insert(NewMessage message) {
+        String name = message.name();
+        if (message.isMarker()) { // it is settled at once
+            withdraw(idsOf(name), 0);
+            return;
+        }
         inserted.accept(message);
         lastId++;
         rows.put(lastId, new StoredMessage(lastId, message.receiver(), message.dueSince(), message.content(), null));
@@ -69,6 +78,50 @@ public final class MessageRows {
         if (message.key() != KeyRows.NONE) {
             keys.put(lastId, message.key());
         }
+        if (name != null) {
+            names.put(lastId, name);
+        }
+    }
+
+    private List<Long> idsOf(@Nullable String name) {
+        return names.entrySet().stream()
+                .filter(each -> each.getValue().equals(name) && rows.containsKey(each.getKey()))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /** Whether a row has this name, as it is in the table. */
+    public synchronized boolean hasName(String name) {
+        return !idsOf(name).isEmpty();
+    }
+
+    /** Without markers, this finds only the rows of senders that have committed at the same time. */
+    synchronized void settle(long now) {
+        names.keySet().retainAll(rows.keySet());
+        List<NameRules.Row> named = new ArrayList<>();
+        names.forEach((id, name) -> {
+            StoredMessage row = Objects.requireNonNull(rows.get(id));
+            named.add(new NameRules.Row(id, name, row.receiver(), false, !isDue(row) && row.failure() == null));
+        });
+        withdraw(NameRules.outdated(named), now);
+    }
+
+    private void withdraw(List<Long> ids, long now) {
+        for (Long id : ids) {
+            names.remove(id);
+            rows.computeIfPresent(id, (same, row) -> isDue(row) && !row.holdsBack(now) ? row : null);
+        }
+        delayed.retainAll(rows.keySet());
+    }
+
+    synchronized boolean dropIfWithdrawn(long id, long now) {
+        settle(now);
+        if (names.containsKey(id)) {
+            return false;
+        }
+        rows.remove(id);
+        delayed.remove(id);
+        return true;
     }
 
     record Keyed(StoredMessage event, long key, boolean isDue) {}

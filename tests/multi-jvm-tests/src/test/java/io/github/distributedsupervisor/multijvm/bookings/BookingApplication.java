@@ -31,6 +31,9 @@ public class BookingApplication {
     /** The system property that adds {@link OrderListeners}. */
     public static final String WITH_LISTENERS = "bookings.with-listeners";
 
+    /** Lets requests publish named events too, which the last release cannot. */
+    public static final String WITH_NAMES = "bookings.with-names";
+
     /** The system property that adds {@link ShakyService}. */
     public static final String WITH_BYSTANDERS = "bookings.with-bystanders";
 

@@ -20,6 +20,7 @@ public record BookingSql(
             create table sent (id bigserial, request text primary key, sender text, receiver text);
             create table mailed (request text, id text);
             create table stepped (id bigserial, listener text, request text, step int);
+            create table nudged (request text, outcome text);
             create table slow_commit ();
             create function sleep() returns trigger language plpgsql as 'begin perform pg_sleep(12); return null; end';
             create constraint trigger sleep after insert on slow_commit initially deferred
@@ -40,6 +41,7 @@ public record BookingSql(
             create table sent (id serial, request varchar(99) primary key, sender varchar(99), receiver varchar(99));
             create table mailed (request varchar(99), id varchar(99));
             create table stepped (id serial, listener varchar(99), request varchar(99), step int);
+            create table nudged (request varchar(99), outcome varchar(99));
             delimiter //
             create procedure slow_commit() sql security invoker begin do sleep(4), sleep(4), sleep(4); commit; end//
             """,

@@ -1,7 +1,10 @@
 package io.github.distributedsupervisor.multijvm.bookings;
 
+import io.github.distributedsupervisor.DistributedSupervisor;
+import io.github.distributedsupervisor.DurableEvents;
 import io.github.distributedsupervisor.boot.DurableEvent;
 import io.github.distributedsupervisor.boot.DurableEventListener;
+import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
@@ -17,13 +20,18 @@ class OrderListeners {
     private final JdbcTemplate sql;
     private final Traps traps;
     private final ApplicationEventPublisher events;
+    private final DistributedSupervisor supervisor;
 
     record Placed(String key) {}
 
     /** Some requests publish three of these, which must arrive in their order. Many requests share a lane. */
     record Stepped(String request, int lane, int step) {}
 
-    OrderListeners(JdbcTemplate sql, Traps traps, ApplicationEventPublisher events) {
+    /** A request replaces or cancels each of these but its last, in the same transaction. */
+    record Nudged(String request, String outcome) {}
+
+    OrderListeners(JdbcTemplate sql, Traps traps, ApplicationEventPublisher events, DistributedSupervisor supervisor) {
+        this.supervisor = supervisor;
         this.sql = sql;
         this.traps = traps;
         this.events = events;
@@ -37,6 +45,9 @@ class OrderListeners {
             if (key.hashCode() % 8 == 0) {
                 IntStream.range(0, 3).forEach(step -> events.publishEvent(new Stepped(key, key.hashCode() % 25, step)));
             }
+            if (key.hashCode() % 8 == 1 && Boolean.getBoolean(BookingApplication.WITH_NAMES)) {
+                nudge(key);
+            }
             if (!rollsBack) {
                 book("sender", key);
             }
@@ -45,6 +56,22 @@ class OrderListeners {
             TransactionAspectSupport.currentTransactionStatus().setRollbackOnly();
         }
         return 0;
+    }
+
+    private void nudge(String key) {
+        DurableEvents named = supervisor.events().named(key);
+        named.publish(new Nudged(key, "replaced"));
+        named.after(Duration.ofDays(1)).publish(new Nudged(key, "replaced"));
+        named.after(Duration.ofMillis(key.length() % 2 * 300L)).publish(new Nudged(key, "last"));
+        named.named(key + "!").publish(new Nudged(key, "cancelled"));
+        named.cancel(key + "!");
+        sql.update("insert into nudged values (?, 'published')", key);
+    }
+
+    @Transactional
+    @DurableEventListener("nudge")
+    void nudged(Nudged event) {
+        sql.update("insert into nudged values (?, ?)", event.request(), event.outcome());
     }
 
     /** Its transaction outlasts a failover, so that only the check of the deletion keeps a replaced host from committing. */

@@ -46,11 +46,16 @@ class DatabaseListenersIT {
               6 * greatest(1, (select count(distinct request) from seen))
             limit 10""";
 
+    private static final String WRONG_NUDGES = """
+            select concat(request, ': ', min(outcome), ' ', max(outcome), ' ', count(*)) from nudged group by request
+            having count(*) <> 2 or min(outcome) <> 'last' or max(outcome) <> 'published' limit 10""";
+
     private static final String REPEATED_STEPS =
             "select count(*) - count(distinct concat(listener, request, ' ', step)) from stepped";
 
     private static void start(Bookings bookings) throws Exception {
         bookings.cluster.addOption("-D" + BookingApplication.WITH_LISTENERS + "=true");
+        bookings.cluster.addOption("-D" + BookingApplication.WITH_NAMES + "=true");
         bookings.start(bookings.clients::startEvents);
     }
 
@@ -92,6 +97,8 @@ class DatabaseListenersIT {
             bystanders.endFailures();
             judge(bookings, cluster.database::query, call -> true);
             assertThat(cluster.database.query(DISORDERS)).isEmpty();
+            assertThat(cluster.database.query(WRONG_NUDGES)).isEmpty();
+            assertThat(bookings.number("select count(*) from nudged")).isPositive();
             long repeated = bookings.number(REPEATED_RUNS);
             long repeatedSteps = bookings.number(REPEATED_STEPS);
 
@@ -101,6 +108,7 @@ class DatabaseListenersIT {
             judge(bookings, cluster.database::query, call -> true);
             assertThat(bookings.number(REPEATED_RUNS)).isEqualTo(repeated);
             assertThat(cluster.database.query(DISORDERS)).isEmpty();
+            assertThat(cluster.database.query(WRONG_NUDGES)).isEmpty();
             assertThat(bookings.number(REPEATED_STEPS)).isEqualTo(repeatedSteps);
         }
     }

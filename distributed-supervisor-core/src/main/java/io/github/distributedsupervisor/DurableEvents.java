@@ -1,0 +1,64 @@
+package io.github.distributedsupervisor;
+
+import java.time.Duration;
+
+/**
+ * Publishes events for durable listeners with a delay or a name. Ordinary listeners of Spring do not get them. In all else, such an
+ * event is like one from {@code publishEvent}: it commits with the caller's transaction, or with the turn of an entity.
+ *
+ * <pre>{@code
+ * supervisor.events().named("nudge/" + id).after(Duration.ofDays(3)).publish(new Nudge(id)); // replaces a waiting one
+ * supervisor.events().cancel("nudge/" + id);
+ * }</pre>
+ *
+ * <h2>Names</h2>
+ *
+ * <p>All events of a tenant share their names, so put an id into each. Work without a tenant has its own names, and so have
+ * {@linkplain DurableMessages#named messages}. Only a hash of a name is saved.
+ *
+ * <table>
+ *   <caption>When the transaction of a replacement or a cancellation commits</caption>
+ *   <tr><th>The earlier event <th>Result, for each of its listeners
+ *   <tr><td>waits for its time, a place or a retry, or is a dead letter <td>it never runs again
+ *   <tr><td>is in an attempt <td>that attempt goes on and can commit, but is not retried. The replacement runs as well, so a
+ *       listener can publish its own name again
+ *   <tr><td>comes from a transaction that overlaps <td>either may win. Both run if one has become due before the other commits
+ * </table>
+ *
+ * <p>Publishers do not lock each other. The earlier row leaves the table and the meters at the next sweep, or at its turn if it
+ * is due already. Until then, a node of 0.6.0 would still deliver it.
+ *
+ * @since 0.7.0
+ */
+public interface DurableEvents {
+
+    /**
+     * Lets events wait. They arrive up to a sweep late, and in no order with other events.
+     *
+     * @param delay the time from {@link #publish} on; not negative
+     * @return a publisher with this delay
+     */
+    DurableEvents after(Duration delay);
+
+    /**
+     * Lets each event replace the waiting one with this name, for all listeners. With a delay, this is a debounce.
+     *
+     * @param name 1 to 1,000 characters
+     * @return a publisher with this name
+     */
+    DurableEvents named(String name);
+
+    /**
+     * Saves an event for each durable listener whose parameter and condition it fits.
+     *
+     * @param event a record with ids and values
+     */
+    void publish(Object event);
+
+    /**
+     * Removes the waiting event with this name, if there is one.
+     *
+     * @param name what was given to {@link #named}
+     */
+    void cancel(String name);
+}

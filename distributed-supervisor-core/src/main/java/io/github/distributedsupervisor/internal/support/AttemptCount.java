@@ -1,0 +1,32 @@
+package io.github.distributedsupervisor.internal.support;
+
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Keeps the number of failed attempts at the end of the text of a failure. Neither a row nor a record has another place for
+ * it that earlier releases can read. Pure functions.
+ */
+public final class AttemptCount {
+
+    private static final Pattern NOTE = Pattern.compile(" \\[attempts so far: (\\d{1,9})]\\z");
+
+    private AttemptCount() {}
+
+    /** @param otherwise the number for a text without one */
+    public static int in(String failure, int otherwise) {
+        Matcher note = NOTE.matcher(failure);
+        return note.find() ? Integer.parseInt(note.group(1)) : otherwise;
+    }
+
+    /** Shortens the text if the result would exceed a length. */
+    public static String addTo(String failure, int attempts, int longest) {
+        String note = " [attempts so far: " + attempts + "]";
+        String text = without(failure);
+        return text.substring(0, Math.min(text.length(), longest - note.length())) + note;
+    }
+
+    public static String without(String failure) {
+        return NOTE.matcher(failure).replaceFirst("");
+    }
+}

@@ -1,0 +1,124 @@
+package io.github.distributedsupervisor.boot.internal.jdbc;
+
+import io.github.distributedsupervisor.exception.SupervisorException;
+import io.github.distributedsupervisor.internal.turn.transactions.NameRules;
+import io.github.distributedsupervisor.internal.turn.transactions.StoredMessage;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * The statements that {@linkplain NameRules settle} names. Each commits alone, and any node may repeat it.
+ *
+ * @param markers owns the markers, so that no other statement and no earlier release sees them
+ * @param deleted runs when rows have left the backlog
+ */
+record NamedMessages(DueMessages due, Owner markers, Runnable deleted) {
+
+    private static final int NAMES_AT_ONCE = 400;
+    private static final int ROWS_AT_ONCE = 5_000;
+
+    /** Bounds the wait of an attempt whose name has very many rows. */
+    private static final int MOST_PAGES = 20;
+
+    /** No supervisor can have this name. */
+    static Owner markersOf(Owner owner) {
+        return new Owner(owner.cluster(), "~named " + owner.supervisor());
+    }
+
+    boolean settleSome(long now) {
+        List<String> names = due.hints().run(() -> due.statements()
+                .of(Purpose.BACKGROUND_READ)
+                .query(
+                        "SELECT message_name FROM " + due.byDueTime() + DueMessages.DELAYED + limit(NAMES_AT_ONCE),
+                        (row, number) -> row.getString(1),
+                        markers.key()));
+        if (names.isEmpty()) {
+            return false;
+        }
+        List<NameRules.Row> rows = rowsOf(Set.copyOf(names));
+        var unused = settle(rows, now);
+        return names.size() == NAMES_AT_ONCE || rows.size() == ROWS_AT_ONCE;
+    }
+
+    boolean dropIfWithdrawn(StoredMessage message, String name, long now) {
+        for (int page = 0; page < MOST_PAGES; page++) {
+            List<NameRules.Row> rows = rowsOf(Set.of(name));
+            List<Long> outdated = settle(rows, now);
+            if (rows.size() < ROWS_AT_ONCE) {
+                boolean withdrawn =
+                        outdated.contains(message.id()) || rows.stream().noneMatch(row -> row.id() == message.id());
+                if (withdrawn) {
+                    due.delete(List.of(message));
+                }
+                return withdrawn;
+            }
+        }
+        throw new SupervisorException("its name was published so often that the earlier rows are still being removed");
+    }
+
+    /** {@code CONCAT} keeps the planner from the indexes that begin with the cluster. */
+    private List<NameRules.Row> rowsOf(Set<String> names) {
+        // When a limit ends its walk through the index for a list, H2 2.5 continues that walk in the next query. So it must sort.
+        String id = due.statements().dialect() == Dialect.H2 ? "id + 0" : "id";
+        Sql named = dialect().anyOf("message_name", new Statements.ArrayOf("varchar", names.toArray(String[]::new)));
+        return due.statements()
+                .of(Purpose.BACKGROUND_READ)
+                .query(
+                        "SELECT id, message_name, receiver, supervisor_name, due_at, failure FROM " + due.table()
+                                + " WHERE message_name IS NOT NULL AND " + named.text()
+                                + " AND CONCAT(cluster_name, '') = ? AND CONCAT(supervisor_name, '') IN (?, ?)"
+                                + " ORDER BY message_name, " + id + limit(ROWS_AT_ONCE),
+                        (row, number) -> new NameRules.Row(
+                                row.getLong(1),
+                                row.getString(2),
+                                row.getString(3),
+                                row.getString(4).equals(markers.supervisor()),
+                                row.getLong(5) > 0 && row.getString(6) == null),
+                        named.values(),
+                        due.owner().key(),
+                        markers.supervisor());
+    }
+
+    /** Returns the outdated rows. The markers go last, so that a failure in between loses nothing. */
+    private List<Long> settle(List<NameRules.Row> rows, long now) {
+        List<Long> outdated = NameRules.outdated(rows);
+        if (!outdated.isEmpty() && deleteWaiting(outdated, now) < outdated.size()) {
+            change(Sql.of(dialect().updateByIds(due.table()) + " SET message_name = NULL WHERE 1 = 1"), outdated);
+            deleteWaiting(outdated, now); // an attempt may have failed meanwhile, and still seen its name
+        }
+        List<Long> done = new ArrayList<>(rows.stream()
+                .filter(NameRules.Row::isMarker)
+                .map(NameRules.Row::id)
+                .toList());
+        if (rows.size() == ROWS_AT_ONCE && !done.isEmpty()) {
+            done.remove(done.size() - 1); // it brings the next call back to the rest of its name
+        }
+        if (!done.isEmpty()) {
+            change(Sql.of(dialect().deleteByIds(due.table()) + " WHERE 1 = 1"), done);
+        }
+        return outdated;
+    }
+
+    /** Deletes those that cannot be in an attempt. The sums keep the planner to the ids. */
+    private int deleteWaiting(List<Long> ids, long now) {
+        int count = change(
+                Sql.of(dialect().deleteByIds(due.table()) + " WHERE (due_at + 0 <> 0 OR retry_at + 0 > ?)", now), ids);
+        if (count > 0) {
+            deleted.run();
+        }
+        return count;
+    }
+
+    private int change(Sql change, List<Long> ids) {
+        return due.statements().of(Purpose.BACKGROUND_WRITE).change(change.and(dialect().hasId(ids)));
+    }
+
+    private TransactionDialect dialect() {
+        return due.statements().transactions();
+    }
+
+    private String limit(int rows) {
+        return due.statements().dialect().limit(rows);
+    }
+}
