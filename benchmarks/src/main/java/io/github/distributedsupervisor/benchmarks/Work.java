@@ -4,6 +4,8 @@ import static io.github.distributedsupervisor.benchmarks.WorkNode.Kind.DB_SCHEDU
 import static io.github.distributedsupervisor.benchmarks.WorkNode.Kind.NAMASTACK;
 import static io.github.distributedsupervisor.benchmarks.WorkNode.Kind.SERVICE;
 
+import java.util.List;
+
 /** The rows of {@link WorkBenchmark}. {@link WorkNode} has the load of each. */
 enum Work {
     CALL("a transactional call, one caller", SERVICE, 0, 0.9, 1.4),
@@ -23,6 +25,8 @@ enum Work {
     MANY_AT_ONCE("2,000 events in one transaction", DB_SCHEDULER, 2_000, 1, 1),
     ORDERED_MAILS("an order and its ordered mail, 100 keys", NAMASTACK, 1_600, 2, 2),
     ORDERED_MAILS_OF_MANY("an order and its ordered mail, 100,000 keys", NAMASTACK, 1_600, 2, 2);
+
+    static final List<Work> ALL = List.of(values());
 
     final String title;
     final WorkNode.Kind peer;

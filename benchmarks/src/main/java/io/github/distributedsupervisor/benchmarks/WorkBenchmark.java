@@ -36,7 +36,7 @@ public final class WorkBenchmark {
                 .map(Work::valueOf)
                 .toList();
         for (String distant : System.getProperty("distant", "false,true").split(",", -1)) {
-            new WorkBenchmark(named.isEmpty() ? List.of(Work.values()) : named, Boolean.parseBoolean(distant)).run();
+            new WorkBenchmark(named.isEmpty() ? Work.ALL : named, Boolean.parseBoolean(distant)).run();
         }
         HostProcess.end();
     }
@@ -89,7 +89,7 @@ public final class WorkBenchmark {
     }
 
     private static double measure(MeasuredCluster contestant, Work work) throws IOException {
-        double rate = contestant.ask(Command.MEASURE, work.ordinal())[0];
+        double rate = contestant.ask(Command.MEASURE, Work.ALL.indexOf(work))[0];
         double done = contestant.sum(Command.DONE);
         if (done != work.tasks) {
             throw new IllegalStateException(done + " tasks of " + work + " ran instead of " + work.tasks);

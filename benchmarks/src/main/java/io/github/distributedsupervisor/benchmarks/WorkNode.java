@@ -32,7 +32,7 @@ final class WorkNode {
         AWAIT_NODES,
         /** Drains this node, if there is another. */
         LEAVE_WORK_TO_OTHERS,
-        /** Takes the ordinal of a {@link Work}, and answers with its throughput. */
+        /** Takes an index in {@link Work#ALL}, and answers with its throughput. */
         MEASURE,
         /** Answers with the tasks that have run here since the last such command. */
         DONE
@@ -79,7 +79,7 @@ final class WorkNode {
                 }
             }
             case MEASURE -> {
-                return perSecond(Work.values()[number]);
+                return perSecond(Work.ALL.get(number));
             }
             case DONE -> {
                 return (double) Books.DONE.sumThenReset();

@@ -165,7 +165,7 @@ class SharedListenersTest {
         List<String> lent = BEGUN.keySet().stream()
                 .filter(call -> !BEGUN.get(call).contains(killed))
                 .toList();
-        long lost = 4 - lent.size();
+        long lost = 4L - lent.size();
 
         kill(host);
 

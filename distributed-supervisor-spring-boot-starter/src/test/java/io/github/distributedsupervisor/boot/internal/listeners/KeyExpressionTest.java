@@ -28,6 +28,7 @@ class KeyExpressionTest {
 
     record Tenant(UUID id) {}
 
+    @SuppressWarnings("ArrayRecordComponent") // a key that must be refused
     record Order(Tenant tenant, long number, Region region, Map<String, String> tags, byte[] bytes, Object any) {}
 
     private static final Order ORDER =
