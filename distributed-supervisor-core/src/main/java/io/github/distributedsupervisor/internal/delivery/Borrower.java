@@ -112,7 +112,7 @@ public final class Borrower {
                 loan.events.forEach(event -> keys.put(Long.toString(event.id()), event.key()));
                 if (question.interruptsBelow() > 0
                         && isBefore(loan.request, question.incarnation(), question.interruptsBelow())) {
-                    loan.methods.interruptAll();
+                    services.timer().after(0, loan.methods::interruptAll); // that may close a channel, which blocks
                 }
             }
         }
@@ -185,7 +185,7 @@ public final class Borrower {
 
     private Result attempt(Loan loan, @Nullable Ticket place) {
         String name = loan.request.listener();
-        return new ListenerCall(loan.parts, granted -> host.receivers.lastChance(name, granted), loan.methods)
+        return new ListenerCall(loan.parts, granted -> host.receivers.lastChance(name, granted), loan.methods, true)
                 .run(loan.rows(), loan.request.suspected(), place);
     }
 

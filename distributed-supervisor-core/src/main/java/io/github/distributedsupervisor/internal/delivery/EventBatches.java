@@ -54,7 +54,7 @@ final class EventBatches {
     void ended(StoredMessage event, ListenerCall.Result result) {
         if (result == ListenerCall.Result.BATCH_FAILED) {
             failed.add(event.id());
-        } else if (result != ListenerCall.Result.UNCHANGED) {
+        } else if (result != ListenerCall.Result.UNCHANGED && result != ListenerCall.Result.UNFIT) {
             failed.remove(event.id());
         }
         if (failed.size() > 5 * MOST_IN_CALLS) {

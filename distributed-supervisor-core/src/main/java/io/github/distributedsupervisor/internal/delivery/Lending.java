@@ -35,6 +35,8 @@ final class Lending {
     /** A loan costs a round trip, so quicker methods stay on this node. */
     private static final long SLOW = 5_000_000;
 
+    private static final int MOST_DOUBLINGS = 5;
+
     /** Any thread; no method blocks. */
     interface Nodes {
 
@@ -102,11 +104,17 @@ final class Lending {
         boolean hasAnswered;
         boolean hasListener;
         boolean takes;
+
+        /** How many rests it has had since it last ran an attempt. */
+        int rests;
+
+        long restsUntil;
     }
 
     private final String name;
     private final long incarnation;
     private final int placesOfNode;
+    private final long firstRest;
     private final Nodes nodes;
     private final Reader reader;
     private final Timer timer;
@@ -121,11 +129,23 @@ final class Lending {
     private boolean knowsAll;
     private boolean alarmIsSet;
 
-    /** @param placesOfNode how many attempts one node may get */
-    Lending(String name, long incarnation, int placesOfNode, Nodes nodes, Reader reader, Timer timer, Time time) {
+    /**
+     * @param placesOfNode how many attempts one node may get
+     * @param interval the least time between the beginnings of two attempts
+     */
+    Lending(
+            String name,
+            long incarnation,
+            int placesOfNode,
+            long interval,
+            Nodes nodes,
+            Reader reader,
+            Timer timer,
+            Time time) {
         this.name = name;
         this.incarnation = incarnation;
         this.placesOfNode = placesOfNode;
+        this.firstRest = Math.max(LOOK, Math.min(interval, Long.MAX_VALUE >> (MOST_DOUBLINGS + 1)));
         this.nodes = nodes;
         this.reader = reader;
         this.timer = timer;
@@ -202,7 +222,8 @@ final class Lending {
         takers = 0;
         Map.copyOf(peers).forEach((node, peer) -> {
             boolean isWitness = view.witnesses().contains(node);
-            peer.takes = isWitness && peer.hasListener && view.takers().contains(node);
+            boolean isResting = peer.rests > 0 && peer.restsUntil - time.nanos() > 0;
+            peer.takes = isWitness && peer.hasListener && !isResting && view.takers().contains(node);
             takers += peer.takes ? 1 : 0;
             if (!isWitness && view.isClear()) {
                 for (Loan loan : List.copyOf(peer.loans)) {
@@ -258,12 +279,15 @@ final class Lending {
         Loan loan = add(peer, new Loan(node, ++lastNumber, time.nanos(), ids, end));
         List<byte[]> bytes = events.stream().map(LentEvents::toBytes).toList();
         send(node, new LoanRequest.Lend(name, incarnation, loan.number, suspected, bytes), reply -> {
-            if (reply != null && reply.isOk()) {
-                end(peer, loan, Result.valueOf(Objects.requireNonNull(reply.text())));
-                return;
+            Result result = reply != null && reply.isOk() ? Result.valueOf(Objects.requireNonNull(reply.text())) : null;
+            if (result == null || result == Result.UNFIT) {
+                rest(peer);
+            } else {
+                peer.rests = 0;
             }
-            peer.takes = false; // until the next look
-            if (reply == null) {
+            if (result != null) {
+                end(peer, loan, result);
+            } else if (reply == null) {
                 loan.isInDoubt = true;
             } else {
                 if (suspected) {
@@ -272,6 +296,14 @@ final class Lending {
                 end(peer, loan, null);
             }
         });
+    }
+
+    /** A node that refuses has the fewest attempts, so it would get each next one, and use up the whole rate. */
+    private void rest(Peer peer) {
+        if (peer.takes) {
+            peer.takes = false;
+            peer.restsUntil = time.nanos() + (firstRest << Math.min(peer.rests++, MOST_DOUBLINGS));
+        }
     }
 
     private Loan add(Peer peer, Loan loan) {

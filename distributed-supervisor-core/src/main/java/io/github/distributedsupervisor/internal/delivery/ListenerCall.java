@@ -23,8 +23,11 @@ import org.slf4j.Logger;
 /**
  * Calls a listener for an {@link Attempt} at an event, or for a batch of them, on the calling thread.
  * It needs no reader. Any thread.
+ *
+ * @param isLent whether another node has chosen the events, and gets back those that this one cannot read
  */
-record ListenerCall(ListenerParts parts, Function<Runnable, Ticket> lastChances, RunningMethods methods) {
+record ListenerCall(
+        ListenerParts parts, Function<Runnable, Ticket> lastChances, RunningMethods methods, boolean isLent) {
 
     /** Other nodes send it by its name. */
     enum Result {
@@ -34,6 +37,8 @@ record ListenerCall(ListenerParts parts, Function<Runnable, Ticket> lastChances,
         DUE_AGAIN,
         /** Its row is as before, and it must be tried alone. */
         BATCH_FAILED,
+        /** The borrowing node cannot read it, probably because it runs another version. It has saved no failure. */
+        UNFIT,
         /** A stop or an outage has come in between. */
         UNCHANGED;
 
@@ -136,6 +141,9 @@ record ListenerCall(ListenerParts parts, Function<Runnable, Ticket> lastChances,
                     common.entrySet().retainAll(attempt.content().headers().entrySet()));
             first.enter(parts.services().calls().contexts(), common);
         } catch (IOException | RuntimeException | LinkageError e) {
+            if (isLent) {
+                return Result.UNFIT;
+            }
             return chosen.size() > 1 ? Result.BATCH_FAILED : Result.of(first.putOff(LogText.explain(e)));
         }
         try {

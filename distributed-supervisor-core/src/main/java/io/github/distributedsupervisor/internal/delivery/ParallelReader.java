@@ -167,11 +167,12 @@ final class ParallelReader implements QueueOwner.Attempts, Lending.Reader {
                 : new KeysInTurn(rows.keys(), KeyRows.Scope.of(parts.listener()), parts.time()::nanos);
         this.warnings = new LimitedWarnings(LOG, parts.time(), 1, Duration.ofMinutes(1));
         this.methods = new RunningMethods(parts);
-        this.listener = new ListenerCall(parts, reception::lastChance, methods);
+        this.listener = new ListenerCall(parts, reception::lastChance, methods, false);
         this.lending = new Lending(
                 parts.name(),
                 parts.incarnation(),
                 parts.type().concurrency(),
+                parts.type().interval().toNanos(),
                 nodes,
                 this,
                 parts.services().timer(),
@@ -388,15 +389,24 @@ final class ParallelReader implements QueueOwner.Attempts, Lending.Reader {
     @Override
     public Runnable inherit(long id, long key) {
         known.put(id, key);
-        return () -> {
+        return () -> release(id, () -> {
             known.remove(id);
             source.hinted();
-        };
+        });
     }
 
     @Override
     public void suspect(Set<Long> ids) {
         ids.forEach(id -> suspects.put(id, Long.MAX_VALUE));
+    }
+
+    /** An event of a lost node waits, or it might kill the next one just when the other children have started there. */
+    private void release(long id, Runnable release) {
+        if (suspects.getOrDefault(id, 0L) == Long.MAX_VALUE) {
+            after(AFTER_FAILOVER, release);
+        } else {
+            release.run();
+        }
     }
 
     private void readAgain(Event event) {
@@ -414,7 +424,7 @@ final class ParallelReader implements QueueOwner.Attempts, Lending.Reader {
         begun.remove(event.id());
         ready.ended(event);
         if (result == null) {
-            readAgain(event);
+            release(event.id(), () -> readAgain(event));
             return;
         }
         batches.ended(event.row(), result);
@@ -422,7 +432,7 @@ final class ParallelReader implements QueueOwner.Attempts, Lending.Reader {
             case FINISHED -> finished.add(event);
             case NO_LONGER_DUE -> gone(event);
             case DUE_AGAIN -> after(AFTER_CONFLICT, () -> readAgain(event));
-            case BATCH_FAILED -> readAgain(event);
+            case BATCH_FAILED, UNFIT -> readAgain(event);
             case UNCHANGED -> after(AFTER_FAILURE, () -> readAgain(event));
         }
     }

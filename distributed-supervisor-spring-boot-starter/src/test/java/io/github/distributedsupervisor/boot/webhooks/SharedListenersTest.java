@@ -178,9 +178,19 @@ class SharedListenersTest {
 
     @Test
     void theEventsOfALostBorrowerRunAgainInTheirOrder() {
-        kill((hangOnAllNodes() + 1) % 3);
+        int borrower = (hangOnAllNodes() + 1) % 3;
+        List<String> lost = BEGUN.keySet().stream()
+                .filter(call -> BEGUN.get(call).contains(nameOf(borrower)))
+                .toList();
+        long killedAt = System.nanoTime();
+
+        kill(borrower);
         release.countDown();
 
+        await().until(() -> lost.stream().anyMatch(call -> BEGUN.get(call).size() > 1));
+        assertThat(Duration.ofNanos(System.nanoTime() - killedAt))
+                .as("the time in which the children of that node prove harmless")
+                .isGreaterThan(Duration.ofSeconds(3));
         assertOrderAndLimit();
     }
 

@@ -1,0 +1,72 @@
+package io.github.distributedsupervisor.boot.webhooks;
+
+import static io.github.distributedsupervisor.boot.Clusters.await;
+import static io.github.distributedsupervisor.boot.webhooks.Endpoints.upTo;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.distributedsupervisor.boot.DurableEventListener;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.springframework.context.ConfigurableApplicationContext;
+
+/** During a deployment, a node may have the listener without being able to read its new events. */
+@Tag("slow")
+class OlderBorrowerTest extends Nodes {
+
+    private static final AtomicInteger DECODED = new AtomicInteger();
+
+    record OldMail(int number) {}
+
+    record NewMail(int number) {
+        NewMail {
+            DECODED.incrementAndGet();
+        }
+    }
+
+    static class OldVersion {
+        @DurableEventListener(value = "mail", rate = "4/s")
+        void on(OldMail mail) {}
+    }
+
+    static class NewVersion {
+        private final Endpoints endpoints;
+
+        NewVersion(Endpoints endpoints) {
+            this.endpoints = endpoints;
+        }
+
+        @DurableEventListener(value = "mail", rate = "4/s")
+        void on(NewMail mail) throws Exception {
+            endpoints.call("mail", mail.number());
+        }
+    }
+
+    @Test
+    void itNeitherFailsTheEventsNorUsesUpTheRate() {
+        ConfigurableApplicationContext node = start(NewVersion.class);
+        CountDownLatch end = new CountDownLatch(1);
+        AtomicInteger failed = new AtomicInteger();
+        endpoints.behaviour = (key, number) -> {
+            if (number == 0) {
+                end.await(); // keeps the listener here, and makes the other node the idlest
+            }
+            Thread.sleep(20);
+            failed.addAndGet(messages(node).failed("mail", null, 9).messages().size());
+        };
+        try {
+            node.publishEvent(new NewMail(0));
+            await().until(() -> endpoints.open() == 1);
+            start(OldVersion.class);
+
+            publish(node, upTo(20).stream().map(number -> new NewMail(1 + number)));
+
+            await().until(() -> endpoints.accepted() == 20);
+        } finally {
+            end.countDown();
+        }
+        assertThat(failed).hasValue(0);
+        assertThat(DECODED).as("the other node has been offered some").hasValueGreaterThan(2 * 21);
+    }
+}
