@@ -143,7 +143,8 @@ class RequestKeysTest {
                 .filteredOn(OnceMethod::isRenewed)
                 .hasSize(3)
                 .allSatisfy(method -> assertThat(Duration.ofMillis(method.keepMillis()))
-                        .isGreaterThan(usual.retryLaterLimit().plus(usual.maxDelay().multipliedBy(usual.maxAttempts()))));
+                        .isGreaterThan(
+                                usual.retryLaterLimit().plus(usual.maxDelay().multipliedBy(usual.maxAttempts()))));
     }
 
     @Test

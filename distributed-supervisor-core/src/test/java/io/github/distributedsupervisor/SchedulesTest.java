@@ -334,7 +334,8 @@ class SchedulesTest {
         cluster.setClocksForward(HOUR.multipliedBy(2).plusMinutes(1).toMillis());
         await().until(() -> listed.get().get(0).next().equals(first.plus(HOUR.multipliedBy(2))));
         Instant now = Instant.now().plus(HOUR.multipliedBy(2).plusMinutes(1));
-        cluster.setClocksForward(Duration.between(now, first.plus(HOUR.multipliedBy(2))).toMillis() - 1_000);
+        cluster.setClocksForward(
+                Duration.between(now, first.plus(HOUR.multipliedBy(2))).toMillis() - 1_000);
 
         await().until(() -> listed.get().get(0).next().equals(first.plus(HOUR.multipliedBy(3))));
         assertThat(timesOf("recurring")).containsExactly(first.plus(HOUR.multipliedBy(2)));

@@ -196,13 +196,12 @@ final class InitialValues {
     private @Nullable Object fallback(Member member, boolean isParameter, Consumer<Change> doubts) {
         Object zero = Types.zero(member.field().getType());
         if (!isParameter) {
-            doubts.accept(new Change(
-                    layout.type.getName() + " was written without its field '"
-                            + member.slot().name()
-                            + "', and no constructor sets it from the saved values, so it stays " + zero
-                            + ". Add a constructor "
-                            + (layout.isRecord ? "with the earlier components" : "without parameters")
-                            + " that sets it"));
+            doubts.accept(new Change(layout.type.getName() + " was written without its field '"
+                    + member.slot().name()
+                    + "', and no constructor sets it from the saved values, so it stays " + zero
+                    + ". Add a constructor "
+                    + (layout.isRecord ? "with the earlier components" : "without parameters")
+                    + " that sets it"));
         } else if (warned.add(member)) {
             LOG.warn(
                     "{} was written without its field '{}', which is now {}. To give it another value, add a constructor"

@@ -68,13 +68,12 @@ final class Mapping {
                 || "".equals(renames.fieldOfToday(layout.type, name))) {
             return null;
         }
-        return new Change(
-                layout.type.getName() + " was written with the field '" + name
-                        + "', which it does not have on this node,"
-                        + " so reading drops its value. If the field is new, finish the update. If its value may be dropped, put @RemovedFields(\""
-                        + name
-                        + "\") on the class, or add the line " + layout.type.getName() + "#" + name + "= to "
-                        + Renames.FILE);
+        return new Change(layout.type.getName() + " was written with the field '" + name
+                + "', which it does not have on this node,"
+                + " so reading drops its value. If the field is new, finish the update. If its value may be dropped, put @RemovedFields(\""
+                + name
+                + "\") on the class, or add the line " + layout.type.getName() + "#" + name + "= to "
+                + Renames.FILE);
     }
 
     private List<Slot> dropped() {

@@ -152,7 +152,8 @@ public record DefaultMessages(
             if (listener != null
                     && listener.concurrencyPerKey() == 1
                     && event.status() != FailedMessage.Status.REFUSED) {
-                long count = ask(() -> parts.table().events().keys().behind(event.receiver(), event.id(), MOST_AT_ONCE));
+                long count =
+                        ask(() -> parts.table().events().keys().behind(event.receiver(), event.id(), MOST_AT_ONCE));
                 counts.put(event.id(), count);
             }
         }

@@ -223,7 +223,8 @@ final class Lending {
         Map.copyOf(peers).forEach((node, peer) -> {
             boolean isWitness = view.witnesses().contains(node);
             boolean isResting = peer.rests > 0 && peer.restsUntil - time.nanos() > 0;
-            peer.takes = isWitness && peer.hasListener && !isResting && view.takers().contains(node);
+            peer.takes =
+                    isWitness && peer.hasListener && !isResting && view.takers().contains(node);
             takers += peer.takes ? 1 : 0;
             if (!isWitness && view.isClear()) {
                 for (Loan loan : List.copyOf(peer.loans)) {
@@ -349,6 +350,7 @@ final class Lending {
     Runnable interruptionOfCurrent() {
         long next = ++lastNumber;
         Set<String> busy = loans().map(loan -> loan.node).collect(Collectors.toSet());
-        return () -> busy.forEach(node -> send(node, new LoanRequest.AskLoans(name, incarnation, next, next), any -> {}));
+        return () ->
+                busy.forEach(node -> send(node, new LoanRequest.AskLoans(name, incarnation, next, next), any -> {}));
     }
 }

@@ -43,7 +43,8 @@ final class LentEvents {
             long dueSince = in.readLong();
             MessageFailure failure =
                     in.readBoolean() ? new MessageFailure(in.readInt(), in.readLong(), in.readUTF()) : null;
-            return new Event(new StoredMessage(id, receiver, dueSince, in.readAllBytes(), failure), key, failure != null);
+            return new Event(
+                    new StoredMessage(id, receiver, dueSince, in.readAllBytes(), failure), key, failure != null);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -222,7 +222,8 @@ record ListenerCall(
             }
             return Result.BATCH_FAILED;
         } finally {
-            Optional.ofNullable(FatalError.of(thrown)).ifPresent(parts.services().fatal());
+            Optional.ofNullable(FatalError.of(thrown))
+                    .ifPresent(parts.services().fatal());
         }
     }
 }

@@ -77,14 +77,17 @@ final class ListenerMethod implements TransactionDriver.Party {
 
     private TransactionOutcome withAdvice(Object bean, Object value) {
         DurableListener listener = parts.listener();
-        DurableListener.Target target = new DurableListener.Target(bean, parts.type().idleLimit());
-        Transactions.Boundary boundary = parts.transactions().boundaryOf(target, listener.beanClass(), listener.method());
+        DurableListener.Target target =
+                new DurableListener.Target(bean, parts.type().idleLimit());
+        Transactions.Boundary boundary =
+                parts.transactions().boundaryOf(target, listener.beanClass(), listener.method());
         ServiceTransactions services = boundary == null && parts.type().followsPool()
                 ? new ServiceTransactions(parts.transactions(), parts.group())
                 : null;
         List<String> ids =
                 attempts.stream().map(each -> each.content().key().toString()).toList();
-        Numbered attempt = attempts.size() == 1 ? attempts.get(0) : Numbered.FIRST; // a failed batch is tried again singly
+        Numbered attempt =
+                attempts.size() == 1 ? attempts.get(0) : Numbered.FIRST; // a failed batch is tried again singly
         Transactions.Code call =
                 () -> CurrentEvent.during(ids.get(0), attempt, services, () -> listener.invoke(bean, value));
         Transactions.Code method = listener.batchSize() > 0 ? () -> CurrentEvent.inBatch(ids, call) : call;

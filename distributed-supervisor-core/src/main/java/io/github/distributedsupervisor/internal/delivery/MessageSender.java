@@ -41,7 +41,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** Checks and encodes durable messages, and inserts them in the transaction of their sender. Any thread. */
-public record MessageSender(SendingNode parts, Duration delay, @Nullable String name)
+public record MessageSender(
+        SendingNode parts, Duration delay, @Nullable String name)
         implements DurableMessages, DurableListener.Publisher {
 
     private static final Duration LONGEST_DELAY = Duration.ofDays(36_500);

@@ -299,7 +299,8 @@ final class ParallelReader implements QueueOwner.Attempts, Lending.Reader {
         // an event would expire during a long interval, whose end comes back here
         if (needed && (runs.notBefore - now <= FRESH / 2 || runs.isDueAfter(0)) && reads.mayBegin()) {
             recalled.clear();
-            EventReads.Read read = source.plan(new EventReads.Need(Map.copyOf(known), size, withRetries, places()), now);
+            EventReads.Read read =
+                    source.plan(new EventReads.Need(Map.copyOf(known), size, withRetries, places()), now);
             reads.begin(() -> read(read));
         }
     }

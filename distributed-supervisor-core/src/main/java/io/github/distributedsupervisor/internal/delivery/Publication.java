@@ -61,9 +61,10 @@ final class Publication {
     private void insertWithTurn(List<Runnable> ofTurn) {
         String receiver = rows.get(0).receiver();
         if (node.table().hasTransaction(receiver)) {
-            throw new IllegalStateException("nothing was sent to child '" + receiver
-                    + "', because the transaction of the sender is not that of"
-                    + " its child's turn, so a repeated turn would send again. Put @Transactional on the method of the child");
+            throw new IllegalStateException(
+                    "nothing was sent to child '" + receiver
+                            + "', because the transaction of the sender is not that of"
+                            + " its child's turn, so a repeated turn would send again. Put @Transactional on the method of the child");
         }
         ofTurn.add(() -> {
             if (!insertInTransaction()) {

@@ -106,7 +106,8 @@ public record ChildDescriptions(NodeDirectory directory, long sweepMillis) {
 
     /** The schedules and reminders of a child. */
     public static List<ScheduleReport> schedulesOf(StoredSpec spec) {
-        Map<String, Recurrence> recurring = Recurrence.among(spec.runs().stream().map(PlannedRun::name));
+        Map<String, Recurrence> recurring =
+                Recurrence.among(spec.runs().stream().map(PlannedRun::name));
         return spec.runs().stream()
                 .filter(run -> !Recurrence.isEntry(run.name()))
                 .map(run -> {

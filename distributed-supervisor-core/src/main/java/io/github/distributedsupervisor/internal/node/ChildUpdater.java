@@ -27,7 +27,8 @@ record ChildUpdater(DefaultSupervisor.Parts parts) {
 
     /** Returns false when there is no such child. */
     boolean update(StoredSpec spec) {
-        long deadline = Time.SYSTEM.millis() + parts.context().settings().startTimeout().toMillis();
+        long deadline =
+                Time.SYSTEM.millis() + parts.context().settings().startTimeout().toMillis();
         DeclarationRules rules = askNodes();
         while (true) {
             ChildRecord seen = recordOf(spec, deadline);
@@ -56,7 +57,8 @@ record ChildUpdater(DefaultSupervisor.Parts parts) {
 
     private DeclarationRules askNodes() {
         DeclarationWatch watch = parts.declarations();
-        DeclarationPolls.Result poll = DefaultSupervisor.join(parts.coordinators().untilClosed(watch.polls.poll()));
+        DeclarationPolls.Result poll =
+                DefaultSupervisor.join(parts.coordinators().untilClosed(watch.polls.poll()));
         return watch.rules(poll);
     }
 
@@ -92,8 +94,8 @@ record ChildUpdater(DefaultSupervisor.Parts parts) {
                     || parts.directory().view().placementOf(record.spec()) == null) {
                 return;
             }
-            DefaultSupervisor.join(
-                    parts.coordinators().untilClosed(parts.threads().timer().within(LOOK_MILLIS, new CompletableFuture<>())));
+            DefaultSupervisor.join(parts.coordinators()
+                    .untilClosed(parts.threads().timer().within(LOOK_MILLIS, new CompletableFuture<>())));
         }
     }
 

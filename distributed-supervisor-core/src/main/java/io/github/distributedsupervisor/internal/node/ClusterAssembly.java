@@ -61,7 +61,8 @@ record ClusterAssembly(
                 threads.control(),
                 threads.timer(),
                 base.closed()::get);
-        SetUpAssembly setUp = SetUpAssembly.of(plan, registry, threads, base.time(), events, new RowLinks(base.links()));
+        SetUpAssembly setUp =
+                SetUpAssembly.of(plan, registry, threads, base.time(), events, new RowLinks(base.links()));
         Authority guard = setUp.guard();
         Records records = setUp.records();
         NodeEventClaims eventClaims = plan.nodeMonitoring() == NodeMonitoring.ONE_NODE

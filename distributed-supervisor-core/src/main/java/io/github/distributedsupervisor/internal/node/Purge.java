@@ -118,15 +118,13 @@ public final class Purge {
         }
         List<String> silent = new ArrayList<>();
         return new NodeQuestions(parts)
-                .gather(new Query.Inspect(name, true), parts.directory().nodes(), silent)
-                .values()
-                .stream()
-                .flatMap(reply -> ChildQueries.handledEvents(reply, CurrentEvent.ids()).stream())
-                .reduce((one, other) -> one + ", and " + other)
-                .orElse(
-                        silent.isEmpty()
-                                ? null
-                                : "the nodes " + silent + " do not tell whether they are handling its events");
+                .gather(new Query.Inspect(name, true), parts.directory().nodes(), silent).values().stream()
+                        .flatMap(reply -> ChildQueries.handledEvents(reply, CurrentEvent.ids()).stream())
+                        .reduce((one, other) -> one + ", and " + other)
+                        .orElse(
+                                silent.isEmpty()
+                                        ? null
+                                        : "the nodes " + silent + " do not tell whether they are handling its events");
     }
 
     private @Nullable String eraseRecord() {

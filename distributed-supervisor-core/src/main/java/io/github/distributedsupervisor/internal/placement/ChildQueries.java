@@ -158,12 +158,15 @@ public final class ChildQueries {
         return child == null
                 ? NodeReply.NONE
                 : NodeReply.collected(Map.of(
-                        NEXT_START, child.nextStart(),
-                        SIZE, (long) child.mailbox.size(),
-                        CAPACITY, (long) child.mailbox.capacity(),
+                        NEXT_START,
+                        child.nextStart(),
+                        SIZE,
+                        (long) child.mailbox.size(),
+                        CAPACITY,
+                        (long) child.mailbox.capacity(),
                         OLDEST_MILLIS,
-                                TimeUnit.NANOSECONDS.toMillis(child.mailbox.waitingNanos(
-                                        context.time().nanos()))));
+                        TimeUnit.NANOSECONDS.toMillis(
+                                child.mailbox.waitingNanos(context.time().nanos()))));
     }
 
     private NodeReply recall(String publisher) {

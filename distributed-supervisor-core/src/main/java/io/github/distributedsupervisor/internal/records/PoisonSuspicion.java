@@ -34,7 +34,8 @@ public record PoisonSuspicion(int deaths, @Nullable String node, long ranMillis,
      * 1.
      */
     PoisonSuspicion died(String deadNode, long newRanMillis) {
-        return new PoisonSuspicion(NodeKillers.count(deaths, newRanMillis < watchMillis()), deadNode, newRanMillis, false);
+        return new PoisonSuspicion(
+                NodeKillers.count(deaths, newRanMillis < watchMillis()), deadNode, newRanMillis, false);
     }
 
     /**

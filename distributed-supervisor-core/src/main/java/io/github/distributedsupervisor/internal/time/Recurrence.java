@@ -48,7 +48,9 @@ public record Recurrence(String reminder, String schedule, Missed missed) {
 
     /** Null unless the run belongs to a recurring reminder. */
     public static @Nullable Recurrence of(StoredSpec spec, PlannedRun run) {
-        return run.isReminder() ? among(spec.runs().stream().map(PlannedRun::name)).get(run.name()) : null;
+        return run.isReminder()
+                ? among(spec.runs().stream().map(PlannedRun::name)).get(run.name())
+                : null;
     }
 
     public String entry() {

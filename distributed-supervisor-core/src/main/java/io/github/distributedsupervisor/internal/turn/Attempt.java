@@ -64,7 +64,11 @@ public final class Attempt implements Numbered {
 
     /** @param hostWasLost whether an attempt at this row may have been running when the receiver lost its host */
     public Attempt(
-            Receiver receiver, ProcessServices services, Transactions transactions, StoredMessage message, boolean hostWasLost) {
+            Receiver receiver,
+            ProcessServices services,
+            Transactions transactions,
+            StoredMessage message,
+            boolean hostWasLost) {
         this.receiver = receiver;
         this.services = services;
         this.transactions = transactions;
@@ -190,7 +194,8 @@ public final class Attempt implements Numbered {
 
         /** Takes the cause from the text of the exception, which {@code more} continues. */
         public static Failure of(End end, @Nullable Throwable thrown, String more, boolean cheap) {
-            return new Failure(end, thrown, thrown == null ? ASKED_FOR_ROLLBACK : LogText.explain(thrown) + more, cheap);
+            return new Failure(
+                    end, thrown, thrown == null ? ASKED_FOR_ROLLBACK : LogText.explain(thrown) + more, cheap);
         }
     }
 

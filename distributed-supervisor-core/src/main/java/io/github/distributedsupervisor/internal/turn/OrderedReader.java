@@ -190,7 +190,10 @@ final class OrderedReader implements Attempt.Receiver {
     @Override
     public void report(StoredMessage message, MessageFailure failure) {
         Class<?> type = parts.child().classOf(parts.child().get());
-        parts.owner().owner().messageFailed(MessageContent.describe(message, failure, parts.services().codec(), type));
+        parts.owner()
+                .owner()
+                .messageFailed(MessageContent.describe(
+                        message, failure, parts.services().codec(), type));
     }
 
     /** Whether the last read has found nothing that may create this child, although a hint may have done that. */

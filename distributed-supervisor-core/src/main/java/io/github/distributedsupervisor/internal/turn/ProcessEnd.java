@@ -169,7 +169,8 @@ final class ProcessEnd {
                 .toList();
         if (parts.child().traits().reentrant() && stop.postpone()) {
             mailbox.pause();
-            stop.cancelWhenDone(List.of(limits.after(SHORT_ANSWER.minus(instance.turns.open.ageOfOldest()), mailbox::endPause)));
+            stop.cancelWhenDone(
+                    List.of(limits.after(SHORT_ANSWER.minus(instance.turns.open.ageOfOldest()), mailbox::endPause)));
         }
     }
 

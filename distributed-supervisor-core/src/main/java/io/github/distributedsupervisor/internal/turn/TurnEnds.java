@@ -150,7 +150,11 @@ final class TurnEnds {
     }
 
     private End ofFailure(
-            Work work, Throwable failure, boolean refused, TransactionOutcome transaction, @Nullable Boundary boundary) {
+            Work work,
+            Throwable failure,
+            boolean refused,
+            TransactionOutcome transaction,
+            @Nullable Boundary boundary) {
         WorkKind kind = work.kind();
         ExceptionRules rules = rules();
         boolean open = transaction.stage() == Stage.OPEN;
@@ -172,7 +176,8 @@ final class TurnEnds {
                 || (failure instanceof Exception && (springCommits || commits.cameAfterCommit(failure)));
         End end = rules.classify(
                 failure,
-                new ExceptionRules.Attempt(kind, work.method(), transaction.stage() != Stage.NOT_BEGUN, accepted, ofJob),
+                new ExceptionRules.Attempt(
+                        kind, work.method(), transaction.stage() != Stage.NOT_BEGUN, accepted, ofJob),
                 // inside the transaction, each conflict rolls back, even if a business exception wraps it
                 (isExpected, chosen) -> !givesUp
                         && (isTransient(failure, isExpected, chosen && !open)

@@ -222,7 +222,8 @@ final class Turns {
 
     // ---- the end of a turn that no transaction has committed
 
-    private EndOfTurn endOf(Work work, @Nullable Object result, @Nullable Throwable thrown, TransactionOutcome outcome) {
+    private EndOfTurn endOf(
+            Work work, @Nullable Object result, @Nullable Throwable thrown, TransactionOutcome outcome) {
         Transactions watching = endOfWatch == null ? null : parts.owner().transactions();
         Throwable separateSql = watching == null ? null : watching.refusedSql(); // the method may have caught it
         Throwable failure = separateSql != null ? separateSql : thrown;

@@ -48,7 +48,8 @@ class KeysInTurnTest {
 
         @Override
         public Page after(Scope scope, long key, int keys) {
-            List<Long> next = due.tailMap(key, false).keySet().stream().limit(keys).toList();
+            List<Long> next =
+                    due.tailMap(key, false).keySet().stream().limit(keys).toList();
             return new Page(of(scope, next), next.size() == keys ? next.get(keys - 1) : HIGHEST);
         }
 
@@ -231,7 +232,8 @@ class KeysInTurnTest {
                 }
                 running.addAll(read == null ? List.of() : end(read));
                 for (Event event : running) {
-                    assertThat(table.due.getOrDefault(event.key(), new TreeSet<>()).stream().limit(perKey))
+                    assertThat(table.due.getOrDefault(event.key(), new TreeSet<>()).stream()
+                                    .limit(perKey))
                             .as("seed %d", seed)
                             .contains(event.id());
                 }

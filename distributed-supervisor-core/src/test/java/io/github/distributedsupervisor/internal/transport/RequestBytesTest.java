@@ -97,7 +97,8 @@ class RequestBytesTest {
                 new Sample(new Query.Declared(5)),
                 new Sample(new Query.Differences()),
                 new Sample(new Query.SleepersChanged(5)),
-                new Sample(new NodeRequest.LoanRequest.Lend("child", 5, 6, true, List.of(new byte[] {1}, new byte[] {2}))),
+                new Sample(
+                        new NodeRequest.LoanRequest.Lend("child", 5, 6, true, List.of(new byte[] {1}, new byte[] {2}))),
                 new Sample(new NodeRequest.LoanRequest.AskLoans("child", 5, 6, 4)),
                 new Sample(new Query.Inspect("child")),
                 new Sample(new Query.IfLost()));

@@ -28,8 +28,7 @@ final class OwnMemberDefinition implements BeanDefinitionRegistryPostProcessor {
 
     @Override
     public void postProcessBeanDefinitionRegistry(BeanDefinitionRegistry registry) {
-        if (!registry.containsBeanDefinition(HazelcastConfigs.OWN_CONFIG)
-                || !registry.containsBeanDefinition(BEAN)) {
+        if (!registry.containsBeanDefinition(HazelcastConfigs.OWN_CONFIG) || !registry.containsBeanDefinition(BEAN)) {
             return;
         }
         String maker = registry.getBeanDefinition(BEAN).getFactoryBeanName();

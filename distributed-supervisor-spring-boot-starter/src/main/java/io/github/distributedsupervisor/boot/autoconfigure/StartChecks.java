@@ -34,8 +34,7 @@ final class StartChecks {
         IgnoredProperties.warn(
                 environment,
                 application.setUp().isDatabase(),
-                application.ofTest() != null
-                        || beanFactory.containsBean(HazelcastConfigs.OWN_CONFIG));
+                application.ofTest() != null || beanFactory.containsBean(HazelcastConfigs.OWN_CONFIG));
         ImplausibleValues.warn(environment);
     }
 

@@ -10,7 +10,6 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.KotlinDetector;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.scheduling.annotation.Async;
-import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.config.TaskManagementConfigUtils;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.annotation.AnnotationTransactionAttributeSource;
@@ -27,8 +26,7 @@ final class JobRules {
     static void requireCallable(
             ConfigurableListableBeanFactory beanFactory, String bean, Method method, String origin) {
         if (KotlinDetector.isSuspendingFunction(method)
-                && !ClassUtils.isPresent(
-                        "kotlinx.coroutines.BuildersKt", JobRules.class.getClassLoader())) {
+                && !ClassUtils.isPresent("kotlinx.coroutines.BuildersKt", JobRules.class.getClassLoader())) {
             throw new InvalidSupervisorSetupException(
                     StringUtils.capitalize(origin) + " is a suspending function, but Kotlin's coroutines are missing.",
                     "Add the dependency org.jetbrains.kotlinx:kotlinx-coroutines-core.");
@@ -75,8 +73,7 @@ final class JobRules {
     static boolean commitsWithRun(ConfigurableListableBeanFactory beanFactory, Class<?> type, Method method) {
         return beanFactory.getBeanProvider(SetUp.class).stream().anyMatch(SetUp::isDatabase)
                 && ClassUtils.isPresent(
-                        "org.springframework.transaction.annotation.Transactional",
-                        JobRules.class.getClassLoader())
+                        "org.springframework.transaction.annotation.Transactional", JobRules.class.getClassLoader())
                 && WithSpringTransactions.beginsOneThatWrites(type, method);
     }
 

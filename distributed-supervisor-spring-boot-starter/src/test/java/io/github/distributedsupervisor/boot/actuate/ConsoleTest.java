@@ -92,8 +92,8 @@ class ConsoleTest {
                         Set.of("room"),
                         NodeReport.Store.IN_STEP));
         when(operations.child("room-1"))
-                .thenReturn(Optional.of(new ChildReport(
-                        child, 1, RestartIntensity.DEFAULT, false, null, null, List.of(), false)));
+                .thenReturn(Optional.of(
+                        new ChildReport(child, 1, RestartIntensity.DEFAULT, false, null, null, List.of(), false)));
     }
 
     private MockMvcTester console(Access access, String... hosts) {

@@ -79,7 +79,10 @@ class PostgresCallCostsIT {
 
     @Test
     void withoutATransactionOneStatementWritesTheRowAndTheReceipt() {
-        assertThat(perCall("calls", RECEIPTS + "|" + UPDATES, () -> full.payWithoutTransaction("own-" + UUID.randomUUID())))
+        assertThat(perCall(
+                        "calls",
+                        RECEIPTS + "|" + UPDATES,
+                        () -> full.payWithoutTransaction("own-" + UUID.randomUUID())))
                 .isEqualTo(2);
     }
 
@@ -139,7 +142,8 @@ class PostgresCallCostsIT {
 
         wallet("wallet", "large", 0).statement("key");
 
-        assertThat(ofRow("large", "pg_column_compression(content)", String.class)).isEqualTo("lz4");
+        assertThat(ofRow("large", "pg_column_compression(content)", String.class))
+                .isEqualTo("lz4");
     }
 
     private static Wallet wallet(String type, String id, int receipts) {

@@ -88,8 +88,7 @@ abstract class RowTableContract {
     }
 
     private static Row withReceipts(String name, long revision, StoredReceipt... receipts) {
-        return new Row(
-                new StoredChild(name, "room", "RUNNING", false, 5, revision, new byte[1], List.of(receipts)), 0);
+        return new Row(new StoredChild(name, "room", "RUNNING", false, 5, revision, new byte[1], List.of(receipts)), 0);
     }
 
     private static StoredReceipt receipt(int key, long expiresAt) {
@@ -136,8 +135,12 @@ abstract class RowTableContract {
             create(table, withReceipts("a", 5, many), withReceipts("b", 5, receipt(1, 999)));
             ReceiptTable receipts = table.receipts();
 
-            assertThat(receipts.recent("a", 346, 1, 2)).map(StoredReceipt::expiresAt).containsExactly(249L, 248L);
-            assertThat(receipts.recent("a", 346, 3, 2)).map(StoredReceipt::expiresAt).containsExactly(247L);
+            assertThat(receipts.recent("a", 346, 1, 2))
+                    .map(StoredReceipt::expiresAt)
+                    .containsExactly(249L, 248L);
+            assertThat(receipts.recent("a", 346, 3, 2))
+                    .map(StoredReceipt::expiresAt)
+                    .containsExactly(247L);
             assertThat(Stream.generate(() -> receipts.deleteExpired(100, 60)).limit(3))
                     .containsExactly(60, 40, 0);
             assertThat(Stream.generate(() -> receipts.deleteOf("a", 100)).limit(3))

@@ -44,14 +44,14 @@ class SupervisorPropertiesTest {
         assertThat(Quorum.parse(properties.minNodes())).isEqualTo(Quorum.majority());
         assertThat(properties.lease()).isEqualTo(Settings.DEFAULT.lease());
         assertThat(properties.rebalance().stableAfter()).isEqualTo(Settings.DEFAULT.stableAfter());
-        assertThat(properties.rebalance().maxConcurrentMoves())
-                .isEqualTo(Settings.DEFAULT.maxConcurrentMoves());
+        assertThat(properties.rebalance().maxConcurrentMoves()).isEqualTo(Settings.DEFAULT.maxConcurrentMoves());
         assertThat(properties.rebalance().minResidency()).isEqualTo(Settings.DEFAULT.minResidency());
         assertThat(properties.mailbox().capacity()).isEqualTo(Settings.DEFAULT.mailboxCapacity());
         assertThat(properties.mailbox().maxInFlight()).isEqualTo(Settings.DEFAULT.maxInFlight());
         assertThat(properties.maxMessageSize().toBytes())
                 .isEqualTo(Settings.DEFAULT.sizeLimits().message());
-        assertThat(properties.maxStateSize().toBytes()).isEqualTo(Settings.DEFAULT.sizeLimits().state());
+        assertThat(properties.maxStateSize().toBytes())
+                .isEqualTo(Settings.DEFAULT.sizeLimits().state());
         assertThat(properties.childThreads()).isEqualTo(Settings.DEFAULT.childThreads());
         assertThat(properties.nodeMonitoring()).isEqualTo(NodeMonitoring.EVERY_NODE);
         assertThat(properties.backupCount()).isEqualTo(Settings.DEFAULT.backupCount());

@@ -115,7 +115,9 @@ class H2BatchesTest {
                             beforeStatement.accept((String) values[0]);
                         }
                         try {
-                            return method.getName().equals("equals") ? proxy == values[0] : method.invoke(target, values);
+                            return method.getName().equals("equals")
+                                    ? proxy == values[0]
+                                    : method.invoke(target, values);
                         } catch (InvocationTargetException e) {
                             throw e.getCause();
                         }
@@ -194,7 +196,10 @@ class H2BatchesTest {
         awaitDelivery();
 
         assertThat(booked()).hasSize(19).doesNotHaveDuplicates().doesNotContain("id7");
-        assertThat(Warehouse.CALLS.stream().map(List::size)).hasSize(22).containsOnlyOnce(20).containsOnly(20, 1);
+        assertThat(Warehouse.CALLS.stream().map(List::size))
+                .hasSize(22)
+                .containsOnlyOnce(20)
+                .containsOnly(20, 1);
         assertThat(failed()).singleElement().satisfies(dead -> {
             assertThat(dead.status()).isEqualTo(FailedMessage.Status.DEAD_LETTER);
             assertThat(dead.attempts()).isEqualTo(2);
@@ -256,7 +261,8 @@ class H2BatchesTest {
     @Test
     void aBatchHasOneContextAndNoMdcOfASingleEvent() {
         List<String> seen = new CopyOnWriteArrayList<>();
-        Warehouse.duringCall = texts -> seen.add(texts + " " + LocaleContextHolder.getLocale() + " " + MDC.get("trace"));
+        Warehouse.duringCall =
+                texts -> seen.add(texts + " " + LocaleContextHolder.getLocale() + " " + MDC.get("trace"));
 
         try {
             publish(List.of("de1", "fr1", "de2"), id -> {
@@ -281,8 +287,9 @@ class H2BatchesTest {
         separate.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
         Consumer<String> order = id -> context.publishEvent(new OrderPlaced(id));
 
-        transaction.executeWithoutResult(outer -> assertThatThrownBy(
-                        () -> supervisor.messages().inBulk(() -> {
+        transaction.executeWithoutResult(outer -> assertThatThrownBy(() -> supervisor
+                        .messages()
+                        .inBulk(() -> {
                             order.accept("before");
                             nested.executeWithoutResult(status -> {
                                 order.accept("taken back");

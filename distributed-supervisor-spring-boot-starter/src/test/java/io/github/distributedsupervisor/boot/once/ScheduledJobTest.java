@@ -87,8 +87,7 @@ class ScheduledJobTest {
 
     @Test
     void runThatHasLostThreeNodesIsDelayedAndKeepsItsTime() {
-        ChildProbe<ScheduledJob> lost = ChildProbe.of(
-                        ScheduledJob.class, arguments -> jobs.create(hourly()))
+        ChildProbe<ScheduledJob> lost = ChildProbe.of(ScheduledJob.class, arguments -> jobs.create(hourly()))
                 .start();
         lost.child().restoreState(new LostRun(ONE, 3, ONE.toEpochMilli()).toLine());
         lost.move();

@@ -105,7 +105,8 @@ final class ChildSubject implements StarterRunner.Subject {
                     .ifPresent(rows -> seen.put(
                             Aspect.CRASHES, rows.child(name).orElseThrow().restartsInWindow()));
         }
-        if (step.then() == Then.WAIT_AN_HOUR || (step.work().isKeyed() && step.effects().size() % 2 == 0)) {
+        if (step.then() == Then.WAIT_AN_HOUR
+                || (step.work().isKeyed() && step.effects().size() % 2 == 0)) {
             makeRetriesLate();
         }
     }

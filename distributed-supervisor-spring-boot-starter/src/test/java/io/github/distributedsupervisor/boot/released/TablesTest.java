@@ -206,7 +206,9 @@ class TablesTest {
 
         Set<String> missing = ofTheScript();
         missing.removeAll(structureOf(database));
-        assertThat(missing).isNotEmpty().allMatch(line -> line.matches(".* supervised_message_(awaited|untried|ready) .*"));
+        assertThat(missing)
+                .isNotEmpty()
+                .allMatch(line -> line.matches(".* supervised_message_(awaited|untried|ready) .*"));
     }
 
     @ParameterizedTest

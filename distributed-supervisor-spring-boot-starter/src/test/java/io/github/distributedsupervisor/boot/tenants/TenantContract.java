@@ -215,10 +215,16 @@ abstract class TenantContract {
     void eachTenantHasItsOwnNames() {
         DurableMessages named = supervisor.messages().named(id).after(Duration.ofMillis(500));
         for (String tenant : List.of("acme", "beta", "gamma")) {
-            runAs(tenant, () -> named.to("customer", tenant + id, Customer.class).change(tenant));
+            runAs(
+                    tenant,
+                    () -> named.to("customer", tenant + id, Customer.class).change(tenant));
         }
         supervisor.messages().cancel(id);
-        runAs("gamma", () -> named.after(Duration.ofDays(1)).to("customer", id, Customer.class).change("never"));
+        runAs(
+                "gamma",
+                () -> named.after(Duration.ofDays(1))
+                        .to("customer", id, Customer.class)
+                        .change("never"));
         runAs("gamma", () -> supervisor.messages().cancel(id));
 
         for (String tenant : List.of("acme", "beta")) {

@@ -47,7 +47,8 @@ class KeyedListenersTest extends Nodes {
         node.getBean(TransactionTemplate.class)
                 .executeWithoutResult(status -> node.getBean(DistributedSupervisor.class)
                         .messages()
-                        .inBulk(() -> upTo(300).forEach(i -> node.publishEvent(new Notice("e" + i % 30, 10 + i / 30)))));
+                        .inBulk(() ->
+                                upTo(300).forEach(i -> node.publishEvent(new Notice("e" + i % 30, 10 + i / 30)))));
 
         await().until(() -> endpoints.accepted() == 600);
         for (int key : upTo(30)) {

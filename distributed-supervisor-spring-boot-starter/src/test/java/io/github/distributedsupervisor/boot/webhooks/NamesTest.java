@@ -153,8 +153,8 @@ class NamesTest extends Nodes {
     }
 
     private void awaitBacklog(long delayed) {
-        await().untilAsserted(() -> assertThat(messages(node).backlog())
-                .isEqualTo(new MessageBacklog(0, delayed, 0, 0, Duration.ZERO)));
+        await().untilAsserted(() ->
+                assertThat(messages(node).backlog()).isEqualTo(new MessageBacklog(0, delayed, 0, 0, Duration.ZERO)));
     }
 
     @Test
@@ -249,12 +249,17 @@ class NamesTest extends Nodes {
         transaction.executeWithoutResult(status -> upTo(4).forEach(number -> {
             events.named("a" + number).publish(new Ping(number));
             try {
-                supervisor.messages().named("a" + number).to(Clock.class, "target").tick(number);
+                supervisor
+                        .messages()
+                        .named("a" + number)
+                        .to(Clock.class, "target")
+                        .tick(number);
             } catch (Exception e) {
                 throw new IllegalStateException(e);
             }
         }));
-        await().until(() -> endpoints.open() == 3 && endpoints.acceptedBy("committed").size() == 1);
+        await().until(() ->
+                endpoints.open() == 3 && endpoints.acceptedBy("committed").size() == 1);
 
         events.cancel("a2");
         supervisor.messages().cancel("a2");
@@ -284,7 +289,8 @@ class NamesTest extends Nodes {
 
         transaction.executeWithoutResult(status -> {
             events.named("a").publish(new Many(2));
-            CompletableFuture.runAsync(() -> events.named("a").publish(new Many(1))).join();
+            CompletableFuture.runAsync(() -> events.named("a").publish(new Many(1)))
+                    .join();
             await().until(() -> endpoints.open() == 1);
         });
 
@@ -302,7 +308,8 @@ class NamesTest extends Nodes {
 
         repeatable.executeWithoutResult(status -> {
             node.getBean(JdbcTemplate.class).queryForList("select id from supervised_message");
-            CompletableFuture.runAsync(() -> events.named("a").after(LONG).publish(new Ping(1))).join();
+            CompletableFuture.runAsync(() -> events.named("a").after(LONG).publish(new Ping(1)))
+                    .join();
             events.cancel("a");
         });
 

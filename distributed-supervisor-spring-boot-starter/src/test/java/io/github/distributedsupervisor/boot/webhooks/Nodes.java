@@ -32,7 +32,9 @@ abstract class Nodes {
                 .web(WebApplicationType.NONE)
                 .initializers(context -> context.getBeanFactory().registerSingleton("endpoints", endpoints))
                 .properties(database.get(0), "distributed-supervisor.cluster.name=" + cluster)
-                .properties(database.stream().filter(each -> each.startsWith("spring.")).toArray(String[]::new))
+                .properties(database.stream()
+                        .filter(each -> each.startsWith("spring."))
+                        .toArray(String[]::new))
                 .properties("distributed-supervisor.sweep-interval=200ms")
                 .properties(properties)
                 .run();

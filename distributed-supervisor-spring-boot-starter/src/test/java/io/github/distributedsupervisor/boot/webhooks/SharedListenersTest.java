@@ -88,8 +88,9 @@ class SharedListenersTest {
 
     private void publish(String listener, int keys, int each) {
         ApplicationContext node = cluster.node(0).applicationContext();
-        node.getBean(TransactionTemplate.class).executeWithoutResult(status -> upTo(keys * each)
-                .forEach(i -> node.publishEvent(new Task(listener, "k" + i % keys, i / keys))));
+        node.getBean(TransactionTemplate.class)
+                .executeWithoutResult(status -> upTo(keys * each)
+                        .forEach(i -> node.publishEvent(new Task(listener, "k" + i % keys, i / keys))));
     }
 
     private String nameOf(int index) {
@@ -115,7 +116,10 @@ class SharedListenersTest {
                 .info()
                 .node()
                 .name();
-        return upTo(3).stream().filter(i -> cluster.node(i).name().equals(host)).findFirst().orElseThrow();
+        return upTo(3).stream()
+                .filter(i -> cluster.node(i).name().equals(host))
+                .findFirst()
+                .orElseThrow();
     }
 
     private static Map<String, Long> callsByNode() {
@@ -137,7 +141,8 @@ class SharedListenersTest {
     }
 
     private void assertOrderAndLimit() {
-        await().until(() -> upTo(6).stream().allMatch(key -> endpoints.acceptedBy("k" + key).contains(4)));
+        await().until(() ->
+                upTo(6).stream().allMatch(key -> endpoints.acceptedBy("k" + key).contains(4)));
         for (int key : upTo(6)) {
             assertThat(endpoints.acceptedBy("k" + key)).isSorted().containsAll(upTo(5));
             assertThat(endpoints.peaks).containsEntry("k" + key, 1);

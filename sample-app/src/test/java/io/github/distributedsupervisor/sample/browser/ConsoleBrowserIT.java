@@ -146,8 +146,9 @@ class ConsoleBrowserIT {
     void wallTellsASlowStartFromAFailedOne() {
         browser.open(address(writer, "/"));
         browser.awaitText("#running", "24");
-        browser.run("window.alive = true; const ask = fetch; window.fetch = (path, ...rest) => path.startsWith('api/')"
-                + " && path !== 'api/trading' ? Promise.resolve(Response.json({pid: 1, log: 'the-log', alive})) : ask(path, ...rest)");
+        browser.run(
+                "window.alive = true; const ask = fetch; window.fetch = (path, ...rest) => path.startsWith('api/')"
+                        + " && path !== 'api/trading' ? Promise.resolve(Response.json({pid: 1, log: 'the-log', alive})) : ask(path, ...rest)");
         browser.click("#add-node");
         browser.awaitText("#notice", "it takes some seconds");
 

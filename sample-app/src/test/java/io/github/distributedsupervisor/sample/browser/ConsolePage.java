@@ -98,7 +98,9 @@ record ConsolePage(Browser browser, String application) {
             browser.preferColours(width < 700 ? "dark" : "light");
             browser.resize(width, width < 700 ? 1_400 : 1_000);
             photograph(name + "-" + width);
-            assertThat(texts(browser.run(MISFITS, width))).as(name + ", " + width).isEmpty();
+            assertThat(texts(browser.run(MISFITS, width)))
+                    .as(name + ", " + width)
+                    .isEmpty();
             ConsoleBrowserIT.assertAccessible(browser, name + ", " + width);
         }
     }

@@ -138,8 +138,8 @@ class OperatorBrowserIT {
         page.assertSound("paused-listener");
 
         page.act("[aria-label='Resume messages to invoice']");
-        await().untilAsserted(() ->
-                assertThat(browser.text("#listeners [data-key=invoice] [data-key=rate] small")).matches(".*at most ([5-9]|[12]\\d)\\b.*"));
+        await().untilAsserted(() -> assertThat(browser.text("#listeners [data-key=invoice] [data-key=rate] small"))
+                .matches(".*at most ([5-9]|[12]\\d)\\b.*"));
         browser.awaitText("#listeners [data-key=invoice] [data-key=waiting] figcaption", "Waiting: 0");
         page.awaitHeadline("good", "Everything runs");
         page.open("");
@@ -197,7 +197,8 @@ class OperatorBrowserIT {
                         Map.entry("*/10 * * * * *", "Every 10 seconds"),
                         Map.entry("0 15 * * * *", "Every hour at minute 15"),
                         Map.entry("0 0 0 L * *", "On the last day of each month at 00:00"),
-                        Map.entry("0 */5 9-17 * * 6,7", "Every 5 minutes from 09:00 to 17:59, every Saturday and Sunday"),
+                        Map.entry(
+                                "0 */5 9-17 * * 6,7", "Every 5 minutes from 09:00 to 17:59, every Saturday and Sunday"),
                         Map.entry("0 */7 * * * *", "By the cron expression 0 */7 * * * *"),
                         Map.entry("0 0 0 1 * MON", "By the cron expression 0 0 0 1 * MON"),
                         Map.entry("0 0 0 ? * FRI#1", "By the cron expression 0 0 0 ? * FRI#1"),
@@ -215,7 +216,11 @@ class OperatorBrowserIT {
         Cart cart = supervisor.messages().to("cart", "acme/17", Cart.class);
         cart.buy("soap", PAYMENT);
         IntStream.range(0, 20).forEach(i -> cart.buy("tea", PAYMENT));
-        supervisor.messages().after(Duration.ofDays(1)).to("cart", "other", Cart.class).buy("tea", PAYMENT);
+        supervisor
+                .messages()
+                .after(Duration.ofDays(1))
+                .to("cart", "other", Cart.class)
+                .buy("tea", PAYMENT);
 
         page.open("?child=cart:acme/17");
 
@@ -339,9 +344,11 @@ class OperatorBrowserIT {
                 page.ask("#drawer [data-key=" + action + "]");
                 Instant begin = Instant.now();
                 page.confirm();
-                await(action).until(() ->
-                        Instant.parse(browser.run(newest, event).asString()).isAfter(begin));
-                fastest = Math.min(fastest, Duration.between(begin, Instant.now()).toMillis());
+                await(action)
+                        .until(() -> Instant.parse(browser.run(newest, event).asString())
+                                .isAfter(begin));
+                fastest =
+                        Math.min(fastest, Duration.between(begin, Instant.now()).toMillis());
                 browser.awaitText("#drawer .condition", "Scheduled");
             }
             assertThat(fastest).as(action).isLessThan(4_000);

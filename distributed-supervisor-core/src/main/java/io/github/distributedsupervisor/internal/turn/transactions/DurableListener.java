@@ -52,7 +52,8 @@ public interface DurableListener {
     }
 
     /** @param key null if the listener has none */
-    record Selected(String listener, Method method, @Nullable String key) {}
+    record Selected(
+            String listener, Method method, @Nullable String key) {}
 
     /** Saves an event for a listener, by the rules for sending a message. */
     interface Publisher {

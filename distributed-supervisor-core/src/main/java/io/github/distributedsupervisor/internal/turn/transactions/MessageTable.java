@@ -28,7 +28,12 @@ public interface MessageTable {
      */
     @SuppressWarnings("ArrayRecordComponent") // messages are not compared
     record NewMessage(
-            String receiver, long dueSince, boolean delayed, byte[] content, long key, @Nullable String name) {
+            String receiver,
+            long dueSince,
+            boolean delayed,
+            byte[] content,
+            long key,
+            @Nullable String name) {
 
         public NewMessage(String receiver, long dueSince, boolean delayed, byte[] content, long key) {
             this(receiver, dueSince, delayed, content, key, null);

@@ -20,13 +20,11 @@ public final class SupervisorOfChild {
     private SupervisorOfChild() {}
 
     public static DistributedSupervisor of(DistributedSupervisor supervisor, String child) {
-        return proxy(
-                DistributedSupervisor.class,
-                (proxy, method, arguments) -> switch (method.getName()) {
-                    case "messages" -> new Messages(supervisor.messages(), child);
-                    case "events" -> new Events(supervisor.events(), child);
-                    default -> forward(proxy, supervisor, method, arguments);
-                });
+        return proxy(DistributedSupervisor.class, (proxy, method, arguments) -> switch (method.getName()) {
+            case "messages" -> new Messages(supervisor.messages(), child);
+            case "events" -> new Events(supervisor.events(), child);
+            default -> forward(proxy, supervisor, method, arguments);
+        });
     }
 
     /** For the child that this thread is creating. */
@@ -114,10 +112,11 @@ public final class SupervisorOfChild {
 
     private static void requireTurn(String child, String action) {
         if (!CurrentChild.name().equals(child)) {
-            throw new IllegalStateException("child '" + child + "' cannot " + action
-                    + " from outside its turn, on the thread "
-                    + Thread.currentThread().getName()
-                    + ", because the message would not commit with its state. A transactional child can pass the future to context.consume, and send from its handler");
+            throw new IllegalStateException(
+                    "child '" + child + "' cannot " + action
+                            + " from outside its turn, on the thread "
+                            + Thread.currentThread().getName()
+                            + ", because the message would not commit with its state. A transactional child can pass the future to context.consume, and send from its handler");
         }
     }
 

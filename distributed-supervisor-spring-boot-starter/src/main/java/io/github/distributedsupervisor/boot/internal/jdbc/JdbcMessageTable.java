@@ -191,8 +191,11 @@ public final class JdbcMessageTable implements MessageTable {
         if (messages.size() == 1) {
             return new Sql(delete + THIS_ONE, keyOf(messages.get(0)));
         }
-        return Sql.of(delete + " WHERE receiver = ? AND due_at + 0 = 0", messages.get(0).receiver())
-                .and(place.dialect.hasId(messages.stream().map(StoredMessage::id).toList()))
+        return Sql.of(
+                        delete + " WHERE receiver = ? AND due_at + 0 = 0",
+                        messages.get(0).receiver())
+                .and(place.dialect.hasId(
+                        messages.stream().map(StoredMessage::id).toList()))
                 .and(place.dialect.isOneOf(messages));
     }
 
@@ -272,8 +275,8 @@ public final class JdbcMessageTable implements MessageTable {
 
     @Override
     public boolean hasAny() {
-        String sql =
-                "SELECT 1 FROM " + table + " WHERE cluster_name = ? AND supervisor_name IN (?, ?, ?)" + dialect.limit(1);
+        String sql = "SELECT 1 FROM " + table + " WHERE cluster_name = ? AND supervisor_name IN (?, ?, ?)"
+                + dialect.limit(1);
         List<String> others = List.of(pauses.supervisor(), names.markers().supervisor());
         try {
             return exists(Purpose.BACKGROUND_READ)

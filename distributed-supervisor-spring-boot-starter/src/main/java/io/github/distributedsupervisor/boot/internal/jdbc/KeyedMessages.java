@@ -119,7 +119,8 @@ record KeyedMessages(DueMessages due) implements KeyRows {
         String failed = "retry_at > 0" + (scope.isOrdered() ? "" : " AND retry_at < " + MessageFailure.NEVER);
         List<Sql> earlier = new ArrayList<>(List.of(earlier(IndexHints.HOLDING, failed, receivers)));
         if (scope.isOrdered()) {
-            scope.formerReceivers().forEach(name -> earlier.add(earlier(IndexHints.KEYED, "due_at = 0", List.of(name))));
+            scope.formerReceivers()
+                    .forEach(name -> earlier.add(earlier(IndexHints.KEYED, "due_at = 0", List.of(name))));
         }
         return reads().query(
                         "SELECT m.event_key, m.id, m.failed, CASE WHEN "

@@ -109,7 +109,8 @@ public final class MessageInserts {
     private static List<NewMessage> nextStatement(List<NewMessage> left) {
         int rows = 1;
         int bytes = left.get(0).content().length;
-        while (rows < Math.min(left.size(), ROWS_AT_ONCE) && bytes + left.get(rows).content().length <= BYTES_AT_ONCE) {
+        while (rows < Math.min(left.size(), ROWS_AT_ONCE)
+                && bytes + left.get(rows).content().length <= BYTES_AT_ONCE) {
             bytes += left.get(rows++).content().length;
         }
         return left.subList(0, rows);

@@ -27,12 +27,14 @@ record NamedMessages(DueMessages due, Owner markers, Runnable deleted) {
     }
 
     boolean settleSome(long now) {
-        List<String> names = due.hints().run(() -> due.statements()
-                .of(Purpose.BACKGROUND_READ)
-                .query(
-                        "SELECT message_name FROM " + due.byDueTime() + DueMessages.DELAYED + limit(NAMES_AT_ONCE),
-                        (row, number) -> row.getString(1),
-                        markers.key()));
+        List<String> names = due.hints()
+                .run(() -> due.statements()
+                        .of(Purpose.BACKGROUND_READ)
+                        .query(
+                                "SELECT message_name FROM " + due.byDueTime() + DueMessages.DELAYED
+                                        + limit(NAMES_AT_ONCE),
+                                (row, number) -> row.getString(1),
+                                markers.key()));
         if (names.isEmpty()) {
             return false;
         }
@@ -59,7 +61,8 @@ record NamedMessages(DueMessages due, Owner markers, Runnable deleted) {
 
     /** {@code CONCAT} keeps the planner from the indexes that begin with the cluster. */
     private List<NameRules.Row> rowsOf(Set<String> names) {
-        // When a limit ends its walk through the index for a list, H2 2.5 continues that walk in the next query. So it must sort.
+        // When a limit ends its walk through the index for a list, H2 2.5 continues that walk in the next query. So it
+        // must sort.
         String id = due.statements().dialect() == Dialect.H2 ? "id + 0" : "id";
         Sql named = dialect().anyOf("message_name", new Statements.ArrayOf("varchar", names.toArray(String[]::new)));
         return due.statements()
@@ -111,7 +114,9 @@ record NamedMessages(DueMessages due, Owner markers, Runnable deleted) {
     }
 
     private int change(Sql change, List<Long> ids) {
-        return due.statements().of(Purpose.BACKGROUND_WRITE).change(change.and(dialect().hasId(ids)));
+        return due.statements()
+                .of(Purpose.BACKGROUND_WRITE)
+                .change(change.and(dialect().hasId(ids)));
     }
 
     private TransactionDialect dialect() {

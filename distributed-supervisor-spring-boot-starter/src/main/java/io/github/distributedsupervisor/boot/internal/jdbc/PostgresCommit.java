@@ -80,7 +80,8 @@ final class PostgresCommit {
                 counts.set(i, expected.get(i));
             }
         }
-        String sql = turn.text(List.of(texts, expected.size(), turn.hasMethod()), () -> sql(turn, texts, expected.size()));
+        String sql =
+                turn.text(List.of(texts, expected.size(), turn.hasMethod()), () -> sql(turn, texts, expected.size()));
         try (PreparedStatement statement = connection.prepareStatement(sql)) {
             turn.writes().statements().bind(statement, 1, values);
             try {

@@ -23,8 +23,8 @@ public record SchemaScript(String path) {
     private static final Tables DEFAULT = new Tables("supervised_child");
 
     /** The name of a table, or the beginning of the names of the key and the indexes of the children's table. */
-    private static final Pattern NAME =
-            Pattern.compile("supervised_child_?|(supervisor_group|supervisor_member|supervised_message|supervised_receipt)\\b");
+    private static final Pattern NAME = Pattern.compile(
+            "supervised_child_?|(supervisor_group|supervisor_member|supervised_message|supervised_receipt)\\b");
 
     /** The script for a new database, and for one that lacks whole tables. */
     public static SchemaScript of(Dialect dialect) {

@@ -153,7 +153,8 @@ public final class StoreSchema {
                 return null;
             }
             // on PostgreSQL, they share a transaction, so that a node that dies leaves nothing without its indexes
-            for (String statement : dialect == Dialect.POSTGRESQL ? List.of(String.join("; ", statements)) : statements) {
+            for (String statement :
+                    dialect == Dialect.POSTGRESQL ? List.of(String.join("; ", statements)) : statements) {
                 if (dialect == Dialect.H2 && exists) {
                     require(tables.member(), OF_MEMBERS);
                     H2Upgrade.runAlone(dataSource, tables, statement);

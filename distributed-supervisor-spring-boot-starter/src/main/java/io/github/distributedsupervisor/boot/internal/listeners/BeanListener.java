@@ -136,7 +136,9 @@ public record BeanListener(
             }
         }
         int perKey = annotation.concurrencyPerKey();
-        if (perKey < 1 || perKey > MOST_AT_ONCE || (perKey > 1 && annotation.key().isEmpty())) {
+        if (perKey < 1
+                || perKey > MOST_AT_ONCE
+                || (perKey > 1 && annotation.key().isEmpty())) {
             throw refusal(
                     "has the concurrencyPerKey " + perKey,
                     "Choose one from 1 to " + MOST_AT_ONCE + ", and give the listener a key.");

@@ -170,7 +170,9 @@ public final class DurableListeners
         for (KnownListeners.Known each : known.of(event)) {
             String name = each.listener().annotation().value();
             each.listener().eventPackage().ifPresent(publisher(name)::allow);
-            String key = keyOf(each.listener()).map(expression -> expression.of(event)).orElse(null);
+            String key = keyOf(each.listener())
+                    .map(expression -> expression.of(event))
+                    .orElse(null);
             selected.add(new DurableListener.Selected(name, each.method(), key));
         }
         return selected;
@@ -218,9 +220,10 @@ public final class DurableListeners
 
     private List<ApplicationListener<ApplicationEvent>> refusals() {
         return all().stream()
-                .<ApplicationListener<ApplicationEvent>>map(listener -> EventSelection.unregistered(listener, beanFactory, event -> {
-                    throw tooEarly(listener, event);
-                }))
+                .<ApplicationListener<ApplicationEvent>>map(
+                        listener -> EventSelection.unregistered(listener, beanFactory, event -> {
+                            throw tooEarly(listener, event);
+                        }))
                 .toList();
     }
 

@@ -37,8 +37,7 @@ final class EventSelection extends ApplicationListenerMethodAdapter {
      * For a listener that Spring has not registered. Only Spring's processor can give it the evaluator of its condition, so
      * one runs in a context of its own, which is never started and creates no bean.
      */
-    static EventSelection unregistered(
-            BeanListener listener, BeanFactory beans, Consumer<Object> action) {
+    static EventSelection unregistered(BeanListener listener, BeanFactory beans, Consumer<Object> action) {
         GenericApplicationContext context = new GenericApplicationContext() {
             @Override
             protected void assertBeanFactoryActive() {}

@@ -100,7 +100,8 @@ final class KeyExpression {
         if (node instanceof PropertyOrFieldReference property) {
             return typeOfProperty(type, property.getName());
         }
-        if (node instanceof MethodReference call && methodsOf(type, call.getName()).findAny().isEmpty()) {
+        if (node instanceof MethodReference call
+                && methodsOf(type, call.getName()).findAny().isEmpty()) {
             throw invalid(type.getName() + " has no public method '" + call.getName() + "'");
         }
         return null;

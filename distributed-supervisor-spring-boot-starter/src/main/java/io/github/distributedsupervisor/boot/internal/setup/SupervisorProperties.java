@@ -89,12 +89,18 @@ import org.springframework.util.unit.DataSize;
 @ConfigurationProperties("distributed-supervisor")
 public record SupervisorProperties(
         @DefaultValue("true") boolean enabled,
-        @DefaultValue(DistributedSupervisorBuilder.DEFAULT_NAME) String name,
+
+        @DefaultValue(DistributedSupervisorBuilder.DEFAULT_NAME)
+        String name,
+
         @Nullable String nodeName,
         @DefaultValue("node") ProcessRole role,
         @Nullable Duration callTimeout,
         @DefaultValue(Settings.START_TIMEOUT_SECONDS + "s") Duration startTimeout,
-        @DefaultValue(Settings.HANDOFF_TIMEOUT_SECONDS + "s") Duration handoffTimeout,
+
+        @DefaultValue(Settings.HANDOFF_TIMEOUT_SECONDS + "s")
+        Duration handoffTimeout,
+
         @DefaultValue(Settings.DRAIN_TIMEOUT_SECONDS + "s") Duration drainTimeout,
         @DefaultValue(Settings.SWEEP_INTERVAL_SECONDS + "s") Duration sweepInterval,
         @DefaultValue("majority") String minNodes,
@@ -103,7 +109,10 @@ public record SupervisorProperties(
         @DefaultValue Mailbox mailbox,
         @DefaultValue(Settings.MAX_MESSAGE_MEGABYTES + "MB") DataSize maxMessageSize,
         @DefaultValue(Settings.MAX_STATE_MEGABYTES + "MB") DataSize maxStateSize,
-        @DefaultValue(Settings.MAX_RECEIPTS_MEGABYTES + "MB") DataSize maxReceiptsSize,
+
+        @DefaultValue(Settings.MAX_RECEIPTS_MEGABYTES + "MB")
+        DataSize maxReceiptsSize,
+
         @DefaultValue Streams streams,
         @DefaultValue Messages messages,
         @DefaultValue(Settings.CHILD_THREADS + "") int childThreads,
@@ -221,7 +230,8 @@ public record SupervisorProperties(
      * @param maxOpen Maximum number of streams that the children of this node serve, and of streams that this node
      *     reads. Further subscriptions are refused.
      */
-    public record Streams(@DefaultValue(Settings.MAX_STREAMS + "") int maxOpen) {}
+    public record Streams(
+            @DefaultValue(Settings.MAX_STREAMS + "") int maxOpen) {}
 
     /**
      * Delivery of durable messages.
@@ -235,10 +245,18 @@ public record SupervisorProperties(
      * @param types Settings that differ for one type of receivers, or one durable listener.
      */
     public record Messages(
-            @DefaultValue(MessagePolicy.ATTEMPTS_FOR_A_DAY + "") int maxAttempts,
-            @DefaultValue(MessagePolicy.INITIAL_DELAY_SECONDS + "s") Duration initialDelay,
-            @DefaultValue(MessagePolicy.MAX_DELAY_MINUTES + "m") Duration maxDelay,
-            @DefaultValue(MessagePolicy.RETRY_LATER_DAYS + "d") Duration retryLaterLimit,
+            @DefaultValue(MessagePolicy.ATTEMPTS_FOR_A_DAY + "")
+            int maxAttempts,
+
+            @DefaultValue(MessagePolicy.INITIAL_DELAY_SECONDS + "s")
+            Duration initialDelay,
+
+            @DefaultValue(MessagePolicy.MAX_DELAY_MINUTES + "m")
+            Duration maxDelay,
+
+            @DefaultValue(MessagePolicy.RETRY_LATER_DAYS + "d")
+            Duration retryLaterLimit,
+
             @DefaultValue(MessagePolicy.CONCURRENCY + "") int concurrency,
             @DefaultValue Map<String, MessageType> types) {
 
@@ -340,9 +358,14 @@ public record SupervisorProperties(
      *     nodes.
      */
     public record Rebalance(
-            @DefaultValue(Settings.STABLE_AFTER_SECONDS + "s") Duration stableAfter,
-            @DefaultValue(Settings.MAX_CONCURRENT_MOVES + "") int maxConcurrentMoves,
-            @DefaultValue(Settings.MIN_RESIDENCY_SECONDS + "s") Duration minResidency) {}
+            @DefaultValue(Settings.STABLE_AFTER_SECONDS + "s")
+            Duration stableAfter,
+
+            @DefaultValue(Settings.MAX_CONCURRENT_MOVES + "")
+            int maxConcurrentMoves,
+
+            @DefaultValue(Settings.MIN_RESIDENCY_SECONDS + "s")
+            Duration minResidency) {}
 
     /**
      * Limits for messages that wait.
@@ -368,7 +391,10 @@ public record SupervisorProperties(
      */
     public record Restarts(
             @DefaultValue(RestartDefaults.MAX_RESTARTS + "") int maxRestarts,
-            @DefaultValue(RestartDefaults.WITHIN_MINUTES + "m") Duration within,
+
+            @DefaultValue(RestartDefaults.WITHIN_MINUTES + "m")
+            Duration within,
+
             @DefaultValue Backoff backoff) {
 
         public Restarts {
@@ -391,11 +417,15 @@ public record SupervisorProperties(
      * @param resetAfter Time that a child must run until its delays start again from the beginning.
      */
     public record Backoff(
-            @DefaultValue(RestartDefaults.INITIAL_SECONDS + "s") Duration initial,
+            @DefaultValue(RestartDefaults.INITIAL_SECONDS + "s")
+            Duration initial,
+
             @DefaultValue(RestartDefaults.MULTIPLIER + "") double multiplier,
             @DefaultValue(RestartDefaults.MAX_MINUTES + "m") Duration max,
             @DefaultValue(RestartDefaults.JITTER + "") double jitter,
-            @DefaultValue(RestartDefaults.RESET_AFTER_MINUTES + "m") Duration resetAfter) {
+
+            @DefaultValue(RestartDefaults.RESET_AFTER_MINUTES + "m")
+            Duration resetAfter) {
 
         public Backoff {
             new RestartBackOff(initial, multiplier, max, jitter, resetAfter); // checks the values, as in Restarts

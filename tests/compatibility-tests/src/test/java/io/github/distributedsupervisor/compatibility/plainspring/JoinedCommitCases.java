@@ -132,7 +132,9 @@ abstract class JoinedCommitCases {
     void aLongTransactionThatHasLostItsConnectionIsKnownToHaveFailed(String manager) {
         script.method = () -> {
             Integer session = office.jdbc.queryForObject("select pg_backend_pid() from pg_sleep(0.6)", Integer.class);
-            return office.database.column("select pg_terminate_backend(?, 10000)", session).size();
+            return office.database
+                    .column("select pg_terminate_backend(?, 10000)", session)
+                    .size();
         };
 
         assertThatThrownBy(() -> run(child, script, manager)).isInstanceOf(RetryLaterException.class);

@@ -17,7 +17,8 @@ import org.junit.jupiter.api.Test;
 class DatabaseRequestKeysIT {
 
     private final Path directory = Files.createTempDirectory(Path.of("target"), "request-keys-");
-    private final Server database = Server.createTcpServer("-tcpPort", "0", "-ifNotExists").start();
+    private final Server database =
+            Server.createTcpServer("-tcpPort", "0", "-ifNotExists").start();
     private final List<NodeProcess> nodes = new ArrayList<>();
 
     DatabaseRequestKeysIT() throws IOException, SQLException {}
@@ -46,7 +47,9 @@ class DatabaseRequestKeysIT {
 
         old = start(true);
         assertCredits(old, "quiet", 4);
-        assertThat(old.ask("busy 50 80")).as("without its recent receipts").isEqualTo(Map.of("wrong", 0L, "refused", 1L));
+        assertThat(old.ask("busy 50 80"))
+                .as("without its recent receipts")
+                .isEqualTo(Map.of("wrong", 0L, "refused", 1L));
 
         assertCredits(replace(old, false), "busy", 81);
     }
@@ -64,8 +67,8 @@ class DatabaseRequestKeysIT {
     }
 
     private NodeProcess start(boolean lastRelease) throws Exception {
-        List<String> settings = new ArrayList<>(List.of(
-                "cluster.name=wallets", "cluster.lock-directory=" + directory.resolve("locks"), "lease=10s"));
+        List<String> settings = new ArrayList<>(
+                List.of("cluster.name=wallets", "cluster.lock-directory=" + directory.resolve("locks"), "lease=10s"));
         if (lastRelease) {
             settings.addAll(List.of("defaults=v0.6", "cluster.type=database", "store.initialize-schema=always"));
         }

@@ -145,8 +145,9 @@ final class Sends implements TransactionSynchronization, PriorityOrdered {
                 : new Mark(
                         mark.actions(),
                         0,
-                        new IllegalStateException("the rollback to a savepoint that was set inside inBulk has taken back"
-                                + " messages that were sent before it. Set the savepoint outside inBulk")));
+                        new IllegalStateException(
+                                "the rollback to a savepoint that was set inside inBulk has taken back"
+                                        + " messages that were sent before it. Set the savepoint outside inBulk")));
         try {
             for (int from = 0; from < all.size(); ) {
                 Waiting first = all.get(from);

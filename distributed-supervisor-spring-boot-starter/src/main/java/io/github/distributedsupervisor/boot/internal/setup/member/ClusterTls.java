@@ -41,8 +41,8 @@ public final class ClusterTls {
     private final String name;
     private final boolean standbyIfRefused;
     private final Renewals renewals;
-    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
-            task -> DaemonThread.create("supervisor-certificates", task));
+    private final ScheduledExecutorService timer =
+            Executors.newSingleThreadScheduledExecutor(task -> DaemonThread.create("supervisor-certificates", task));
 
     @SuppressWarnings("FutureReturnValueIgnored") // close ends the task
     private ClusterTls(String name, boolean standbyIfRefused, Renewals renewals) {
