@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -124,6 +125,7 @@ class ClusterBrowserIT {
                 .allMatch(each -> !each.contains(" run on ") || each.contains(" of " + total + " run"));
 
         long workers;
+        long hosted;
         try (Browser phone = Browser.start()) {
             ConsolePage own = new ConsolePage(phone, "http://localhost:" + secondPort);
             phone.resize(320, 640);
@@ -131,7 +133,7 @@ class ClusterBrowserIT {
             phone.awaitText("#drawer .condition", "Running");
             phone.awaitText("#drawer .actions", "Restart");
             page.watch();
-            // a job that is between two runs does not wait
+            hosted = childrenOn("shop-2");
             workers = supervisor()
                     .operations()
                     .children(ChildQuery.ALL.type("feed").node("shop-2"))
@@ -148,8 +150,10 @@ class ClusterBrowserIT {
         browser.awaitText("#news", "shop-2 was lost");
         page.awaitHeadline("good", "Everything runs");
         List<String> seen = page.seen();
+        // its workers wait, but a job that is between two runs may have started again already
         assertThat(seen)
-                .anyMatch(each -> each.matches("bad \\| shop-2 was lost, and " + workers + " children wait.*"))
+                .anyMatch(each -> LongStream.rangeClosed(workers, hosted)
+                        .anyMatch(waiting -> each.startsWith("bad | shop-2 was lost, and " + waiting + " children wait")))
                 .noneMatch(each -> each.contains("shop-1 does not answer"))
                 .filteredOn(each -> each.startsWith("good"))
                 .allMatch(each -> each.contains(WORKERS + " workers"));
