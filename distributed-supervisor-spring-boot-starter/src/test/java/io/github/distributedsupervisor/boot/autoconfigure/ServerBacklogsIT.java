@@ -205,6 +205,20 @@ class ServerBacklogsIT {
     }
 
     @Test
+    void theSearchForMarkersPassesNoDelayedMessageAfterABurstOfNames() {
+        insert("a:#", 20_000, 0);
+        insert("marker", 10_000, 0);
+        sql.execute("UPDATE supervised_message SET due_at = " + LATER);
+        sql.execute("UPDATE supervised_message SET supervisor_name = '~named rooms' WHERE receiver = 'marker'");
+        analyze();
+        sql.execute("DELETE FROM supervised_message WHERE receiver = 'marker'");
+
+        assertThat(steadyCostOf("markers", this::rowsSoFar, table -> assertThat(table.settleNames(NOW))
+                        .isFalse()))
+                .isLessThan(1_000);
+    }
+
+    @Test
     void oneMessageIsFoundByItsIdBesideRetriesThatHaveJustBecomeDue() {
         insert("mail:events", 20_000, 1);
         sql.execute("UPDATE supervised_message SET due_at = 1");

@@ -26,13 +26,14 @@ record NamedMessages(DueMessages due, Owner markers, Runnable deleted) {
         return new Owner(owner.cluster(), "~named " + owner.supervisor());
     }
 
+    /** The order keeps PostgreSQL from reading the whole table when its statistics remember a burst of markers. */
     boolean settleSome(long now) {
         List<String> names = due.hints()
                 .run(() -> due.statements()
                         .of(Purpose.BACKGROUND_READ)
                         .query(
                                 "SELECT message_name FROM " + due.byDueTime() + DueMessages.DELAYED
-                                        + limit(NAMES_AT_ONCE),
+                                        + " ORDER BY due_at" + limit(NAMES_AT_ONCE),
                                 (row, number) -> row.getString(1),
                                 markers.key()));
         if (names.isEmpty()) {
