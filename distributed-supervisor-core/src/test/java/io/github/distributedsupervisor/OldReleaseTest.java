@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
+import io.github.distributedsupervisor.exception.RetryLaterException;
 import io.github.distributedsupervisor.internal.calls.content.Envelope;
 import io.github.distributedsupervisor.internal.calls.content.Reply;
 import io.github.distributedsupervisor.internal.placement.decisions.NodeState;
@@ -21,6 +22,7 @@ import io.github.distributedsupervisor.internal.turn.PlainCodec;
 import java.util.Objects;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A node does not share a cluster with one that announces the formats of an early release. */
@@ -29,7 +31,7 @@ class OldReleaseTest {
     private static final int OF_0_4 = 9;
     private static final int OF_0_6 = 11;
 
-    private final TestCluster cluster = TestCluster.of(1);
+    private final TestCluster cluster = TestCluster.of(1, builder -> builder.childType(ReminderChild.class));
     private final HazelcastInstance member = Hazelcast.newHazelcastInstance(TestCluster.config(cluster.name()));
     private final Transport other = TestTransports.of(member, "default", new PlainCodec(), SizeLimits.NONE);
 
@@ -69,6 +71,36 @@ class OldReleaseTest {
     @Test
     void anOldNodeSeesASettingThatItLacksAndSoDoesNotJoin() {
         assertThat(settingsShownTo(OF_0_4)).containsPattern("(?m)^release=.*stop all nodes");
+    }
+
+    @Tag("slow")
+    @Test
+    void aRecurringReminderWaitsForANodeOfTheLastReleaseButNotForOneThatIsJoining() {
+        cluster.add();
+        cluster.nodes.forEach(TestCluster.Node::awaitLease);
+        other.attach(new Receiver() {
+            @Override
+            public void deliver(Envelope envelope, Consumer<Reply> replyTo) {}
+
+            @Override
+            public void control(NodeRequest request, Consumer<NodeReply> replyTo) {}
+        });
+        settingsShownTo(Announcement.FORMAT);
+        SupervisorNode self = cluster.nodes.get(0).self();
+        cluster.first().operations().drain(self); // a change of its state lets a node forget those that are joining
+        await().ignoreExceptions()
+                .untilAsserted(() -> cluster.first().operations().undrain(self));
+        SupervisorNode second = cluster.nodes.get(1).self();
+        await().ignoreExceptions()
+                .untilAsserted(() -> cluster.first().operations().drain(second));
+        ChildRef child = cluster.first().startChild(ChildSpec.of(ReminderChild.class).name("billing"));
+
+        child.call("hourly, skipping");
+        assertThat(child.<Object>call("cancel")).isEqualTo(true);
+
+        settingsShownTo(OF_0_6);
+
+        assertThatThrownBy(() -> child.call("hourly, skipping")).isInstanceOf(RetryLaterException.class);
     }
 
     @Test

@@ -170,6 +170,11 @@ public class NodeDirectory {
         return otherMembers().map(known::of).allMatch(other -> other != null && other.format() >= format);
     }
 
+    /** Whether a member has announced that it does not read this format. One that has not answered yet does not count. */
+    public boolean anyLacks(int format) {
+        return otherMembers().map(known::of).anyMatch(other -> other != null && other.format() < format);
+    }
+
     /** Whether another member takes part. */
     public boolean knowsActiveNode() {
         return known.others().stream().anyMatch(other -> other.state() != NodeState.ABSENT && isMember(other.node()));

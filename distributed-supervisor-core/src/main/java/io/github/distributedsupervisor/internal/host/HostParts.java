@@ -50,9 +50,9 @@ public record HostParts(
             return 1;
         }
 
-        /** Whether all other nodes read this format. */
-        default boolean allRead(int format) {
-            return true;
+        /** Whether another node is known not to read this format. */
+        default boolean anyLacks(int format) {
+            return false;
         }
 
         /** An instance that was replaced has left. Its record may still name this node. */

@@ -229,7 +229,7 @@ public class ProcessEvents implements ProcessOwner {
 
     @Override
     public boolean allRepeatReminders() {
-        return parts.node().allRead(12);
+        return !parts.node().anyLacks(12);
     }
 
     @Override

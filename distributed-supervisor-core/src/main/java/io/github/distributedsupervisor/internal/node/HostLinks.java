@@ -45,8 +45,8 @@ public class HostLinks implements HostParts.Node {
     }
 
     @Override
-    public boolean allRead(int format) {
-        return links.context().directory().allRead(format);
+    public boolean anyLacks(int format) {
+        return links.context().directory().anyLacks(format);
     }
 
     @Override
