@@ -40,8 +40,9 @@ CREATE INDEX IF NOT EXISTS supervised_message_awaited
 CREATE INDEX IF NOT EXISTS supervised_message_untried
   ON supervised_message (cluster_name, supervisor_name, receiver, id) WHERE due_at = 0 AND failure IS NULL;
 
+-- The sum in the condition keeps the planner on this index.
 CREATE INDEX IF NOT EXISTS supervised_message_keyed
-  ON supervised_message (cluster_name, supervisor_name, receiver, event_key, id) WHERE due_at = 0 AND event_key IS NOT NULL;
+  ON supervised_message (cluster_name, supervisor_name, receiver, event_key, id) WHERE due_at + 0 = 0 AND event_key IS NOT NULL;
 
 CREATE INDEX IF NOT EXISTS supervised_message_holding
   ON supervised_message (event_key, id) WHERE retry_at > 0 AND event_key IS NOT NULL;

@@ -4,6 +4,7 @@ import static io.github.distributedsupervisor.internal.turn.transactions.Message
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.distributedsupervisor.boot.Clusters;
+import io.github.distributedsupervisor.internal.turn.transactions.KeyRows;
 import io.github.distributedsupervisor.internal.turn.transactions.MessageFailure;
 import io.github.distributedsupervisor.internal.turn.transactions.MessageTable;
 import io.github.distributedsupervisor.internal.turn.transactions.MessageTable.Head;
@@ -350,6 +351,25 @@ class ServerBacklogsIT {
             operator.rollback();
             store.table.releaseDelayed(NOW);
             assertThat(store.table.heads("", 9)).hasSize(3);
+        }
+    }
+
+    /** At some sizes, the index of the keys is one level deeper than that of all due messages, which a planner then prefers. */
+    @Test
+    void aRoundOfKeysReadsNoBacklogWithoutStatistics() {
+        KeyRows.Scope scope = new KeyRows.Scope("hook:events", List.of(), 1);
+        for (int size = 10_000; size <= 30_000; size += 10_000) {
+            sql.execute("INSERT INTO supervised_message"
+                    + " (cluster_name, supervisor_name, receiver, due_at, due_since, content, event_key) VALUES "
+                    + IntStream.range(0, 10_000)
+                            .mapToObj(i -> "('shop', 'rooms', 'hook:events', 0, 1, '', " + (1 + i % 100) + ")")
+                            .collect(Collectors.joining(", ")));
+
+            long cost = costOf("eight keys among " + size, table -> assertThat(
+                            table.events().keys().after(scope, 50, 8).rows())
+                    .hasSize(8));
+
+            assertThat(cost).isLessThan(500);
         }
     }
 }

@@ -35,7 +35,7 @@ final class Indexes {
     private static final List<Index> OF_KEYS = List.of(
             Index.needed(
                     "supervised_message_keyed",
-                    "due_at = 0 AND event_key IS NOT NULL",
+                    "due_at + 0 = 0 AND event_key IS NOT NULL",
                     "cluster_name",
                     "supervisor_name",
                     "receiver",

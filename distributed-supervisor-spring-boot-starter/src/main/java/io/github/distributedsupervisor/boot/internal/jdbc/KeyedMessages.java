@@ -21,6 +21,8 @@ import org.springframework.context.annotation.Scope;
  */
 record KeyedMessages(DueMessages due) implements KeyRows {
 
+    private static final String FAILED = "CASE WHEN failure IS NULL THEN 0 ELSE 1 END AS failed";
+
     private static final int ADOPTED_AT_ONCE = 1_000;
     private static final int MOST_STATEMENTS = 8;
     private static final int KEYS_IN_UNION = 25;
@@ -31,29 +33,39 @@ record KeyedMessages(DueMessages due) implements KeyRows {
     }
 
     private Page jump(Scope scope, long after, int keys) {
-        String next = "SELECT event_key FROM " + ofListener() + " AND event_key > # ORDER BY event_key LIMIT 1";
         List<?> listener = listener(scope);
         List<First> rows = firstOf(
                 scope,
                 Sql.of(
-                        "(WITH RECURSIVE w AS ((" + next.replace("#", "?") + ") UNION ALL SELECT n.* FROM w, LATERAL ("
-                                + next.replace("#", "w.event_key") + ") n) SELECT * FROM w LIMIT " + keys + ") k",
+                        "(WITH RECURSIVE w AS ((SELECT event_key" + from(">", "?", 1)
+                                + ") UNION ALL SELECT n.* FROM w, LATERAL (SELECT event_key"
+                                + from(">", "w.event_key", 1) + ") n) SELECT * FROM w LIMIT " + keys + ") k",
                         listener,
                         after,
-                        listener));
+                        Collections.nCopies(3, listener)));
         boolean isFull = rows.stream().map(First::key).distinct().count() == keys;
         return new Page(rows, isFull ? rows.get(rows.size() - 1).key() : HIGHEST);
     }
 
-    /** The range leaves the planner only one index. With an equality, it may prefer to read all messages by their ids. */
     private List<First> firstOf(Scope scope, Sql keys) {
         return describe(
                 scope,
                 Sql.of(
-                        "SELECT f.* FROM " + keys.text() + ", LATERAL ("
-                                + lowest("event_key BETWEEN k.event_key AND k.event_key", scope.perKey()) + ") f",
+                        "SELECT f.* FROM " + keys.text() + ", LATERAL (SELECT event_key, id, failed"
+                                + from(">=", "k.event_key", scope.perKey()) + " AND event_key = k.event_key) f",
                         keys.values(),
-                        listener(scope)));
+                        Collections.nCopies(2, listener(scope))));
+    }
+
+    /**
+     * Continues a query of the listener's rows among the next ones in PostgreSQL's index. Only that index has the sum in its
+     * condition. Without statistics, the planner might otherwise take another one, and sort all events for each key.
+     */
+    private String from(String comparison, String key, int rows) {
+        String columns = "cluster_name, supervisor_name, receiver, event_key";
+        return " FROM (SELECT " + columns + ", id, " + FAILED + " FROM " + due.table()
+                + " WHERE due_at + 0 = 0 AND event_key IS NOT NULL AND (" + columns + ") " + comparison + " (?, ?, ?, " + key
+                + ") ORDER BY " + columns + ", id LIMIT " + rows + ") x" + Owner.WHERE + " AND receiver = ?";
     }
 
     private Page scan(Scope scope, long after, int keys) {
@@ -99,13 +111,14 @@ record KeyedMessages(DueMessages due) implements KeyRows {
 
     /** H2 follows an index only if the order names all its columns. */
     private String lowest(String keys, int rows) {
-        return "SELECT event_key, id, CASE WHEN failure IS NULL THEN 0 ELSE 1 END AS failed FROM " + ofListener()
+        return "SELECT event_key, id, " + FAILED + " FROM " + ofListener()
                 + " AND " + keys + " ORDER BY " + (dialect() == Dialect.H2 ? "receiver, due_at, " : "")
                 + "event_key, id" + dialect().limit(rows);
     }
 
     private String ofListener() {
-        return tableWith(IndexHints.KEYED) + DUE + " AND receiver = ?";
+        String isDue = isPostgres() ? "due_at + 0 = 0" : "due_at = 0";
+        return tableWith(IndexHints.KEYED) + Owner.WHERE + " AND " + isDue + " AND receiver = ?";
     }
 
     private List<?> listener(Scope scope) {
