@@ -5,6 +5,7 @@ import io.github.distributedsupervisor.internal.host.HostedChild.Alarm;
 import io.github.distributedsupervisor.internal.records.BetweenRuns;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.RecordSaves;
+import io.github.distributedsupervisor.internal.records.Recurrence;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.records.StoredSpec.PastRun;
 import io.github.distributedsupervisor.internal.records.StoredSpec.PlannedRun;
@@ -13,7 +14,6 @@ import io.github.distributedsupervisor.internal.support.ControlThread;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.support.Timer;
-import io.github.distributedsupervisor.internal.time.Recurrence;
 import io.github.distributedsupervisor.internal.time.RunPlanner;
 import io.github.distributedsupervisor.internal.turn.ChildChange;
 import io.github.distributedsupervisor.internal.turn.RunningChild;
@@ -338,6 +338,12 @@ public final class DueRuns {
         @Override
         public long scheduledFor() {
             return run.next();
+        }
+
+        @Override
+        public @Nullable Long nextBy(Recurrence recurrence, long firedAt) {
+            long next = RunPlanner.after(recurrence.asScheduled(run.next(), null), firedAt);
+            return next == RunPlanner.NEVER ? null : next;
         }
 
         @Override

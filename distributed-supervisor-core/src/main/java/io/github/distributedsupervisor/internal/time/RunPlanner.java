@@ -191,7 +191,8 @@ public final class RunPlanner {
         return spec.withRun(planned(run, after(run, past.firedAt()), past));
     }
 
-    static long after(PlannedRun run, long firedAt) {
+    /** When a schedule is due after a run that has begun at this time. */
+    public static long after(PlannedRun run, long firedAt) {
         return next(run, run.next(), isLate(run, firedAt) ? firedAt : run.next());
     }
 

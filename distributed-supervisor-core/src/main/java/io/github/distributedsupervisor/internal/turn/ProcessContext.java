@@ -13,9 +13,8 @@ import io.github.distributedsupervisor.SupervisorNode;
 import io.github.distributedsupervisor.exception.RetryLaterException;
 import io.github.distributedsupervisor.exception.SupervisorException;
 import io.github.distributedsupervisor.exception.TooManyRemindersException;
+import io.github.distributedsupervisor.internal.records.Recurrence;
 import io.github.distributedsupervisor.internal.support.Settings;
-import io.github.distributedsupervisor.internal.time.Recurrence;
-import io.github.distributedsupervisor.internal.time.RunPlanner;
 import io.github.distributedsupervisor.internal.turn.transactions.CurrentRun;
 import io.github.distributedsupervisor.internal.turn.transactions.JobContext;
 import io.github.distributedsupervisor.internal.turn.transactions.Numbered;
@@ -285,7 +284,7 @@ final class ProcessContext implements ChildContext, JobContext {
             atOnce = atOnce.then(reminders.plan(before.entry(), null, withTurn));
         }
         if (recurrence != null && !recurrence.equals(before)) {
-            atOnce = atOnce.then(reminders.plan(recurrence.entry(), RunPlanner.NEVER, withTurn));
+            atOnce = atOnce.then(reminders.plan(recurrence.entry(), Long.MAX_VALUE, withTurn));
         }
         if (!atOnce.isEmpty()) {
             waits.confirmed("reminder '" + reminder + "'", turns.commits.saveAhead(atOnce));

@@ -1,6 +1,6 @@
 package io.github.distributedsupervisor.internal.turn;
 
-import io.github.distributedsupervisor.internal.time.Recurrence;
+import io.github.distributedsupervisor.internal.records.Recurrence;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

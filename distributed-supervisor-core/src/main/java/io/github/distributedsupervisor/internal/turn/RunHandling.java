@@ -4,9 +4,9 @@ import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.Due;
 import io.github.distributedsupervisor.exception.RetryLaterException;
 import io.github.distributedsupervisor.internal.calls.content.ChildMethods;
+import io.github.distributedsupervisor.internal.records.Recurrence;
 import io.github.distributedsupervisor.internal.support.FailureText;
 import io.github.distributedsupervisor.internal.support.LogText;
-import io.github.distributedsupervisor.internal.time.Recurrence;
 import io.github.distributedsupervisor.internal.turn.TurnRules.End;
 import io.github.distributedsupervisor.internal.turn.TurnRules.Retry;
 import io.github.distributedsupervisor.internal.turn.TurnRules.WorkKind;
@@ -198,7 +198,7 @@ final class RunHandling {
             }
             Recurrence recurrence =
                     turn.savesAll() ? reminders.recurrenceOf(due.name()) : reminders.savedRecurrenceOf(due.name());
-            return recurrence == null ? set : recurrence.after(due.scheduledFor(), firedAt);
+            return recurrence == null ? set : due.nextBy(recurrence, firedAt);
         }
 
         private void log(EndOfTurn turn, Throwable failure) {

@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.internal.turn;
 import io.github.distributedsupervisor.Shutdown;
 import io.github.distributedsupervisor.StopReason;
 import io.github.distributedsupervisor.internal.calls.content.Reply;
+import io.github.distributedsupervisor.internal.records.Recurrence;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
@@ -236,6 +237,11 @@ public interface RunningChild {
         /** How many earlier attempts on this node have met an obstacle. See {@link RunLimit}. */
         default int obstacles() {
             return 0;
+        }
+
+        /** When a recurring reminder is due after this run, in epoch millis; null for never. */
+        default @Nullable Long nextBy(Recurrence recurrence, long firedAt) {
+            return null;
         }
 
         /** How many earlier attempts have backed off. */

@@ -1,8 +1,7 @@
-package io.github.distributedsupervisor.internal.time;
+package io.github.distributedsupervisor.internal.records;
 
 import io.github.distributedsupervisor.Schedule;
 import io.github.distributedsupervisor.Schedule.Missed;
-import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.records.StoredSpec.PastRun;
 import io.github.distributedsupervisor.internal.records.StoredSpec.PlannedRun;
 import java.util.HashMap;
@@ -60,11 +59,5 @@ public record Recurrence(String reminder, String schedule, Missed missed) {
     /** The run of the reminder as that of a schedule, whose rules it follows. */
     public PlannedRun asScheduled(long next, @Nullable PastRun last) {
         return new PlannedRun(reminder, schedule, missed, next, last);
-    }
-
-    /** The time of the run after this one, in epoch millis; null when there is none. */
-    public @Nullable Long after(long scheduledFor, long firedAt) {
-        long next = RunPlanner.after(asScheduled(scheduledFor, null), firedAt);
-        return next == RunPlanner.NEVER ? null : next;
     }
 }
