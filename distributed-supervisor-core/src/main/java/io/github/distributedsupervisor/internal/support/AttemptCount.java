@@ -13,7 +13,7 @@ public final class AttemptCount {
 
     private AttemptCount() {}
 
-    /** @param otherwise the number for a text without one */
+    /** Returns the number in the text of a failure, or {@code otherwise} if it has none. */
     public static int in(String failure, int otherwise) {
         Matcher note = NOTE.matcher(failure);
         return note.find() ? Integer.parseInt(note.group(1)) : otherwise;

@@ -51,7 +51,7 @@ public interface DurableListener {
         List<Selected> of(Object event);
     }
 
-    /** @param key null if the listener has none */
+    /** An event that a listener has selected. Its key is null if the listener has none. */
     record Selected(
             String listener, Method method, @Nullable String key) {}
 

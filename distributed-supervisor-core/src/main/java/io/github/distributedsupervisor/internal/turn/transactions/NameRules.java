@@ -33,7 +33,7 @@ public final class NameRules {
 
     private NameRules() {}
 
-    /** @param unbegun whether it still waits for its first attempt to become due */
+    /** A row with a name. It is {@code unbegun} while it still waits for its first attempt to become due. */
     public record Row(long id, String name, String receiver, boolean isMarker, boolean unbegun) {}
 
     /** The text in the table. It is stored, so the calculation must never change. */

@@ -63,7 +63,7 @@ public record RetryRules(StoredMessage message, MessagePolicy policy, long now) 
         return retryLater(cause, asked, now);
     }
 
-    /** @param beganAt decides on the limit, so that the method has known that its attempt was the last */
+    /** Judges the limit by the start of the attempt, so that the method has known that its attempt was the last. */
     public MessageFailure retryLater(String cause, @Nullable Duration asked, long beganAt) {
         Streak streak = streak();
         boolean over = isOver(streak, beganAt);
