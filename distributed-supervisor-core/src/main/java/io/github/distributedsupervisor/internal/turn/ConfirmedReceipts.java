@@ -4,40 +4,51 @@ import java.util.Collection;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The recent receipts whose rows an instance has seen confirmed. A child that is not transactional keeps its state when the
  * database goes back, so it must keep the receipts of that state too. Not thread-safe.
+ *
+ * @param <I> the id of a receipt
+ * @param <R> a receipt
  */
-final class ConfirmedReceipts {
+final class ConfirmedReceipts<I, R> {
 
     /** The oldest comes first. Each has the expiry for a new row. */
-    private final Map<Receipts.Id, Receipts.Receipt> receipts = new LinkedHashMap<>();
+    private final Map<I, R> receipts = new LinkedHashMap<>();
 
+    private final ToIntFunction<R> size;
     private int bytes;
 
+    ConfirmedReceipts(ToIntFunction<R> size) {
+        this.size = size;
+    }
+
     /** Forgets the oldest ones if there is no room. */
-    void add(Receipts.Id id, Receipts.Receipt receipt, int mostBytes) {
-        Receipts.Receipt earlier = receipts.remove(id);
+    void add(I id, R receipt, int mostBytes) {
+        R earlier = receipts.remove(id);
         receipts.put(id, receipt);
-        bytes += receipt.bytes() - (earlier == null ? 0 : earlier.bytes());
-        for (Iterator<Receipts.Receipt> oldest = receipts.values().iterator(); bytes > mostBytes; oldest.remove()) {
-            bytes -= oldest.next().bytes();
+        bytes += size.applyAsInt(receipt) - (earlier == null ? 0 : size.applyAsInt(earlier));
+        for (Iterator<R> oldest = receipts.values().iterator(); bytes > mostBytes; oldest.remove()) {
+            bytes -= size.applyAsInt(oldest.next());
         }
     }
 
     /** Forgets those that are no longer recent. */
-    void prune(long now) {
-        receipts.values().removeIf(receipt -> !receipt.isRecent(now));
-        bytes = receipts.values().stream().mapToInt(Receipts.Receipt::bytes).sum();
+    void prune(Predicate<R> isRecent) {
+        receipts.values().removeIf(isRecent.negate());
+        bytes = receipts.values().stream().mapToInt(size).sum();
     }
 
-    Receipts.@Nullable Receipt find(Receipts.Id id) {
+    @Nullable
+    R find(I id) {
         return receipts.get(id);
     }
 
-    Collection<Receipts.Receipt> all() {
+    Collection<R> all() {
         return receipts.values();
     }
 }

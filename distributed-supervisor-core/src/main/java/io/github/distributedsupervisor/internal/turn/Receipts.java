@@ -30,7 +30,7 @@ public final class Receipts {
 
     private final Map<Id, Receipt> keyed = new LinkedHashMap<>();
     private final Map<UUID, Sender> senders = new LinkedHashMap<>();
-    private final ConfirmedReceipts confirmed = new ConfirmedReceipts();
+    private final ConfirmedReceipts<Id, Receipt> confirmed = new ConfirmedReceipts<>(Receipt::bytes);
     private int bytesOfKeys;
     private int bytesOfDetails;
     private int bytesOfNumbers;
@@ -397,7 +397,7 @@ public final class Receipts {
             return;
         }
         prunedAt = now;
-        confirmed.prune(now);
+        confirmed.prune(receipt -> receipt.isRecent(now));
         if (keyed.values().removeIf(receipt -> receipt.expiresAt() <= now)) {
             changed = true;
             framedKeyBytes = 0;
