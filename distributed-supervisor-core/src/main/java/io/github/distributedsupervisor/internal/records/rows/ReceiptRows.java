@@ -51,8 +51,12 @@ final class ReceiptRows implements ReceiptStore {
     @Override
     public @Nullable StoredReceipt find(String child, UUID key) {
         ReceiptTable.Key wanted = new ReceiptTable.Key(child, key);
+        StoreProbe.Outage outage = rows.writes.probe.outage();
+        if (outage != null) {
+            return rows.writes.reader().await(CompletableFuture.failedFuture(outage.cause()));
+        }
         try {
-            Optional<StoredReceipt> found = seekers.incrementAndGet() == 1 && !rows.writes.isUnavailable()
+            Optional<StoredReceipt> found = seekers.incrementAndGet() == 1
                     ? findAlone(wanted)
                     : rows.writes.reader().await(lookups.add(wanted));
             return found.orElse(null);
