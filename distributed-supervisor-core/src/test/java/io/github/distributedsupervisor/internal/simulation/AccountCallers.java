@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.internal.simulation;
 
 import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.Shutdown;
+import io.github.distributedsupervisor.exception.ChildUnavailableException;
 import io.github.distributedsupervisor.internal.calls.Finder;
 import io.github.distributedsupervisor.internal.calls.RegistryWhereabouts;
 import io.github.distributedsupervisor.internal.calls.content.Envelope;
@@ -182,16 +183,30 @@ final class AccountCallers {
                 send(own, asker, found.node());
             } else if (found.refusal() != null && found.refusal().startsWith("is quarantined")) {
                 end(own);
-            } else if (found.remains() != null && answers(replyIn(found.remains(), asker))) {
-                end(own);
+            } else if (found.exists()) {
+                again(own, creates);
             } else {
-                again(own, creates || !found.exists());
+                foundNoChild(own, asker, found.remains());
             }
         }
 
-        private @Nullable Reply replyIn(byte[] tombstone, SimulatedNode asker) {
-            return OnceCall.of(METHODS.get(message[0]), null, message, Map.of(), AccountProcess.RULES, Account.CODEC)
-                    .replyAfterEnd(tombstone, null, "", asker.time().epochMillis());
+        private void foundNoChild(long own, SimulatedNode asker, byte @Nullable [] tombstone) {
+            try {
+                if (answers(replyIn(tombstone, asker))) {
+                    end(own);
+                } else {
+                    again(own, true);
+                }
+            } catch (ChildUnavailableException e) {
+                again(own, creates); // the database has not told whether there is a receipt
+            }
+        }
+
+        private @Nullable Reply replyIn(byte @Nullable [] tombstone, SimulatedNode asker) {
+            OnceCall call =
+                    OnceCall.of(METHODS.get(message[0]), null, message, Map.of(), AccountProcess.RULES, Account.CODEC);
+            long now = asker.time().epochMillis();
+            return call.replyAfterEnd(tombstone, asker.records().receipts(), Account.NAME, now);
         }
 
         private void send(long own, SimulatedNode asker, String host) {

@@ -120,15 +120,17 @@ final class AccountProcess extends SimulatedProcess implements InstanceMaker {
     /**
      * A method takes time, in which the node may be paused or replaced. Nobody sees its SQL before the commit, so the whole
      * turn can happen at its end, without another look at the lease. If the host is writing then, the turn is put back.
+     * Only the look for a receipt comes before the method, so it misses the rows that another host writes meanwhile.
      */
     private void takeAfterMethod(Runnable turn) {
         CompletableFuture<Checkpoint> done = new CompletableFuture<>();
         busyUntil(done);
         inMethod = true;
+        Runnable whole = simulation.database.withReceiptsOfNow(turn);
         boolean slow = !simulation.calm() && simulation.chance(5);
         node().after(slow ? simulation.between(100, 8_000) : simulation.between(1, 20), () -> {
             inMethod = false;
-            takeNow(turn);
+            takeNow(whole);
             done.complete(Checkpoint.STORED);
         });
     }

@@ -22,6 +22,7 @@ final class SimulatedDatabase extends MemoryRows.Tables {
     private final Set<SimulatedNode> cutOff = new HashSet<>();
     private boolean wentBack;
     private boolean onServer;
+    private MemoryRows.Tables receiptsAsSeen = this;
 
     /** Whether no node reaches it. */
     boolean failing;
@@ -50,6 +51,21 @@ final class SimulatedDatabase extends MemoryRows.Tables {
 
     void alarm(String problem) {
         simulation.referee.check(wentBack || !simulation.usesAll(), () -> "a false alarm: " + problem);
+    }
+
+    /** Returns a step that finds the rows of receipts as they are now, however late it runs. */
+    Runnable withReceiptsOfNow(Runnable step) {
+        MemoryRows.Tables then = new MemoryRows.Tables();
+        then.receipts.putAll(receipts);
+        return () -> {
+            receiptsAsSeen = then;
+            step.run();
+            receiptsAsSeen = this;
+        };
+    }
+
+    MemoryRows.Tables receiptsAsSeen() {
+        return receiptsAsSeen;
     }
 
     /** Runs a statement whose client has gone. */

@@ -3,10 +3,12 @@ package io.github.distributedsupervisor.internal.simulation;
 import io.github.distributedsupervisor.internal.records.Group;
 import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.rows.MemoryRows;
+import io.github.distributedsupervisor.internal.records.rows.ReceiptTable;
 import io.github.distributedsupervisor.internal.records.rows.RowTable.Version;
 import io.github.distributedsupervisor.internal.turn.transactions.Transactions;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -16,18 +18,31 @@ final class SimulatedRows extends MemoryRows {
     private final SimulatedNode node;
     private final Simulation simulation;
     private final Transactions transactions;
+    private final Access client;
     private Group listAtBeginning = Group.NONE;
 
     SimulatedRows(SimulatedNode node, Simulation simulation, SimulatedDatabase.Client client) {
         super(node.groupId(), client);
         this.node = node;
         this.simulation = simulation;
+        this.client = client;
         this.transactions = new SimulatedTransactions(simulation, client);
     }
 
     @Override
     public Transactions transactions() {
         return transactions;
+    }
+
+    @Override
+    public ReceiptTable receipts() {
+        Access asSeen = new Access() {
+            @Override
+            public <T> T run(Function<Tables, T> statement) {
+                return client.run(tables -> statement.apply(simulation.database.receiptsAsSeen()));
+            }
+        };
+        return new MemoryRows(node.groupId(), asSeen).receipts();
     }
 
     @Override

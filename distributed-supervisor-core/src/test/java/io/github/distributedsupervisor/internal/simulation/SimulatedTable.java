@@ -2,12 +2,15 @@ package io.github.distributedsupervisor.internal.simulation;
 
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Phase;
+import io.github.distributedsupervisor.internal.records.rows.ReceiptTable;
 import io.github.distributedsupervisor.internal.records.rows.RowTable;
 import io.github.distributedsupervisor.internal.simulation.TurnReferee.Turn;
 import io.github.distributedsupervisor.internal.turn.transactions.StoredChild;
+import io.github.distributedsupervisor.internal.turn.transactions.StoredReceipt;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -119,7 +122,7 @@ final class SimulatedTable {
 
     /** Commits the row of a transaction that has inserted nothing. */
     void commit(StoredChild row) {
-        simulation.database.children.put(row.name(), row);
+        simulation.database.put(row);
         written(row.name());
     }
 
@@ -147,12 +150,15 @@ final class SimulatedTable {
     /** Returns what restores all rows and the table as they are now. */
     Runnable backUp() {
         List<StoredChild> rows = List.copyOf(simulation.database.children.values());
+        Map<ReceiptTable.Key, StoredReceipt> receipts = Map.copyOf(simulation.database.receipts);
         List<Turn> turns = List.copyOf(committed);
         Turn then = current;
         return () -> {
             awaitLock();
             simulation.trace("THE DATABASE GOES BACK");
             simulation.database.overwrite(rows);
+            simulation.database.receipts.clear();
+            simulation.database.receipts.putAll(receipts);
             committed.retainAll(turns);
             current = then;
             wentBack = true;

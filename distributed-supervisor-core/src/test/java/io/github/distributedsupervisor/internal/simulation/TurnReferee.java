@@ -3,6 +3,8 @@ package io.github.distributedsupervisor.internal.simulation;
 import io.github.distributedsupervisor.internal.calls.content.OnceMethod;
 import io.github.distributedsupervisor.internal.calls.content.ValueHash;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.records.ReceiptEntries;
+import io.github.distributedsupervisor.internal.records.rows.ReceiptTable;
 import io.github.distributedsupervisor.internal.time.RunPlanner;
 import io.github.distributedsupervisor.internal.turn.Receipts;
 import java.util.ArrayList;
@@ -12,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
@@ -31,7 +34,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  *   <li>When an instance begins, and at the end: State, reminder and receipts belong to one turn, which has not crashed. It
- *       follows all answered turns, and has their receipts. No answered termination is undone.
+ *       follows all answered turns, and has their receipts. No answered termination is undone. The receipts are those in the
+ *       record and those in rows. A record that lacks one has a gap, so that no node of 0.6.0 continues from it.
  *   <li>When a turn begins: It sees the reminder as the turn before has left it. Its key has not taken effect before, also
  *       not before a termination or expiry. A reminder runs only if it is set.
  *   <li>When an answer leaves: Its turn has not crashed, and agrees with all other answered turns. A key has one answer.
@@ -159,21 +163,31 @@ final class TurnReferee {
 
     /** Checks what an instance begins with, and returns the turn that it continues. */
     Turn begins(Object who, byte @Nullable [] saved, Map<String, Long> reminders) {
-        BitSet receipts = keysIn(saved);
+        BitSet inRecord = keysIn(saved);
+        BitSet inRows = keysInRows();
+        BitSet receipts = (BitSet) inRecord.clone();
+        receipts.or(inRows);
         byte[] state = Receipts.stateIn(saved);
         Turn turn = state == null ? add(null, receipts) : turn(numberIn(state));
         simulation.trace(who, "continues", turn);
-        Supplier<String> found = () -> who + " has " + turn + ", receipts " + receipts + " and reminders " + reminders;
+        Supplier<String> found = () -> who + " has " + turn + ", receipts " + inRecord + " in the record and " + inRows
+                + " in rows, and reminders " + reminders;
         check(!turn.crashed, "a turn that crashed was saved", found);
         check(
                 Objects.equals(turn.due, reminders.get(Account.REMINDER)),
                 "the state and the reminders are of different turns",
                 found);
+        boolean replaced = who instanceof SimulatedProcess process && process.isReplacedEarly();
+        BitSet own = replaced ? inRecord : receipts; // its successor may have added rows
         check(
-                hasAll(receipts, turn.keys) && receipts.stream().allMatch(turn.keys::get),
+                hasAll(receipts, turn.keys) && own.stream().allMatch(turn.keys::get),
                 "the state and the receipts are of different turns",
                 found);
-        if (!mayHaveLostAnswers() && !(who instanceof SimulatedProcess process && process.isReplacedEarly())) {
+        check(
+                ReceiptEntries.gapIn(saved) != null || hasAll(inRecord, turn.keys),
+                "a record without a gap lacks a recent receipt",
+                found);
+        if (!mayHaveLostAnswers() && !replaced) {
             checkFollows(turn, lastAnswered);
             check(hasAll(receipts, answeredKeys), "the receipt of an answered call was lost", found);
         }
@@ -197,6 +211,17 @@ final class TurnReferee {
         BitSet keys = new BitSet();
         for (int key : keptUntil.keySet()) {
             keys.set(key, receipts.find(IDS.computeIfAbsent(key, TurnReferee::idOf)) != null);
+        }
+        return keys;
+    }
+
+    private BitSet keysInRows() {
+        BitSet keys = new BitSet();
+        if (simulation.database != null) {
+            for (int key : keptUntil.keySet()) {
+                UUID hash = IDS.computeIfAbsent(key, TurnReferee::idOf).source();
+                keys.set(key, simulation.database.receipts.containsKey(new ReceiptTable.Key(Account.NAME, hash)));
+            }
         }
         return keys;
     }

@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.internal.simulation;
 
 import io.github.distributedsupervisor.ChildContext.Checkpoint;
 import io.github.distributedsupervisor.StopReason;
+import io.github.distributedsupervisor.internal.records.ReceiptStore;
 import io.github.distributedsupervisor.internal.turn.ChildChange;
 import io.github.distributedsupervisor.internal.turn.Confirmation;
 import io.github.distributedsupervisor.internal.turn.HeldRecord;
@@ -59,6 +60,11 @@ record WeakOwner(ProcessOwner host, Simulation simulation, AtomicReference<Compl
     @Override
     public Map<String, Long> reminders(RunningChild process) {
         return host.reminders(process);
+    }
+
+    @Override
+    public @Nullable ReceiptStore receipts() {
+        return host.receipts();
     }
 
     @Override
