@@ -75,7 +75,7 @@ public enum Mitigation {
     TAKE_LEAPS(Mode.ROWS, null, "a take raises the revision above all that a host can still write"),
     TAKE_IN_TERM(Mode.ROWS, null, "a take needs a listed node, and the term in which the host was gone"),
     ENTRY_COVERS(Mode.ROWS, 1, "a take does not continue from an entry that is behind its row"),
-    ENTRY_AHEAD(Mode.ROWS, 4073, "a take continues from an entry that is ahead of its row"),
+    ENTRY_AHEAD(Mode.ROWS, 1484, "a take continues from an entry that is ahead of its row"),
     WAIT_FOR_HOST(Mode.ROWS, 21, "a child with a host is taken only when that cannot run it any more"),
     TAKE_STAYS_LISTED(Mode.ROWS, null, "a node starts no child if it has been outside the list since it sent the take"),
     SAVE_COVERS(Mode.ROWS, 97, "a host replaces only a row that its record covers"),
