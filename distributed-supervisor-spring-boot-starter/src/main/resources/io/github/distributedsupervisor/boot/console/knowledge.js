@@ -5,6 +5,9 @@ const RETRY = 1000;
 const HURRY = 5000;
 const GIVE_UP = 30_000;
 
+/** The most that a slow answer adds to the wait for the next one. It may have been the last of a failing node. */
+const PATIENCE = 5000;
+
 /** Answers that come within this time are shown together. */
 const TOGETHER = 40;
 
@@ -45,7 +48,7 @@ async function poll(each) {
   const usual = now < hurriesUntil ? each.every : Math.min(5 * each.every, Math.max(each.every, 10 * (now - begin)));
   const pause = outcome.problem ? Math.min(usual, Math.max(RETRY, 10 * (now - begin))) : usual;
   Object.assign(each, outcome.problem ? outcome
-    : { ...outcome, at: now, problem: '', freshUntil: now + pause + GRACE + 2 * (now - begin) });
+    : { ...outcome, at: now, problem: '', freshUntil: now + pause + GRACE + Math.min(PATIENCE, 2 * (now - begin)) });
   clearTimeout(each.timer);
   each.timer = setTimeout(() => poll(each), pause);
   follow();
