@@ -6,9 +6,15 @@ import { children, downtime } from './format.js';
  */
 export function nodeNews(events, nodes) {
   const gone = new Map();
+  const joined = new Set();
   for (const { kind, node, from, child, downtimeMillis, at } of events) {
     const name = { NODE_DOWN: node, NODE_LEAVING: node, FAILED_OVER: from }[kind];
-    if (name) {
+    if (kind === 'NODE_UP') {
+      joined.add(node);
+    }
+    // what happened before a node came back, such as a drain, is no part of a later loss, and no news unless children failed over
+    const isOver = joined.has(name) && (gone.get(name)?.complete ?? !child);
+    if (name && !isOver) {
       const news = gone.get(name) ?? { node: name, at, left: false, complete: false, restarted: [] };
       news.left ||= kind === 'NODE_LEAVING';
       news.complete ||= !child;
