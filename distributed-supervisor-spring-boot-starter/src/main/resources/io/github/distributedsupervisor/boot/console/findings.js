@@ -6,7 +6,7 @@ import { kindOf } from './statuses.js';
 
 const BEHIND = 60_000;
 const LATELY = 10_000;
-const NEEDED = { work: 'listeners and jobs', messages: 'durable messages', stuck: 'busy methods' };
+const NEEDED = { work: ['listeners', 'jobs'], messages: ['durable messages'], stuck: ['busy methods'] };
 const ROLES = {
   WAITING: ['warn', 'busy', 'This node waits before it starts children'],
   CUT_OFF: ['bad', 'ill', 'This node has stopped its children'],
@@ -49,7 +49,7 @@ function where(nodes) {
 
 function ofKnowledge(model) {
   const missing = Object.keys(NEEDED).filter((name) => model[name].problem);
-  return [missing.length > 0 && finding('warn', 'unknown', `The state of ${all(missing.map((name) => NEEDED[name]))} is not known`,
+  return [missing.length > 0 && finding('warn', 'unknown', `The state of ${all(missing.flatMap((name) => NEEDED[name]))} is not known`,
     sentence(model[missing[0]].problem))];
 }
 
