@@ -93,7 +93,8 @@ class OldReleaseTest {
         SupervisorNode second = cluster.nodes.get(1).self();
         await().ignoreExceptions()
                 .untilAsserted(() -> cluster.first().operations().drain(second));
-        ChildRef child = cluster.first().startChild(ChildSpec.of(ReminderChild.class).name("billing"));
+        ChildRef child =
+                cluster.first().startChild(ChildSpec.of(ReminderChild.class).name("billing"));
 
         child.call("hourly, skipping");
         assertThat(child.<Object>call("cancel")).isEqualTo(true);

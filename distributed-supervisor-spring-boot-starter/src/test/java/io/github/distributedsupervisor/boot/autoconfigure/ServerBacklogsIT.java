@@ -214,8 +214,10 @@ class ServerBacklogsIT {
         analyze();
         sql.execute("DELETE FROM supervised_message WHERE receiver = 'marker'");
 
-        assertThat(steadyCostOf("markers", this::rowsSoFar, table -> assertThat(table.settleNames(NOW))
-                        .isFalse()))
+        assertThat(steadyCostOf(
+                        "markers",
+                        this::rowsSoFar,
+                        table -> assertThat(table.settleNames(NOW)).isFalse()))
                 .isLessThan(1_000);
     }
 
@@ -365,9 +367,11 @@ class ServerBacklogsIT {
                             .mapToObj(i -> "('shop', 'rooms', 'hook:events', 0, 1, '', " + (1 + i % 100) + ")")
                             .collect(Collectors.joining(", ")));
 
-            long cost = costOf("eight keys among " + size, table -> assertThat(
-                            table.events().keys().after(scope, 50, 8).rows())
-                    .hasSize(8));
+            long cost = costOf(
+                    "eight keys among " + size,
+                    table -> assertThat(
+                                    table.events().keys().after(scope, 50, 8).rows())
+                            .hasSize(8));
 
             assertThat(cost).isLessThan(500);
         }

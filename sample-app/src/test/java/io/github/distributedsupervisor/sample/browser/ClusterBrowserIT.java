@@ -153,7 +153,8 @@ class ClusterBrowserIT {
         // its workers wait, but a job that is between two runs may have started again already
         assertThat(seen)
                 .anyMatch(each -> LongStream.rangeClosed(workers, hosted)
-                        .anyMatch(waiting -> each.startsWith("bad | shop-2 was lost, and " + waiting + " children wait")))
+                        .anyMatch(
+                                waiting -> each.startsWith("bad | shop-2 was lost, and " + waiting + " children wait")))
                 .noneMatch(each -> each.contains("shop-1 does not answer"))
                 .filteredOn(each -> each.startsWith("good"))
                 .allMatch(each -> each.contains(WORKERS + " workers"));

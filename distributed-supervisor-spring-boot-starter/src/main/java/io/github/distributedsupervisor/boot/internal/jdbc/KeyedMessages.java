@@ -64,7 +64,8 @@ record KeyedMessages(DueMessages due) implements KeyRows {
     private String from(String comparison, String key, int rows) {
         String columns = "cluster_name, supervisor_name, receiver, event_key";
         return " FROM (SELECT " + columns + ", id, " + FAILED + " FROM " + due.table()
-                + " WHERE due_at + 0 = 0 AND event_key IS NOT NULL AND (" + columns + ") " + comparison + " (?, ?, ?, " + key
+                + " WHERE due_at + 0 = 0 AND event_key IS NOT NULL AND (" + columns + ") " + comparison + " (?, ?, ?, "
+                + key
                 + ") ORDER BY " + columns + ", id LIMIT " + rows + ") x" + Owner.WHERE + " AND receiver = ?";
     }
 

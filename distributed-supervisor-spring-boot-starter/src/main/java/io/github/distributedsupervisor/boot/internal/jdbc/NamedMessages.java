@@ -32,8 +32,8 @@ record NamedMessages(DueMessages due, Owner markers, Runnable deleted) {
                 .run(() -> due.statements()
                         .of(Purpose.BACKGROUND_READ)
                         .query(
-                                "SELECT message_name FROM " + due.byDueTime() + DueMessages.DELAYED
-                                        + " ORDER BY due_at" + limit(NAMES_AT_ONCE),
+                                "SELECT message_name FROM " + due.byDueTime() + DueMessages.DELAYED + " ORDER BY due_at"
+                                        + limit(NAMES_AT_ONCE),
                                 (row, number) -> row.getString(1),
                                 markers.key()));
         if (names.isEmpty()) {
