@@ -80,6 +80,11 @@ final class HazelcastChecks {
         }
     }
 
+    /**
+     * A failed merge drops all entries that are not merged yet, of all maps, and logs "While merging". That happens
+     * when a merge policy throws, or a partition is unreachable for 25 s. With this property, one late backup is
+     * enough.
+     */
     private static void refuseFailingMerges(HazelcastInstance hazelcast) {
         String value = hazelcast.getConfig().getProperty(FAIL_ON_INDETERMINATE);
         if (Boolean.parseBoolean(value == null ? System.getProperty(FAIL_ON_INDETERMINATE) : value)) {

@@ -130,7 +130,10 @@ public final class Registry extends GridRecords {
         hazelcast.getUserContext().put(RecordMergePolicy.HINTS, true);
     }
 
-    /** About how many bytes of this member's heap the records and their backups take. May block. */
+    /**
+     * About how many bytes of this member's heap the records and their backups take. May block, because Hazelcast's
+     * statistics wait for incomplete backups, just when a failover is due.
+     */
     public long heapBytes(int moreForEach) {
         LocalMapStats statistics = map.getLocalMapStats();
         return statistics.getOwnedEntryMemoryCost()

@@ -25,6 +25,20 @@ import org.slf4j.Logger;
 /**
  * The threads of one supervisor. User code runs only on the threads of the children, the listeners, the callbacks, the
  * store and the placement strategy.
+ *
+ * <p>A thread is named {@code supervisor-<name>-<role>}. These are the main roles:
+ *
+ * <ul>
+ *   <li>{@code control} starts, stops and moves children. It waits for nothing but the placement strategy, at most 500
+ *       ms.
+ *   <li>{@code child} runs the code of children.
+ *   <li>{@code callback}, {@code stream} and {@code listener} run the application's callbacks, which may block.
+ *   <li>{@code store}, {@code database}, {@code messages} and {@code receivers} run statements.
+ *   <li>{@code lease} renews the lease, and {@code group} maintains the list of active nodes.
+ *   <li>{@code reconcile} runs the passes, and {@code reader} reads their records.
+ * </ul>
+ *
+ * <p>Of Hazelcast's threads, only the one that begins a merge waits, up to 5 s, for the children to stop.
  */
 public final class ThreadPools implements Threads {
 

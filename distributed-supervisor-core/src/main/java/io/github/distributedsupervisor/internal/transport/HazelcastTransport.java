@@ -210,7 +210,10 @@ public final class HazelcastTransport implements Transport {
         return result;
     }
 
-    /** Warns once about a member without this library. Ignores lite members, because they keep no records. */
+    /**
+     * Warns once about a member without this library, which owns records that it cannot change. Refusing such a cluster
+     * would not help, because the member may join later. Ignores lite members, because they keep no records.
+     */
     private void warnOfForeign(Member member) {
         if (!member.isLiteMember() && foreign.add(member.getUuid())) {
             LOG.warn(RecordStoreException.foreign(member));

@@ -38,6 +38,15 @@ import org.slf4j.Logger;
  * <p>Two nodes that refuse each other cannot know which is wrong, so the one that runs wins. Only a member that is
  * starting gives up, and only for connections that it has opened itself: if it would found a second cluster, or if it
  * cannot reach a member of the cluster that it joins, because Hazelcast might then remove that member.
+ *
+ * <p>TLS needs a node extension, which only the creator of a member can install. It uses Hazelcast's internal classes,
+ * so each start proves with {@code TlsChecks} that its own port is protected.
+ *
+ * <p>Hazelcast takes an address that closes the connection without an answer for unused. So a member without TLS is
+ * sent the three bytes "TLS", which keep it from founding a second cluster. The starter ends that start after 10 s,
+ * where Hazelcast alone would take five minutes. A member with a generated key sends these bytes only while its
+ * database lists a node without TLS. Otherwise it ends the connection, so that other applications on its machine can
+ * start.
  */
 public final class TlsNode extends DefaultNodeExtension implements TlsChannels.Member {
 

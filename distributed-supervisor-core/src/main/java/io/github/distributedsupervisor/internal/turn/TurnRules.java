@@ -32,6 +32,22 @@ package io.github.distributedsupervisor.internal.turn;
  * throw the exception before you change anything. A child counts as <em>changed</em> if the turn has touched its state,
  * its reminders or a stream, or if it is not {@code Stateful}. So does an entity with a
  * {@code transient} field, also inside its state.
+ *
+ * <h2>Special cases</h2>
+ *
+ * <ul>
+ *   <li>In a worker's run, a checked exception that is not listed rolls back like a {@code RetryLaterException}.
+ *   <li>In a run, a limit of the database is a transient failure, until {@code RunLimit} makes it a business exception.
+ *       It does so at once for a job, and otherwise after many attempts.
+ *   <li>A job never crashes. It decides whether its exception counts as a business exception or as a
+ *       {@code RetryLaterException}.
+ *   <li>A listed exception of the application stays a business exception, whatever its cause is.
+ *   <li>The exception of a child's {@code @Scheduled} method goes to the scheduler's error handler and counts as a
+ *       business exception. A failed commit in a non-transactional child does not.
+ *   <li>In a timer, a {@code RetryLaterException} is unexpected.
+ *   <li>A run or message that a stop has interrupted never ends with a result. For a message, the interruption is a
+ *       transient failure.
+ * </ul>
  */
 public final class TurnRules {
 
@@ -133,7 +149,7 @@ public final class TurnRules {
         NO,
         /** As soon as an instance can take it. */
         SOON,
-        /** With growing delays. {@code RetryRules} has the limits of a message, and {@link RunLimit} those of a run. */
+        /** With growing delays. {@code RetryRules} has the limits of a message, and {@code RunLimit} those of a run. */
         BACK_OFF,
         /** With growing delays, until the attempts of the message are used up. */
         ATTEMPT,

@@ -26,6 +26,18 @@ import org.slf4j.LoggerFactory;
 /**
  * Shows that clusters with random faults keep the promises of the library. docs/design/simulation.md lists the options.
  *
+ * <p>The nodes consist of the real classes, because a model of the rules would drift from them. Only Hazelcast, the
+ * network, threads, clocks, the database and the process of a child are simulated. Each seed chooses a
+ * {@link Scenario}, in which users start, move and terminate children. Negative seeds have a slow network. Those that
+ * end in 850 to 999 behave like a large cluster: they relay their leases and check their records in small slices.
+ *
+ * <p>In the mode {@code ROWS}, nodes also propose random lists. Four children have the short tolerance, and some runs
+ * of a job outlast it. A quarter of the seeds include nodes with only one tolerance, like those of 0.6.0.
+ *
+ * <p>One child, the {@link Account}, takes real turns. {@link TurnReferee}, {@link SimulatedTable},
+ * {@link MessageReferee} and {@link Unrest} describe their faults and checks. Only {@link MessageSimulationTest} sends
+ * durable messages.
+ *
  * <h2>What is left out</h2>
  *
  * <p>The checks are relaxed where all current copies of a partition were lost, but never for a {@code STORED}

@@ -1,7 +1,9 @@
 /**
  * Lets the row of each child decide who owns it. This is the database set-up.
  *
- * <p>These rules apply to passivated children:
+ * <p>The column {@code due_at} has the next run or the expiry of a passivated child, and the end of a tombstone. It is
+ * 0 for a child that is awake, and for a row that was written without it. The value 1 marks a due child that no node
+ * can run, and 2 a row that cannot be read. These rules apply to passivated children:
  *
  * <ul>
  *   <li>The take that wakes a child writes {@code RUNNING} at once, and the instance knows that its first state is
@@ -38,7 +40,18 @@
  * <p>Hazelcast's {@code MapStore} is not used. It takes a failed first load for an empty one, fails all operations
  * while it loads, and blocks the reads of a partition behind a slow write.
  *
+ * <p>A host that has lost its lease releases its children in their rows, which the other nodes read while they wait.
+ * {@code mergeState} gets a state only if that save was not confirmed, and never the state of a durable child.
+ *
+ * <p>A host lets a transactional child go after a commit with an unknown outcome, or when it alone lacks the database.
+ * For that, it puts an entry without a host into the map. Its revision is two above the host's record, so that it is
+ * never taken for the row of a late commit. The entry only says that the child may be taken, and the taker continues
+ * from the row.
+ *
  * <h2>Starts</h2>
+ *
+ * <p>A child whose first {@code onStart} throws a business exception has never run, so no old copy could bring it back.
+ * Its tombstone is deleted before the caller gets the answer, unless it has replaced that of an earlier child.
  *
  * <p>The first start of a child succeeds only when its record is saved. A coordinator takes over a first
  * start that seems to hang only after 15 s. By then the save has succeeded or failed, so no child runs without a row.

@@ -6,9 +6,7 @@ import io.github.distributedsupervisor.DistributedSupervisorBuilder;
 import io.github.distributedsupervisor.RecommendedHazelcastSettings;
 import java.time.Duration;
 
-/**
- * The settings of most fault tests, with shorter times than the defaults. {@code docs/design/faults.md} explains them.
- */
+/** The settings of most fault tests, with shorter times than the defaults. The module's README lists them. */
 final class FastProfile {
 
     private static final int BACKUPS = 3;

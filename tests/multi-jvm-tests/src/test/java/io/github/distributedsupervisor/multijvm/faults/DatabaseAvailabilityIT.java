@@ -26,6 +26,13 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 /**
  * A web application with the guide's settings stays up when a container or the database fails. A plain endpoint on the
  * same threads is the control. Each scenario can run alone, and their order only saves starts.
+ *
+ * <p>Like a container, each replica has a new address and a new lock directory, and its address disappears when it
+ * ends. The probes for liveness and readiness run each second, and wait 5 s.
+ *
+ * <p>Each method asserts which requests may fail, and checks its target time with {@code -Dtime-limits=true}. After
+ * each scenario, the clients retry their failed orders. Each order must then have one row, one handled event and one
+ * handled message. No cart or job may have had two instances at once.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

@@ -12,7 +12,12 @@ import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** No child and no stored checkpoint is lost during a long series of random faults. {@code -Dfaults.soak=30m} sets the duration. */
+/**
+ * No child and no stored checkpoint is lost during a long series of random faults. {@code -Dfaults.soak=30m} sets the
+ * duration.
+ *
+ * <p>In a run of 15 minutes or more, heap, threads and file descriptors must stay within 5 %.
+ */
 class DatabaseSoakIT {
 
     private static final String NAME = "soak";

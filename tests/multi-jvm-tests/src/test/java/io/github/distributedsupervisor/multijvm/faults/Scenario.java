@@ -3,7 +3,7 @@ package io.github.distributedsupervisor.multijvm.faults;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** The settings of a scenario. {@code docs/design/faults.md} lists the system properties that change them. */
+/** The settings of a scenario. The module's README lists the system properties that change them. */
 final class Scenario {
 
     /** The seed of all random choices. */

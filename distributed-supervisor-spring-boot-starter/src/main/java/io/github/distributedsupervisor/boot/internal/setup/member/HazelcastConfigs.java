@@ -130,6 +130,7 @@ public final class HazelcastConfigs {
         // this wait only combines the joins of members that start together; they find each other without it
         setIfUnset(config, "hazelcast.wait.seconds.before.join", "0");
         setIfUnset(config, "hazelcast.heartbeat.interval.seconds", "1");
+        // two members may lose only each other, which would last unless Hazelcast removes one of them
         setIfUnset(config, "hazelcast.partial.member.disconnection.resolution.heartbeat.count", "3");
         setIfUnset(config, "hazelcast.merge.first.run.delay.seconds", "15");
         setIfUnset(config, "hazelcast.merge.next.run.delay.seconds", "10");
