@@ -42,6 +42,12 @@ import javax.net.ssl.SSLContext;
  * give applications on one machine different ports. A proxy that accepts connections for absent members counts as a
  * refusal.
  *
+ * <p>A reloaded bundle applies to new connections. If its certificate is not valid yet, the node applies it when it
+ * becomes valid. A failed handshake is logged at most once in five minutes for each peer and cause.
+ *
+ * <p>A node with a generated key never accepts a plain connection, but opens one to each node that its database lists
+ * without a key. This lets a rolling update switch TLS on or off.
+ *
  * <p>A handshake has 10 s. With more than 128 incoming handshakes, the oldest is closed.
  *
  * <h2>Expiry</h2>

@@ -14,6 +14,8 @@ import java.lang.annotation.Target;
  * method, in the receiver's interface or class, it hides that argument of a message. On a parameter of a constructor,
  * where Kotlin puts it, it hides the field of that name, or else all fields of that type.
  *
+ * <p>A renamed field stays hidden. A node shows no value whose field, class or method it does not know.
+ *
  * <p>The value is still saved, and is not encrypted. The library's own error texts leave it out, but the text of an
  * exception that your code throws is shown as it is.
  */

@@ -361,7 +361,14 @@ public interface SupervisorOperations {
      * one. It also waits for the messages that the child has sent to others, and for events that release 0.6.0 has saved
      * without their publisher. If one of these is delayed or has failed, the purge fails at once and names it.
      *
-     * <p>A later message to an on-demand name creates a new child, which takes a repeated request key for a new one.
+     * <p>If a listener purges the publisher of its event, the purge waits in the same way until the other listeners
+     * have handled that event. Each purge searches all waiting messages.
+     *
+     * <p>The child's history is hidden at once, and rewritten within seconds. A node that was cut off can bring it
+     * back. The node that has purged removes it again, unless it has stopped meanwhile.
+     *
+     * <p>A later message to an on-demand name creates a new child, which takes a repeated request key for a new one. If
+     * calls keep doing that until the start timeout, the purge fails.
      *
      * @param name the name of the child
      * @return false when there was no such child, and nothing was left of one

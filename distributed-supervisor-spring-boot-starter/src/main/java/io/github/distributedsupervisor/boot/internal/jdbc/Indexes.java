@@ -21,7 +21,8 @@ import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
  * Checks the indexes at each start, because a script or a restore can fail after it has made the columns. Creates the
- * missing ones if that is allowed, and warns of the rest. Only a missing primary key fails the start.
+ * missing ones if that is allowed, and warns of the rest. Only a missing primary key fails the start. An index of any
+ * name counts if it begins with the same columns and covers the same rows, unless it is invalid or invisible.
  */
 final class Indexes {
 

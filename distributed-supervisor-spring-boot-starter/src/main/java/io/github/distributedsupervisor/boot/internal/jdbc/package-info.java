@@ -33,7 +33,12 @@
  * URL, it tries one after the other until it finds the primary.
  *
  * <p>On MariaDB and MySQL, the node turns auto-commit on for its connections, whatever {@code autocommit},
- * {@code init_connect} or the URL say.
+ * {@code init_connect} or the URL say. It sets {@code lock_wait_timeout} and {@code innodb_lock_wait_timeout} for its
+ * own sessions, and resets them on a borrowed connection.
+ *
+ * <p>Behind a pooler for PostgreSQL, each statement is a whole transaction with its own isolation level and time
+ * limits. Without one, the node sets them once for each session, which makes saves faster. A change of
+ * {@code synchronous_commit} to {@code remote_write} or {@code remote_apply} then applies to its next connections.
  *
  * <p>Within seconds after the credentials of that pool have changed, the node replaces its own connections. It also
  * replaces them when a statement is refused for lack of a right, which covers a {@code HikariCredentialsProvider}. If
