@@ -32,55 +32,48 @@ import org.springframework.util.unit.DataSize;
  * The properties under {@code distributed-supervisor}. The core's {@link Settings} have the defaults and the checks.
  *
  * @param enabled Whether to create a supervisor.
- * @param name Name of the supervisor. Supervisors with the same name on the members of a cluster work together.
- * @param nodeName Readable name of this node, by default the address of its Hazelcast member.
- * @param role What this process does. A client runs no child, job or listener, and joins the cluster only at its first
- *     call. It needs the database set-up, and applies to all supervisors of the process.
- * @param callTimeout Maximum time to wait for the answer to a call that has no timeout of its own. The default
- *     outlasts a failover: it is cluster.heartbeat-timeout, two leases and 4 s, which makes 25 s.
- * @param startTimeout Maximum time that a caller waits until a child is started or terminated.
- * @param handoffTimeout Maximum time that a move waits until the child has handled its current message. After that, the
- *     move is tried again later.
- * @param drainTimeout Maximum time that a shutdown of the application waits until the children have moved to other
- *     nodes.
- * @param sweepInterval Interval at which records, members and local children are compared to repair differences. While
- *     the nodes stay the same, at most every 15th comparison reads all records. The others read only the changed ones.
- * @param minNodes Without a database: a lower bound for the number of nodes that must reach each other to run children.
- *     A majority is always needed, and 'majority' sets no bound. With cluster.kubernetes.service-dns, set a number above
- *     half of the replicas. Use the same value on all nodes.
- * @param lease Time that a node runs its children when it cannot reach the other nodes. The children of
- *     a lost node start on other nodes after this time plus a third, counted from the last contact. Use the same value
- *     on all nodes.
+ * @param name Name of the supervisor. Supervisors with the same name in a cluster work together.
+ * @param nodeName Readable name of this node, by default its address.
+ * @param role 'node', or 'client' for a process that runs no child, job or listener. A client needs a database. Applies
+ *     to all supervisors.
+ * @param callTimeout Default timeout of a call. Unless set, it outlasts a failover: cluster.heartbeat-timeout, two
+ *     leases and 4 s.
+ * @param startTimeout Longest wait for the start or termination of a child.
+ * @param handoffTimeout Longest wait of a move for the child's current message. The move is then retried later.
+ * @param drainTimeout Longest wait of a shutdown for the children to move to other nodes.
+ * @param sweepInterval Interval at which a node looks for due work, and repairs differences between the saved and the
+ *     running children.
+ * @param minNodes Without a database, the fewest nodes that may run children. A majority is always needed. In
+ *     Kubernetes, set a number above half of the replicas. Use the same value on all nodes.
+ * @param lease Time for which a node that is cut off still runs its children. Other nodes start them after a third
+ *     more. Use the same value on all nodes.
  * @param rebalance Moves of children to balance the nodes.
  * @param mailbox Limits for messages that wait.
- * @param maxMessageSize Maximum size of a message, an answer or the arguments of a child, also within one node.
- * @param maxStateSize Maximum size of the state of a child. A larger state is refused as a checkpoint, and a child
- *     moves without it.
- * @param maxReceiptsSize Maximum size of the receipts of one child for open calls with @Once. Without a
- *     database, its request keys have the same limit for themselves.
+ * @param maxMessageSize Maximum size of a message, an event, an answer or the arguments of a child.
+ * @param maxStateSize Maximum size of a state. A larger one is not saved, and the call or checkpoint fails.
+ * @param maxReceiptsSize Maximum size of one child's receipts for @Once and, without a database, of those for request
+ *     keys.
  * @param streams Limits for streams.
  * @param messages Delivery of durable messages.
- * @param childThreads Maximum number of children of a node that handle messages at the same time. Has no effect with
- *     virtual threads.
- * @param backupCount Number of backups of each record that other members keep, from 0 to 6. Use the same value on all nodes.
- * @param historySize Number of events, such as starts, crashes and moves of children, that the cluster remembers for
- *     operators. 0 records nothing. At most one for each 16 bytes of the heap.
+ * @param childThreads Maximum number of children that run code on a node at once, unless threads are virtual.
+ * @param backupCount Number of other nodes that keep a copy of each child's record, from 0 to 6. Use the same value on
+ *     all nodes.
+ * @param historySize Number of events in the history, such as starts, crashes and moves. 0 turns it off.
  * @param restart Limits and delays for restarts of children.
- * @param nodes Names or addresses of the nodes that accept children, by default all nodes. The other nodes can only
- *     send messages to children. Use the same value on all nodes.
+ * @param nodes Names or addresses of the nodes that run children, by default all. Use the same value on all nodes.
  * @param nodeMonitoring Nodes that tell their listeners when a node joins or leaves.
- * @param messagePackages Additional packages whose classes are allowed as messages, answers, arguments and states,
- *     including subpackages. The packages of the application and of the child classes are always allowed.
- * @param answers Unchecked exceptions that are answers instead of crashes for all types of children, with their
- *     packages, such as java.lang.IllegalArgumentException. Subclasses are included.
- * @param propagate Keys of further ThreadLocalAccessors in Micrometer's ContextRegistry whose values travel with each
- *     message. A listed value travels even if it is large or looks like a credential, and a call fails if it cannot.
- * @param propagateExcept Context that stays with the caller: 'security' (the user), 'mdc', 'locale', the key of a
- *     ThreadLocalAccessor bean, or 'all' for everything that 'propagate' does not list.
+ * @param messagePackages Packages, with their subpackages, whose classes may be sent and saved beside those of the
+ *     application and its children.
+ * @param answers Full class names of unchecked exceptions that, with their subclasses, are business exceptions for all
+ *     children.
+ * @param propagate Keys of further ThreadLocalAccessors whose values travel with each message, even if they are large
+ *     or look like credentials. A call fails if one cannot.
+ * @param propagateExcept Context that stays with the caller: 'security', 'security-principal', 'mdc', 'locale', the key
+ *     of a ThreadLocalAccessor, or 'all' that 'propagate' does not list.
  * @param tenantKey Key of the ThreadLocalAccessor that holds the tenant. By default a key such as 'tenant' or 'tenantId'.
- * @param children Children that are started with the application, one instance of each in the cluster.
- * @param supervisors Further supervisors by name, each a bean with that name. Properties that they do not set, except
- *     for children, have the values of the first supervisor; cluster, store and enabled apply to all supervisors.
+ * @param children Declared children, which start with the application.
+ * @param supervisors Further supervisors by bean name. They inherit the properties of the first one except children,
+ *     and share its cluster, store and enabled.
  * @param store Tables and connections of the database set-up.
  * @param endpoint Protection of the actuator endpoint against requests of other sites.
  * @param console Web page that shows the supervisors of the application to operators.
@@ -204,8 +197,8 @@ public record SupervisorProperties(
      * Protects the actuator endpoint against requests of other sites. A page of another site cannot change anything,
      * unless its host is named here.
      *
-     * @param hosts Host names that people use to reach the application, such as ops.example.com or 10.0.0.7. If set,
-     *     the endpoint refuses changes that are requested under any other name, which prevents DNS rebinding.
+     * @param hosts Host names under which operators reach the application. If set, changes under any other name are
+     *     refused.
      */
     public record Endpoint(@DefaultValue List<String> hosts) {
 
@@ -218,7 +211,7 @@ public record SupervisorProperties(
      * The web page that shows the supervisors of the application to operators.
      *
      * @param enabled Whether to serve the console at /supervisor.
-     * @param showStates Whether the console shows the saved states of children, without what is marked as @Sensitive.
+     * @param showStates Whether the console shows saved states, without their @Sensitive values.
      */
     public record Console(
             @DefaultValue("false") boolean enabled,
@@ -227,8 +220,7 @@ public record SupervisorProperties(
     /**
      * Limits for streams.
      *
-     * @param maxOpen Maximum number of streams that the children of this node serve, and of streams that this node
-     *     reads. Further subscriptions are refused.
+     * @param maxOpen Maximum number of streams that a node serves, and of those that it reads.
      */
     public record Streams(
             @DefaultValue(Settings.MAX_STREAMS + "") int maxOpen) {}
@@ -236,13 +228,12 @@ public record SupervisorProperties(
     /**
      * Delivery of durable messages.
      *
-     * @param maxAttempts Number of failed attempts after which a message is a dead letter. 400 attempts take more than a day with the default delays.
+     * @param maxAttempts Number of failed attempts after which a message or event is a dead letter.
      * @param initialDelay Delay before the second attempt. It doubles with each further one.
      * @param maxDelay Longest delay between two attempts.
-     * @param retryLaterLimit Time for which a message that throws RetryLaterException is retried
-     *     before it is a dead letter.
-     * @param concurrency Maximum number of children of one type that handle messages on a node at the same time.
-     * @param types Settings that differ for one type of receivers, or one durable listener.
+     * @param retryLaterLimit Time after which a message that keeps throwing RetryLaterException is a dead letter.
+     * @param concurrency Maximum number of children of one type that handle durable messages on a node at once.
+     * @param types Settings for one type of children or one durable listener.
      */
     public record Messages(
             @DefaultValue(MessagePolicy.ATTEMPTS_FOR_A_DAY + "")
@@ -289,9 +280,9 @@ public record SupervisorProperties(
     /**
      * Delivery of the durable messages to one type.
      *
-     * @param concurrency Replaces messages.concurrency. For a durable listener, it replaces the value of its annotation, and holds for the whole cluster.
-     * @param rate Replaces the rate in the annotation of a durable listener, such as 50/s. Children have none.
-     * @param timeout Replaces the timeout in the annotation of a durable listener, such as 30s. Children have none.
+     * @param concurrency Replaces messages.concurrency, or a listener's concurrency for the whole cluster.
+     * @param rate Replaces a listener's rate, such as 50/s.
+     * @param timeout Replaces a listener's timeout, such as 30s.
      * @param maxAttempts Replaces messages.max-attempts.
      * @param initialDelay Replaces messages.initial-delay.
      * @param maxDelay Replaces messages.max-delay.
@@ -310,11 +301,11 @@ public record SupervisorProperties(
      * The tables and connections of the database set-up. They are the same for all supervisors of the application and
      * on all nodes.
      *
-     * @param table Name of the table of the children, with its schema if needed. The other tables lie in the same schema.
-     * @param initializeSchema Databases in which missing tables, columns and indexes are created: 'always', 'embedded'
-     *     for embedded databases only, or 'never'. By default, in each database that neither Flyway nor Liquibase manages.
-     * @param maxConnections Most connections that one node has on the database server for all its supervisors, beside
-     *     the application's pool. At least 2. An idle node keeps one.
+     * @param table Table of the children, optionally with a schema, which then holds the other tables too.
+     * @param initializeSchema Where missing tables, columns and indexes are created: 'always', in 'embedded' databases,
+     *     or 'never'. By default, wherever neither Flyway nor Liquibase manages the database.
+     * @param maxConnections Maximum number of a node's connections beside the application's pool, at least 2. An idle
+     *     node keeps one.
      */
     public record Store(
             @DefaultValue("supervised_child") String table,
@@ -351,11 +342,9 @@ public record SupervisorProperties(
     /**
      * Moves of children to balance the nodes.
      *
-     * @param stableAfter Time that the members must be unchanged before children are moved to balance the nodes.
-     * @param maxConcurrentMoves Maximum number of children that each coordinating node moves at the same time to
-     *     balance the nodes.
-     * @param minResidency Time that a child stays on its node after a move before it may be moved again to balance the
-     *     nodes.
+     * @param stableAfter Time for which the nodes must be unchanged before rebalancing begins.
+     * @param maxConcurrentMoves Maximum number of children that each node moves at once for rebalancing.
+     * @param minResidency Time after a move during which rebalancing leaves a child alone.
      */
     public record Rebalance(
             @DefaultValue(Settings.STABLE_AFTER_SECONDS + "s")
@@ -370,11 +359,10 @@ public record SupervisorProperties(
     /**
      * Limits for messages that wait.
      *
-     * @param capacity Maximum number of messages that wait for one child, and of messages that one node has on the way
-     *     to it.
-     * @param maxInFlight Maximum number of messages from this node that wait for an answer or acknowledgement.
-     * @param maxMemory Maximum memory for messages that wait for the children of this node, by default an eighth of the
-     *     heap. The same limit applies again to the messages that this node is sending.
+     * @param capacity Maximum number of messages that wait for one child, or are on their way to it from one node.
+     * @param maxInFlight Maximum number of a node's messages that wait for an answer or acknowledgement.
+     * @param maxMemory Maximum memory for the messages that wait on a node, and again for those that it sends. By
+     *     default, an eighth of the heap.
      */
     public record Mailbox(
             @DefaultValue(Settings.MAILBOX_CAPACITY + "") int capacity,
@@ -384,8 +372,8 @@ public record SupervisorProperties(
     /**
      * Limits and delays for restarts of children. The spec of a child can have a limit of its own.
      *
-     * @param maxRestarts Maximum number of restarts of a child within the period. A child that needs more is
-     *     quarantined. Unless this or 'within' is set, the limit quarantines no child.
+     * @param maxRestarts Number of restarts within the period beyond which a child is quarantined. Applies only if this
+     *     or 'within' is set.
      * @param within Period in which restarts are counted.
      * @param backoff Delays before restarts.
      */
@@ -409,12 +397,11 @@ public record SupervisorProperties(
     /**
      * Delays before restarts. The first restart is immediate.
      *
-     * @param initial Delay before the second restart of a child; the first restart is immediate.
+     * @param initial Delay before the second restart; the first is immediate.
      * @param multiplier Factor between two delays, from 1 to 100.
      * @param max Maximum delay. Unless one of these properties is set, an entity waits at most 10 s.
-     * @param jitter Maximum part of a delay that is randomly left out, from 0 to 1, so that children that crashed at
-     *     the same time do not restart at the same time.
-     * @param resetAfter Time that a child must run until its delays start again from the beginning.
+     * @param jitter Largest part of a delay that is randomly left out, from 0 to 1.
+     * @param resetAfter Time that a child must run before its delays begin anew.
      */
     public record Backoff(
             @DefaultValue(RestartDefaults.INITIAL_SECONDS + "s")
@@ -440,15 +427,14 @@ public record SupervisorProperties(
      * A child that is started with the application.
      *
      * @param name Name of the child.
-     * @param type Type of the child: the value of its @SupervisedChild annotation.
-     * @param args Arguments for the constructor of the child, in their order, each converted to the type of its
-     *     parameter. In YAML, quote texts such as "007" or "NO"; otherwise they arrive as 7 and false.
-     * @param restart Restart policy of the child: 'permanent' (always), 'transient' (only after a crash) or 'temporary'
-     *     (never).
-     * @param shutdownTimeout Time that the child gets to stop before it is interrupted. If it is not set, a running method may use the drain-timeout when its node leaves.
-     * @param passivateAfter Time without messages after which the child is put to sleep, by default never.
-     * @param preferredNode Name or address of the node on which the child runs whenever that node is available.
-     * @param requiredNode Name or address of the only node on which the child may run.
+     * @param type Value of its @SupervisedChild annotation.
+     * @param args Arguments of its constructor, in order. In YAML, quote texts such as "007" or "NO".
+     * @param restart When it restarts: 'permanent' (always), 'transient' (after a crash) or 'temporary' (never).
+     * @param shutdownTimeout Time that it gets to stop before it is interrupted. By default, a running method may use
+     *     the drain-timeout.
+     * @param passivateAfter Idle time after which it is passivated, by default never.
+     * @param preferredNode Name or address of the node on which it runs whenever possible.
+     * @param requiredNode Name or address of the only node on which it may run.
      */
     public record DeclaredChild(
             @Nullable String name,
@@ -468,27 +454,25 @@ public record SupervisorProperties(
     /**
      * The type of the cluster, and the Hazelcast member that is started when the application configures none.
      *
-     * @param type The set-up: 'database' keeps the children and the list of nodes in the database, and 'network' keeps
-     *     them in the memory of the nodes. By default it is 'database' with a DataSource, unless cluster.members,
-     *     cluster.kubernetes.service-dns or min-nodes is set.
-     * @param name Name of the cluster. A node joins only members with the same cluster name, and the stored children
-     *     belong to it. The default is spring.application.name, or 'application' without one. Without a database, the
-     *     default also contains the name of the user that runs the process.
-     * @param port First port to try. If it is in use, the next nine ports are tried. With a Kubernetes service,
-     *     the other pods are asked on this port.
-     * @param members Addresses of the members of a cluster in memory, with or without a port. Without a port, 'port' is used; on 127.0.0.1, the
-     *     next nine ports are tried as well. By default, only members on this machine are found.
-     * @param networkInterface Address to bind to, such as 10.0.0.7 or 10.0.*.*, or 'auto' for a private address of this
-     *     machine. With PostgreSQL or MySQL, the node chooses its address by default, and listens on all. Otherwise the
-     *     default is 127.0.0.1, or any address if a Kubernetes service is given.
-     * @param heartbeatTimeout Time without heartbeats after which a member is considered dead, in whole seconds. It matters only for
-     *     members that hang or cannot be reached, because the end of a process is noticed at once.
-     * @param outageTolerance In the database set-up: time that workers, and runs of jobs that have begun, continue while no
-     *     node reaches the database. They wait just as long for a successor after the loss of all active nodes. At least
-     *     three leases, or 'forever'.
-     * @param lockDirectory Folder for the file by which other processes on this machine see that this one has died, and
-     *     take over within seconds. By default a folder of this user in java.io.tmpdir. Never use a folder that is copied
-     *     or that other machines share.
+     * @param type Where the children are kept: in the 'database', or with 'network' in the memory of the nodes. By
+     *     default, a DataSource chooses the database, unless cluster.members, cluster.kubernetes.service-dns or
+     *     min-nodes is set.
+     * @param name Name of the cluster, to which its nodes and stored children belong. The default is
+     *     spring.application.name or 'application', and without a database also contains the name of the process's
+     *     user.
+     * @param port Port for the other nodes. If it is in use, the next nine are tried. Kubernetes pods are asked on this
+     *     port.
+     * @param members Addresses of the nodes of a cluster without a database. An address without a port gets
+     *     cluster.port, and 127.0.0.1 also the next nine.
+     * @param networkInterface Address to bind to, such as 10.0.0.7, 10.0.*.*, or 'auto' for a private one. With
+     *     PostgreSQL or MySQL, the node chooses one by default, and with a generated key listens on all. Otherwise the
+     *     default is 127.0.0.1, or any address with a Kubernetes service.
+     * @param heartbeatTimeout Time after which a silent node counts as dead, in whole seconds. The end of a process is
+     *     noticed at once.
+     * @param outageTolerance Time for which workers and running jobs continue while the database is down, and wait for
+     *     a successor after the loss of all nodes. At least three leases, or 'forever'.
+     * @param lockDirectory Folder for the lock files by which the processes of one machine notice each other's death,
+     *     by default in java.io.tmpdir. Never copy it or share it between machines.
      * @param kubernetes Discovery of other members in Kubernetes.
      * @param ssl Mutual TLS between the members.
      */
@@ -520,21 +504,19 @@ public record SupervisorProperties(
         /**
          * Discovery of other members in Kubernetes.
          *
-         * @param serviceDns Name of a headless service that selects the pods of the application, such as
-         *     rooms.default.svc.cluster.local. If set, members are found with this service instead of by their
-         *     addresses.
+         * @param serviceDns Headless service through which the pods of a cluster without a database find each other,
+         *     such as rooms.default.svc.cluster.local.
          */
         public record Kubernetes(@Nullable String serviceDns) {}
 
         /**
          * Mutual TLS between the members.
          *
-         * @param enabled Whether the members must use TLS. In the database set-up, they generate their keys. Elsewhere, a
-         *     node beyond loopback needs a bundle. Turn it off only if something else protects the port.
-         * @param bundle Name of an SSL bundle of Spring Boot, with a key and a trust store. If set, only nodes with a
-         *     certificate that the bundle trusts can join.
-         * @param allowedNames Subjects or alternative names, one of which the certificate of a member must have. By
-         *     default, every certificate that the bundle trusts is accepted.
+         * @param enabled Whether the nodes must use TLS. Turn it off only if something else protects the port.
+         * @param bundle SSL bundle with a key and a trust store, which replaces the generated keys. Without a database,
+         *     a node beyond loopback needs one.
+         * @param allowedNames Subjects or alternative names, one of which a node's certificate must have. By default,
+         *     any trusted certificate is accepted.
          */
         public record Ssl(
                 @DefaultValue("true") boolean enabled,
