@@ -45,6 +45,26 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Errors.</b> All exceptions are unchecked. Most of them extend {@link
  * io.github.distributedsupervisor.exception.SupervisorException}, and their messages say what to do. A thread that is
  * interrupted while it waits also gets such an exception; what it asked for may still happen.
+ *
+ * <h2>Rare races</h2>
+ *
+ * <p>What {@code startChild}, {@code getOrStart} and {@code terminateChild} have answered survives a network partition,
+ * unless the partition began at the same moment or the database has missed the termination. When a paused process
+ * continues, its replaced children handle no more messages and begin no {@code onStart}. These cases remain:
+ *
+ * <ul>
+ *   <li>During a network partition, {@code terminateChild} on a node whose supervisor has not started can report
+ *       success while a later child of that name continues.
+ *   <li>A very late copy of a start request can start a child again, after a second child of that name has ended too.
+ *   <li>An incarnation can decrease when a start is delayed across a join and a network partition.
+ *   <li>{@code whereis} and {@code children()} are outdated on a node without a lease. Like {@code send} and {@code
+ *       restart}, they miss a child whose record is being restored.
+ *   <li>A child that ignores its interruption when its node leaves starts elsewhere only after its thread or its
+ *       Hazelcast member has ended. After a termination or a crash, its name is free after twice the shutdown timeout.
+ *   <li>Two deaths of nodes can quarantine children that cannot start.
+ *   <li>A child whose record belongs to a Hazelcast data member without this library cannot start or move. Let other
+ *       applications join as lite members or clients.
+ * </ul>
  */
 public interface DistributedSupervisor extends AutoCloseable {
 

@@ -44,6 +44,45 @@ import org.jspecify.annotations.Nullable;
  *         .childType(RoomChild.class)
  *         .build();
  * }</pre>
+ *
+ * <h2>Fixed limits of memory and threads</h2>
+ *
+ * <ul>
+ *   <li>The record of a child holds its arguments, its state, its schedules, its reminders, five failures of 4,000
+ *       characters each, and up to 1,000 counted restarts. A terminated name is kept for an hour.
+ *   <li>Answers of durable children that wait for a save count towards the {@linkplain #messageMemory memory for
+ *       messages}, each until its caller has timed out. Answers that wait for a callback thread may take that amount
+ *       too, and asynchronous calls are then refused.
+ *   <li>Messages for one node gather up to 256 KB or for half a second. An answer that its node has not fetched is kept
+ *       for two minutes. Answers in Hazelcast's buffers have no common limit.
+ *   <li>The states of children that were stopped for lack of a lease may take a quarter of the heap, until two minutes
+ *       after the lease is back.
+ *   <li>While the database is behind, a node keeps the newest record of each name. Up to 100 records of at most 64 KB
+ *       share a statement.
+ *   <li>The node of a subscriber holds two frames of each stream, each with up to 256 elements or 32 KB.
+ *   <li>Beside the {@linkplain #childThreads threads of children}, 16 threads let idle children stop, and up to 256
+ *       call the subscribers of streams. {@code call}, {@code startChild} and {@code getOrStart} need no callback
+ *       thread.
+ * </ul>
+ *
+ * <h2>Fixed limits of waits</h2>
+ *
+ * <ul>
+ *   <li>A call keeps a tenth of its timeout in reserve, at most one second. After a longer wait for its child or for a
+ *       connection, it runs only if the rest of its time covers that reserve and the second longest of the child's last
+ *       50 calls of the method.
+ *   <li>A statement of the library waits at most 9 s for one of its connections.
+ *   <li>A request to a node whose supervisor hangs is retried elsewhere after 5 to 7 s. The children of the other nodes
+ *       continue.
+ *   <li>A joining node waits up to 2 s for the other nodes, five leases to become active, and 10 s for the stored
+ *       records.
+ *   <li>A leaving node waits for the {@linkplain #drainTimeout drain timeout}, twice if its supervisor hangs. It then
+ *       waits up to 5 s for the database, 2 s for unsent casts and 1 s for the last answers.
+ *   <li>An {@code onStop} that ignores its interruption is abandoned after its time has passed once more.
+ *   <li>During a large failover, repairs and moves wait for 5 s, or 10 s for each 100,000 records of a node.
+ *   <li>A cleared Hazelcast map is noticed within 30 s. A single removed record takes up to six minutes with 33,000
+ *       records or 60 nodes.
+ * </ul>
  */
 public final class DistributedSupervisorBuilder extends SupervisorTuning<DistributedSupervisorBuilder> {
 

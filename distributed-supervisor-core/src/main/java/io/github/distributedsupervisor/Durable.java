@@ -83,6 +83,27 @@ import java.lang.annotation.Target;
  *   <li>anything after the commit of a reactive transaction, or of a bean that a {@code @Scheduled} method without a
  *       transaction calls.
  * </ul>
+ *
+ * <h2>Rare differences between a transactional child and a bean</h2>
+ *
+ * <p>The transaction begins and commits at the position of Spring's transaction interceptor. The result and the state
+ * are saved after Hibernate's last flush. The event listeners of children get its events only after the commit.
+ *
+ * <ul>
+ *   <li>If a checked exception ends a transaction that is rollback-only, the caller gets that exception instead of an
+ *       {@code UnexpectedRollbackException}.
+ *   <li>If a callback before the commit throws a {@code TransactionException} or marks the transaction as
+ *       rollback-only, the SQL always rolls back.
+ *   <li>If your code ends the transaction in another way than by {@code commit()} on Spring's connection, the call
+ *       fails. On H2, only {@code rollback()} on that connection is noticed.
+ *   <li>If an {@code afterCommit} callback changes the child, a second write saves the change before the call returns.
+ *   <li>If an aspect outside the transaction catches an exception, a caller gets the aspect's result, but other work,
+ *       such as a message, still fails.
+ *   <li>If such an aspect changes the result, a second write puts it into the receipt. Should the node die between the
+ *       two writes, a retry gets an {@code AnswerNotKeptException} instead of the unchanged result. This protection
+ *       always covers {@code @PostAuthorize} and {@code @PostFilter}. For any other aspect, it begins only after the
+ *       first call on a node whose result the aspect has changed.
+ * </ul>
  */
 @Documented
 @Inherited

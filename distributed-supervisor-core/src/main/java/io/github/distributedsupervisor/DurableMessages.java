@@ -87,6 +87,10 @@ import java.time.Duration;
  *
  * <p>If the classes of a method's parameters were renamed, a waiting message goes to the one method with its name that
  * can take the arguments. A message for a new method waits until its receiver has moved to a node with the method.
+ *
+ * <p>A call overtakes a message or reminder of its child that waits for a connection. After 100 such calls, that work
+ * stays ahead for a second if it is next in the queue. A message can be delayed by up to 100 years. An event that
+ * commits after 1,000 later messages can wait for one {@code sweep-interval}.
  */
 public interface DurableMessages {
 

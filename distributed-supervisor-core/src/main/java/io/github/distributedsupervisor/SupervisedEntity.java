@@ -37,8 +37,13 @@ import java.lang.annotation.Target;
  * <p>A result that cannot be copied rolls the call
  * back, and so does a change in a {@code readOnly} method, because JPA would discard its other changes.
  *
- * <p>The {@code key} of a cached method must call a public method of the entity that returns its id, and that of
- * {@code @Cacheable} must name each argument. Key generators and JCache's annotations with a key are refused.
+ * <p>The {@code key} of a cache annotation must call a public method of the entity that reads its id, unless it evicts
+ * all entries. {@code @Cacheable} must also name each argument, in the key or a condition. The default key generators
+ * of Spring and JCache are refused. One that the annotation names is not checked, so it must read the id from its
+ * target itself. If all entities share an entry, move the annotation to a bean.
+ *
+ * <p>While the heap is too full to wake large entities, a failing reminder waits at least a minute, and writes its
+ * entity's state again at each attempt.
  *
  * @since 0.5.0
  */

@@ -10,6 +10,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The following rules describe the default codec.
  *
+ * <p>A collection keeps its order, comparator and capacity. A view, such as {@code keySet()}, arrives as a copy.
+ *
  * <h2>Checks</h2>
  *
  * <p>A node reads states and arguments back before it saves them, which runs their constructors. If that fails, so does
