@@ -188,6 +188,21 @@ class RequestKeysTest {
         assertThat(wallet.credit("paid", 7)).isEqualTo(7);
     }
 
+    /** MySQL and H2 write a record and its receipts with two statements, and a node can die between them. */
+    @Test
+    void aTombstoneStaysUntilItsReceiptsHaveRows() {
+        start(database::serve);
+        wallet.credit("paid", 100);
+        cluster.first().terminateChild(NAME);
+        database.receipts.clear();
+
+        pass(Duration.ofDays(2));
+        await().until(() -> !database.children.containsKey(NAME));
+
+        assertThat(wallet.credit("paid", 100)).isEqualTo(100);
+        assertThat(wallet.balance()).isZero();
+    }
+
     @Test
     void theRecordStaysSmallBesideManyKeysAlsoWhenCallsShareWrites() {
         start(database::serve);

@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.internal.records.rows;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.Records;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,14 +28,16 @@ final class DueRows {
     private final RowParts parts;
     private final Rows rows;
     private final DueTimes times;
+    private final ReceiptRows receipts;
 
     /** Lower if the last children that were loaded are so large that only a few may wait at any time. */
     private volatile int fitting = WHILE_CROWDED;
 
-    DueRows(RowParts parts, DueTimes times) {
+    DueRows(RowParts parts, DueTimes times, ReceiptRows receipts) {
         this.parts = parts;
         this.rows = parts.rows();
         this.times = times;
+        this.receipts = receipts;
     }
 
     /** Loads the sleeping children that are due soon. The coordinator then wakes or removes them. */
@@ -83,14 +86,20 @@ final class DueRows {
         return !unset.isEmpty();
     }
 
-    /** Deletes the tombstones that have expired. */
+    /** Deletes the tombstones that have expired, unless one is still the only place of a receipt. */
     boolean purge() {
         List<RowTable.Head> expired =
                 own(Phase.REMOVED, RowRules.NOT_SET + 1, parts.time().epochMillis(), Rows.PAGE).values().stream()
                         .filter(head -> parts.mayForget(head.incarnation(), head.dueAt() - Records.TOMBSTONE_MILLIS))
                         .toList();
-        rows.change(expired, RowTable::delete);
-        return !expired.isEmpty();
+        Set<String> needed = new HashSet<>();
+        rows.load(expired.stream().map(RowTable.Head::name).toList(), tombstones -> {
+            needed.addAll(receipts.saveMissing(tombstones));
+            return true;
+        });
+        rows.change(
+                expired.stream().filter(head -> !needed.contains(head.name())).toList(), RowTable::delete);
+        return expired.size() > needed.size();
     }
 
     /** Reads only a few pages for each member, so a node does not run far ahead of a slow one. */

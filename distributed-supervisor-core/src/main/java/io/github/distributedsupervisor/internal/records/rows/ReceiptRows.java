@@ -1,15 +1,19 @@
 package io.github.distributedsupervisor.internal.records.rows;
 
 import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.ReceiptEntries;
 import io.github.distributedsupervisor.internal.records.ReceiptStore;
 import io.github.distributedsupervisor.internal.support.Batches;
 import io.github.distributedsupervisor.internal.support.LogText;
+import io.github.distributedsupervisor.internal.support.Portions;
 import io.github.distributedsupervisor.internal.turn.transactions.StoredReceipt;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -38,6 +42,18 @@ final class ReceiptRows implements ReceiptStore {
     private final ReceiptTable table;
     private final Batches<ReceiptTable.Key, Optional<StoredReceipt>> lookups;
     private final AtomicInteger seekers = new AtomicInteger();
+
+    /** A receipt in a tombstone whose row nobody has seen confirmed. */
+    private record Expected(ChildRecord tombstone, StoredReceipt receipt) {
+
+        ReceiptTable.Key key() {
+            return new ReceiptTable.Key(tombstone.name(), receipt.key());
+        }
+
+        boolean isMetBy(Optional<StoredReceipt> row) {
+            return row.isPresent() && row.get().expiresAt() >= receipt.expiresAt();
+        }
+    }
 
     ReceiptRows(RowParts parts, StoreSetup store) {
         this.parts = parts;
@@ -81,6 +97,32 @@ final class ReceiptRows implements ReceiptStore {
             any = true;
         }
         return any;
+    }
+
+    /**
+     * Begins to save those tombstones again whose receipts lack a row, and returns their names. MySQL and H2 write a record
+     * and its receipts with two statements, and a node can die between them. Blocks.
+     */
+    Set<String> saveMissing(List<ChildRecord> records) {
+        long now = parts.time().receiptMillis();
+        List<Expected> all = records.stream()
+                .filter(record -> record.phase() == Phase.REMOVED)
+                .flatMap(tombstone -> ReceiptEntries.unsaved(tombstone.state(), true).stream()
+                        .filter(receipt -> receipt.expiresAt() > now)
+                        .map(receipt -> new Expected(tombstone, receipt)))
+                .toList();
+        Set<String> names = new HashSet<>();
+        for (List<Expected> some : Portions.split(all, FOUND_TOGETHER)) {
+            List<Optional<StoredReceipt>> found = rows.query(same ->
+                    same.receipts().find(some.stream().map(Expected::key).toList()));
+            for (int i = 0; i < some.size(); i++) {
+                ChildRecord tombstone = some.get(i).tombstone();
+                if (!some.get(i).isMetBy(found.get(i)) && names.add(tombstone.name())) {
+                    var unused = rows.writes.save(tombstone, Wait.NOT_AT_ALL);
+                }
+            }
+        }
+        return names;
     }
 
     /** Deletes one page of the rows that have expired, and returns whether there may be more. Blocks. */

@@ -94,7 +94,7 @@ public class RowRecords extends RecordsInMap implements GroupRecords {
         this.sleeping = new SleepingRows(parts);
         this.receipts = new ReceiptRows(parts, store);
         DueTimes times = new DueTimes(parts, sleeping);
-        this.due = new DueRows(parts, times);
+        this.due = new DueRows(parts, times, receipts);
         MarkedRows waiting = new MarkedRows(parts, times, RowTable.WAITING);
         MarkedRows unreadable = new MarkedRows(parts, times, RowTable.UNREADABLE);
         this.ofHosts = new HostChanges(writes, parts.hints(), repair, sleeping, timer);
