@@ -17,6 +17,7 @@ final class WaitsAndQueues {
             "DefaultOperations", // a declared child that is to be paused: 10 s
             "NodeQuestions", // the answers of other nodes: 2 s
             "DefaultSupervisor", // a start, a termination, a release: start-timeout; a record: call-timeout
+            "ConfirmedReceipts", // a thirty-second of the heap; the oldest are dropped
             "ElasticExecutor", // the futures of Messenger and DefaultSupervisor
             "EventDispatcher", // listeners, on close: 1 s
             "MapWrites", // a write into the map: 60 s
@@ -42,6 +43,7 @@ final class WaitsAndQueues {
     static final DescribedPredicate<JavaClass> UNTIMED_WAITS = listed(
             "UNTIMED_WAITS",
             "DefaultSupervisor", // each request has a timeout, and close ends it
+            "ConfirmedReceipts", // a thirty-second of the heap; the oldest are dropped
             "ElasticExecutor", // the futures of the other two always complete
             "Messenger"); // timeouts are checked every 20 ms, and close ends all messages
 
@@ -58,6 +60,7 @@ final class WaitsAndQueues {
             "ChildThread", // a few commands of the supervisor
             "ChildTimers", // one entry for each timer
             "CollectionForms", // makes the queues that a message or state contains
+            "ConfirmedReceipts", // a thirty-second of the heap; the oldest are dropped
             "ElasticExecutor", // one entry for each child without a free thread
             "EventDispatcher", // see ListenerQueue
             "EventRing", // 51,000 unwritten events by default, 8 to 77 MB; the oldest are dropped

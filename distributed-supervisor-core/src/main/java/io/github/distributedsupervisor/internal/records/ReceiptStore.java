@@ -17,6 +17,9 @@ public interface ReceiptStore {
     /** How often this node has noticed that the database went back. Does not block. */
     long losses();
 
+    /** What this node remembers for the case that the database goes back. */
+    ConfirmedReceipts confirmed();
+
     /** False while a node of 0.6.0 may be a member. */
     boolean isReadByAllNodes();
 }

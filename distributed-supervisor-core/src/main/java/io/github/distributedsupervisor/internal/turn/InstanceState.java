@@ -295,15 +295,17 @@ final class InstanceState {
             return;
         }
         int fullBytes = services.calls().once().maxBytes();
-        int keptBytes = child.isTransactional() ? 0 : fullBytes;
+        if (!child.isTransactional()) {
+            receipts.rememberConfirmedIn(store.confirmed());
+        }
         byte[] stored = storedReceipts.getAndSet(null);
         if (stored != null) {
-            receipts.wereSaved(stored, keptBytes);
+            receipts.wereSaved(stored);
         }
         saveLostReceipts();
         if (receipts.bytesWithRows() > FEW_RECEIPTS
                 && (receipts.bytesOfKeys() > fullBytes || store.isReadByAllNodes())) {
-            receipts.dropThoseWithRows(fullBytes, keptBytes);
+            receipts.dropThoseWithRows(fullBytes);
         }
     }
 
@@ -312,7 +314,7 @@ final class InstanceState {
         long losses = store == null ? 0 : store.losses();
         if (receipts != null && losses != knownLosses) {
             knownLosses = losses;
-            receipts.saveAgain();
+            receipts.saveAgain(services.calls().once().maxBytes());
         }
     }
 

@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.turn;
 
+import io.github.distributedsupervisor.internal.records.ConfirmedReceipts;
 import io.github.distributedsupervisor.internal.records.ReceiptEntries;
 import io.github.distributedsupervisor.internal.records.ReceiptFrame;
 import io.github.distributedsupervisor.internal.turn.transactions.StoredReceipt;
@@ -30,13 +31,15 @@ public final class Receipts {
 
     private final Map<Id, Receipt> keyed = new LinkedHashMap<>();
     private final Map<UUID, Sender> senders = new LinkedHashMap<>();
-    private final ConfirmedReceipts<Id, Receipt> confirmed = new ConfirmedReceipts<>(Receipt::bytes);
     private int bytesOfKeys;
     private int bytesOfDetails;
     private int bytesOfNumbers;
     private int bytesWithRows;
     private long prunedAt;
     private ReceiptEntries.@Nullable Gap gap;
+
+    /** Null for a child that goes back with the database. */
+    private ConfirmedReceipts.@Nullable OfInstance confirmed;
 
     /** The last result of {@link #frame()}. */
     private byte @Nullable [] frame;
@@ -113,6 +116,14 @@ public final class Receipts {
             return read(in).withDetails(read(in)).withRow(stored.expiresAt());
         }
 
+        /** For a receipt of an earlier instance, whose row lasts at least while it is recent. */
+        @SuppressWarnings("ByteBufferBackingArray") // the content is a whole array
+        private StoredReceipt asRecentRow() {
+            ByteBuffer content = ByteBuffer.allocate(bytes() + bytesOfDetails());
+            write(this, content);
+            return new StoredReceipt(id.source(), until, until, content.array());
+        }
+
         private Receipt withDetails(Receipt entry) {
             return new Receipt(id, arguments, entry.answer, until, answer, entry.arguments);
         }
@@ -144,10 +155,6 @@ public final class Receipts {
         /** Null until the call has ended. */
         public byte @Nullable [] answer() {
             return answer.length == 0 ? null : answer;
-        }
-
-        boolean isRecent(long now) {
-            return until > now;
         }
 
         int bytes() {
@@ -317,7 +324,9 @@ public final class Receipts {
 
     public @Nullable Receipt find(Id id) {
         if (id.isKey()) {
-            return keyed.getOrDefault(id, confirmed.find(id));
+            Receipt receipt = keyed.get(id);
+            StoredReceipt row = receipt != null || confirmed == null ? null : confirmed.find(id.source(), prunedAt);
+            return row == null ? receipt : Receipt.of(row);
         }
         Sender sender = senders.get(id.source());
         return sender == null ? null : sender.receipts.get(id.number());
@@ -351,38 +360,49 @@ public final class Receipts {
         }
     }
 
-    /**
-     * Notes the rows that a confirmed write of this frame has made.
-     *
-     * @param keptBytes the limit of the {@link ConfirmedReceipts}
-     */
-    public void wereSaved(byte[] savedFrame, int keptBytes) {
+    /** Lets the recent receipts outlast a loss of their rows from now on. */
+    public void rememberConfirmedIn(ConfirmedReceipts ofNode) {
+        if (confirmed == null) {
+            confirmed = ofNode.newInstance();
+        }
+    }
+
+    /** Notes the rows that a confirmed write of this frame has made. */
+    public void wereSaved(byte[] savedFrame) {
         for (StoredReceipt saved : ReceiptEntries.unsaved(savedFrame, false)) {
             Receipt current = keyed.get(Id.ofKey(saved.key()));
             if (current != null && current.row == saved.expiresAt() && current.answer() != null) {
                 put(current.withRow(ReceiptEntries.HAS_ROW));
-                confirmed.add(current.id, current, keptBytes);
+                if (confirmed != null) {
+                    confirmed.add(saved);
+                }
             }
         }
     }
 
-    /** Lets the next write make the recent rows again, because the database may have lost them. */
-    void saveAgain() {
-        for (Receipt receipt : confirmed.all()) {
+    /** Lets the next write make the newest rows again, because the database may have lost them. */
+    public void saveAgain(int mostBytes) {
+        if (confirmed == null) {
+            return;
+        }
+        int bytes = 0;
+        for (StoredReceipt row : confirmed.recent(prunedAt)) {
+            Receipt receipt = Receipt.of(row);
             Receipt current = keyed.get(receipt.id);
-            if (current == null || hasRow(current)) {
+            bytes += receipt.bytes();
+            if (bytes <= mostBytes && (current == null || hasRow(current))) {
                 put(receipt);
             }
         }
     }
 
     /** Drops the receipts that have rows, and leaves a gap. */
-    public void dropThoseWithRows(int fullBytes, int keptBytes) {
+    public void dropThoseWithRows(int fullBytes) {
         for (Receipt receipt : keyed.values().stream().filter(Receipts::hasRow).toList()) {
             gap = new ReceiptEntries.Gap(Math.max(receipt.until, gap == null ? 0 : gap.until()), fullBytes);
             cancel(receipt.id);
-            if (confirmed.find(receipt.id) == null) { // it is from an earlier instance, and lasts at least so long
-                confirmed.add(receipt.id, receipt.withRow(receipt.until), keptBytes);
+            if (confirmed != null && confirmed.find(receipt.id.source(), 0) == null) {
+                confirmed.add(receipt.asRecentRow());
             }
         }
     }
@@ -397,7 +417,6 @@ public final class Receipts {
             return;
         }
         prunedAt = now;
-        confirmed.prune(receipt -> receipt.isRecent(now));
         if (keyed.values().removeIf(receipt -> receipt.expiresAt() <= now)) {
             changed = true;
             framedKeyBytes = 0;

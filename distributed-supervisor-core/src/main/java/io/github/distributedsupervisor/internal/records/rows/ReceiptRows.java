@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.internal.records.rows;
 
 import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.records.ConfirmedReceipts;
 import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.ReceiptEntries;
 import io.github.distributedsupervisor.internal.records.ReceiptStore;
@@ -37,11 +38,15 @@ final class ReceiptRows implements ReceiptStore {
 
     private static final int FOUND_TOGETHER = 32;
 
+    /** After a loss, the confirmed receipts return to their records, of which there are several copies. */
+    private static final long CONFIRMED_BYTES = Runtime.getRuntime().maxMemory() / 32;
+
     private final RowParts parts;
     private final Rows rows;
     private final ReceiptTable table;
     private final Batches<ReceiptTable.Key, Optional<StoredReceipt>> lookups;
     private final AtomicInteger seekers = new AtomicInteger();
+    private final ConfirmedReceipts confirmed = new ConfirmedReceipts(CONFIRMED_BYTES);
 
     /** A receipt in a tombstone whose row nobody has seen confirmed. */
     private record Expected(ChildRecord tombstone, StoredReceipt receipt) {
@@ -128,12 +133,18 @@ final class ReceiptRows implements ReceiptStore {
     /** Deletes one page of the rows that have expired, and returns whether there may be more. Blocks. */
     boolean deleteExpired() {
         long now = parts.time().receiptMillis();
+        confirmed.prune(now);
         return rows.query(same -> table.deleteExpired(now, Rows.PAGE)) == Rows.PAGE;
     }
 
     @Override
     public long losses() {
         return rows.writes.losses().count();
+    }
+
+    @Override
+    public ConfirmedReceipts confirmed() {
+        return confirmed;
     }
 
     @Override
