@@ -160,8 +160,11 @@ public interface DurableMessages {
      * }</pre>
      *
      * <p>If they cannot be saved, this method throws the exception, and the transaction rolls back. Without a transaction, or in
-     * one that the code begins itself, each is saved as usual. The code may use Spring's savepoints, but a rollback to one that
-     * it has set directly on the connection does not take its messages back.
+     * one that the code begins itself, each is saved as usual.
+     *
+     * <p>The code may use Spring's savepoints, such as {@code Propagation.NESTED}. Set a savepoint of JDBC or SQL outside this
+     * method, and roll back to it outside too. As with a JDBC batch, the database sees the messages only at the end, so a
+     * rollback inside takes none of them back, and a later one takes all.
      *
      * @param sends runs at once, on this thread
      * @since 0.7.0

@@ -325,6 +325,25 @@ class H2BatchesTest {
                 .hasMessageContaining("Set the savepoint outside inBulk");
     }
 
+    /** Spring does not tell of such a savepoint, so it sees a bulk only as a whole. */
+    @Test
+    void aSavepointOfTheConnectionTakesBackTheBulksThatHaveEndedSince() {
+        Consumer<String> order = id -> context.publishEvent(new OrderPlaced(id));
+
+        transaction.executeWithoutResult(status -> {
+            supervisor.messages().inBulk(() -> order.accept("before"));
+            jdbc.execute("SAVEPOINT own");
+            supervisor.messages().inBulk(() -> order.accept("taken back"));
+            supervisor.messages().inBulk(() -> {
+                order.accept("not saved yet");
+                jdbc.execute("ROLLBACK TO SAVEPOINT own");
+            });
+        });
+        awaitDelivery();
+
+        assertThat(booked()).containsExactlyInAnyOrder("before", "not saved yet");
+    }
+
     @Test
     void aBulkSavesNothingOfATransactionThatItsCodeHasRolledBack() {
         PlatformTransactionManager manager = context.getBean(PlatformTransactionManager.class);
