@@ -6,7 +6,6 @@ import io.github.distributedsupervisor.internal.turn.transactions.MessageTable;
 import java.sql.Connection;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.datasource.ConnectionHolder;
@@ -37,29 +36,29 @@ public record SendingTransaction(TransactionManagers managers) implements JdbcMe
                 || Sends.current().hasEnded()) {
             return null; // also in a listener that runs when the transaction has ended
         }
-        String refusal = "nothing was sent to child '" + receiver + "', because the transaction '"
-                + TransactionSynchronizationManager.getCurrentTransactionName() + "' ";
         if (TransactionSynchronizationManager.isCurrentTransactionReadOnly()) {
-            throw new IllegalStateException(
-                    refusal + "is read-only. A durable message is a row, so remove readOnly = true");
+            throw refusal(receiver, "is read-only. A durable message is a row, so remove readOnly = true");
         }
         List<DataSource> open = new ArrayList<>();
-        Map.copyOf(TransactionSynchronizationManager.getResourceMap()).forEach((key, value) -> {
-            if (key instanceof DataSource dataSource
-                    && value instanceof ConnectionHolder holder
-                    && isInTransaction(dataSource, holder)
-                    && managers.mayHaveTables(dataSource)) {
+        for (Object key : TransactionSynchronizationManager.getResourceMap().keySet().toArray()) {
+            if (key instanceof DataSource dataSource && isOpen(dataSource) && managers.mayHaveTables(dataSource)) {
                 open.add(dataSource);
             }
-        });
+        }
         // All databases of a MySQL server reach the tables. The message belongs to the innermost transaction.
         DataSource innermost = open.size() > 1 ? Sends.current().dataSource() : null;
         if (!open.isEmpty()) {
             return open.contains(innermost) ? innermost : open.get(0);
         }
-        throw new IllegalStateException(
-                refusal + "belongs to another DataSource than the tables of the supervisor, so the message"
+        throw refusal(
+                receiver,
+                "belongs to another DataSource than the tables of the supervisor, so the message"
                         + " could not commit with it. Keep those tables in that database, or send outside the transaction");
+    }
+
+    private static IllegalStateException refusal(String receiver, String reason) {
+        return new IllegalStateException("nothing was sent to child '" + receiver + "', because the transaction '"
+                + TransactionSynchronizationManager.getCurrentTransactionName() + "' " + reason);
     }
 
     /**
