@@ -20,6 +20,7 @@ import io.github.distributedsupervisor.internal.turn.transactions.Transactions;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -53,6 +54,9 @@ public final class Borrower {
 
     /** By listener, the last question. Its answer must stay true, so no earlier loan may begin. */
     private final Map<String, LoanRequest> questions = new HashMap<>();
+
+    /** The names of the listeners that are stopping here, by the keys of their attempts. See {@link #answerFor}. */
+    private final Map<Map<Long, Long>, String> stopping = new IdentityHashMap<>();
 
     private boolean isWatching;
     private boolean closed;
@@ -106,6 +110,11 @@ public final class Borrower {
     private synchronized NodeReply answer(LoanRequest.AskLoans question) {
         questions.merge(question.listener(), question, (last, next) -> isBefore(last, next) ? next : last);
         Map<String, Long> keys = new HashMap<>();
+        stopping.forEach((running, listener) -> {
+            if (listener.equals(question.listener())) {
+                running.forEach((id, key) -> keys.put(id.toString(), key));
+            }
+        });
         for (Loan loan : loans) {
             if (loan.request.listener().equals(question.listener())) {
                 loan.wasNamed = true;
@@ -117,6 +126,21 @@ public final class Borrower {
             }
         }
         return NodeReply.collected(keys);
+    }
+
+    /**
+     * Names the attempts of a listener that stops here like loans, until the result is run. Its child is abandoned if a method
+     * ignores its interruption, and the next instance must then leave that key alone.
+     *
+     * @param keys by the ids of the events that run. Any thread may change it
+     */
+    synchronized Runnable answerFor(String listener, Map<Long, Long> keys) {
+        stopping.put(keys, listener);
+        return () -> {
+            synchronized (this) {
+                stopping.remove(keys);
+            }
+        };
     }
 
     private static boolean isBefore(LoanRequest one, LoanRequest other) {

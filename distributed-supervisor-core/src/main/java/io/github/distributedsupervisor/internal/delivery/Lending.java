@@ -55,6 +55,11 @@ final class Lending {
         View view(String type);
 
         CompletableFuture<NodeReply> send(String node, LoanRequest request);
+
+        /** See {@link Borrower#answerFor}. */
+        default Runnable answerFor(String listener, Map<Long, Long> keys) {
+            return () -> {};
+        }
     }
 
     /**

@@ -7,6 +7,7 @@ import io.github.distributedsupervisor.internal.placement.decisions.ClusterView;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
 import io.github.distributedsupervisor.internal.transport.NodeRequest.LoanRequest;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
@@ -47,5 +48,10 @@ record LendingNodes(NodeContext context, Borrower own) implements Lending.Nodes 
             reply.completeExceptionally(e);
         }
         return reply;
+    }
+
+    @Override
+    public Runnable answerFor(String listener, Map<Long, Long> keys) {
+        return own.answerFor(listener, keys);
     }
 }

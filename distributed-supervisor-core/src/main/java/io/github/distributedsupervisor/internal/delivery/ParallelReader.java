@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -60,6 +61,7 @@ final class ParallelReader implements QueueOwner.Attempts, Lending.Reader {
     private static final long SHORT_METHOD = 2_000 * MILLI;
 
     private final ListenerParts parts;
+    private final Lending.Nodes nodes;
     private final RunningMethods methods;
     private final EventRows rows;
     private final ListenerCall listener;
@@ -83,6 +85,9 @@ final class ParallelReader implements QueueOwner.Attempts, Lending.Reader {
 
     /** The events whose attempts have begun and not ended, by id. */
     private final Map<Long, StoredMessage> begun = new HashMap<>();
+
+    /** The keys of those that have one and run on this node, by id. Needs no lock. */
+    private final Map<Long, Long> keysHere = new ConcurrentHashMap<>();
 
     /** The publishers that were purged during the read that is under way. */
     private final Set<String> recalled = new HashSet<>();
@@ -161,6 +166,7 @@ final class ParallelReader implements QueueOwner.Attempts, Lending.Reader {
         Reception reception =
                 parts.host().receptionOf(parts.name(), parts.table().policies());
         this.parts = parts;
+        this.nodes = nodes;
         this.rows = parts.table().events();
         this.source = parts.listener().concurrencyPerKey() == 0
                 ? new OldestFirst(rows, parts.name())
@@ -385,6 +391,11 @@ final class ParallelReader implements QueueOwner.Attempts, Lending.Reader {
             };
         });
         nextPlace.taken();
+        for (Event event : events) {
+            if (event.key() != KeyRows.NONE) {
+                keysHere.put(event.id(), event.key());
+            }
+        }
     }
 
     @Override
@@ -423,6 +434,7 @@ final class ParallelReader implements QueueOwner.Attempts, Lending.Reader {
     /** @param result null if another node has refused the attempt, or has not told its result */
     private void ended(Event event, ListenerCall.@Nullable Result result) {
         begun.remove(event.id());
+        keysHere.remove(event.id());
         ready.ended(event);
         if (result == null) {
             release(event.id(), () -> readAgain(event));
@@ -510,7 +522,9 @@ final class ParallelReader implements QueueOwner.Attempts, Lending.Reader {
 
     /** Returns when no method runs, because only then may another node take the listener. Passes an interruption on to them. */
     void stop(boolean atOnce) {
+        Runnable over = nodes.answerFor(parts.name(), keysHere);
         List<StoredMessage> last = awaitMethods(atOnce);
+        over.run();
         try {
             if (!last.isEmpty() && parts.host().outage() == null) {
                 rows.delete(last);

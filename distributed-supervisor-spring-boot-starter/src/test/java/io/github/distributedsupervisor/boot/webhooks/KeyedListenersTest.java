@@ -12,6 +12,7 @@ import io.github.distributedsupervisor.boot.DurableEventListener;
 import io.github.distributedsupervisor.boot.webhooks.Webhooks.Export;
 import io.github.distributedsupervisor.boot.webhooks.Webhooks.Notice;
 import io.github.distributedsupervisor.exception.RetryLaterException;
+import io.github.distributedsupervisor.internal.turn.transactions.DelayedMessages;
 import io.github.distributedsupervisor.operations.FailedPage;
 import java.io.IOException;
 import java.time.Duration;
@@ -20,6 +21,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -220,5 +223,85 @@ class KeyedListenersTest extends Nodes {
         end.countDown();
         await().until(() -> endpoints.accepted() == 20);
         assertThat(endpoints.peaks).containsEntry("", 8);
+    }
+
+    private static void end(ConfigurableApplicationContext node, String how) {
+        DistributedSupervisor supervisor = node.getBean(DistributedSupervisor.class);
+        if (how.equals("terminate")) {
+            assertThat(supervisor.terminateChild("webhook:events")).isTrue();
+        } else {
+            supervisor.operations().restart("webhook:events");
+        }
+    }
+
+    /** Lets another key make several rounds, in which a key that is not held would have had its turn too. */
+    private void awaitOtherKey(ConfigurableApplicationContext node) {
+        publish(node, upTo(5).stream().map(number -> new Notice("sound", number)));
+        await().until(() -> endpoints.acceptedBy("sound").size() == 5);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"terminate", "restart"})
+    void failedEventsHoldTheirKeysBeyondTheEndOfTheChild(String how) {
+        ConfigurableApplicationContext node = start(
+                Webhooks.class,
+                "distributed-supervisor.messages.retry-later-limit=0s",
+                "distributed-supervisor.messages.initial-delay=1h",
+                "distributed-supervisor.messages.max-delay=1h",
+                "distributed-supervisor.messages.types.webhook.timeout=5m");
+        endpoints.behaviour = (key, number) -> {
+            if (key.equals("dead") && number == 0) {
+                throw new RetryLaterException("503");
+            } else if (key.equals("failing") && number == 0) {
+                throw new IOException("500");
+            }
+        };
+        publish(node, upTo(6).stream().map(i -> new Notice(i % 2 == 0 ? "dead" : "failing", i / 2)));
+        await().until(() -> messages(node).failed(9).size() == 2);
+        messages(node).pause("webhook");
+        ((DelayedMessages) messages(node)).releaseWithin(Duration.ofHours(2)); // its retry is due, and has not begun
+
+        end(node, how);
+        messages(node).resume("webhook");
+
+        awaitOtherKey(node);
+        assertThat(endpoints.accepted()).isEqualTo(5);
+        assertThat(messages(node).backlog().refused()).isZero();
+        endpoints.behaviour = (key, number) -> {};
+        await().until(() -> {
+            messages(node).repeatAll("webhook");
+            return endpoints.accepted() == 11;
+        });
+        assertThat(endpoints.acceptedBy("dead")).isEqualTo(upTo(3));
+        assertThat(endpoints.acceptedBy("failing")).isEqualTo(upTo(3));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"terminate", "restart"})
+    void anAttemptThatIgnoresItsInterruptionHoldsItsKeyBeyondTheEndOfTheChild(String how) {
+        ConfigurableApplicationContext node = start(
+                Webhooks.class,
+                "distributed-supervisor.drain-timeout=1s",
+                "distributed-supervisor.messages.types.webhook.timeout=5m");
+        Semaphore socket = new Semaphore(0);
+        AtomicBoolean isFirst = new AtomicBoolean(true);
+        endpoints.behaviour = (key, number) -> {
+            if (isFirst.getAndSet(false)) {
+                socket.acquireUninterruptibly();
+            }
+        };
+        try {
+            publish(node, upTo(3).stream().map(number -> new Notice("deaf", number)));
+            await().until(() -> !isFirst.get());
+
+            end(node, how);
+
+            awaitOtherKey(node);
+        } finally {
+            socket.release();
+        }
+        await().until(() -> endpoints.acceptedBy("deaf").contains(2) && endpoints.open() == 0);
+        assertThat(endpoints.acceptedBy("deaf")).isSorted().containsAll(upTo(3));
+        assertThat(endpoints.peaks).containsEntry("deaf", 1);
     }
 }

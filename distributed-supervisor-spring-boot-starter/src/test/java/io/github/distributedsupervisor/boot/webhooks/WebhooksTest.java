@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.boot.webhooks;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.boot.webhooks.Webhooks.Export;
 import io.github.distributedsupervisor.boot.webhooks.Webhooks.Notice;
 import io.github.distributedsupervisor.exception.InvalidMessageException;
@@ -33,6 +34,9 @@ class WebhooksTest {
     private TestSupervisor supervisor;
 
     @Autowired
+    private DistributedSupervisor node;
+
+    @Autowired
     private Endpoints endpoints;
 
     @Test
@@ -55,6 +59,24 @@ class WebhooksTest {
         endpoints.behaviour = (endpoint, number) -> {};
         supervisor.advance(Duration.ofSeconds(1));
         assertThat(endpoints.acceptedBy("down")).isEqualTo(Endpoints.upTo(4));
+    }
+
+    @Test
+    void aFailingNoticeKeepsItsPlaceWhenTheChildOfTheListenerIsTerminated() {
+        endpoints.behaviour = (endpoint, number) -> {
+            throw new IllegalStateException("500");
+        };
+        Endpoints.upTo(3).forEach(number -> events.publishEvent(new Notice("late", number)));
+        assertThatThrownBy(supervisor::deliver).hasMessageContaining("500");
+        endpoints.behaviour = (endpoint, number) -> {};
+        node.operations().messages().pause("webhook");
+        supervisor.advance(Duration.ofMinutes(1));
+
+        assertThat(node.terminateChild("webhook:events")).isTrue();
+
+        node.operations().messages().resume("webhook");
+        supervisor.deliver();
+        assertThat(endpoints.acceptedBy("late")).isEqualTo(Endpoints.upTo(3));
     }
 
     @Test
