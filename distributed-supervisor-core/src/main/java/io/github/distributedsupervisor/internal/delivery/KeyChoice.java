@@ -40,28 +40,41 @@ final class KeyChoice {
         return untriedTurns >= need.size();
     }
 
+    /** Whether it would take another retry. */
+    boolean needsRetries() {
+        return need.withRetries() && retryTurns < need.size();
+    }
+
     boolean wasOffered(long key) {
         return offered.contains(key);
     }
 
-    /** Gives a key its turn, if one of these events may begin. They come by their ids. */
-    void offer(long key, List<First> first) {
-        if (!offered.add(key)) {
+    /**
+     * Gives a key its turn, if one of these events may begin. They come by their ids. A key may be offered again if it has had
+     * no turn only because its kind of event was not wanted.
+     */
+    void offer(long key, List<First> first, boolean withRetries) {
+        if (wasOffered(key)) {
             return;
         }
         int room = perKey - busy.getOrDefault(key, 0);
-        boolean takesRetries = need.withRetries() && retryTurns < need.size();
+        boolean takesRetries = withRetries && needsRetries();
+        boolean hasLeft = false;
         List<Pick> turn = new ArrayList<>(1);
         for (First row : first) {
             if (turn.size() < room && !need.known().containsKey(row.id()) && !(ordered && row.follows())) {
                 // the next event of a failing key will probably fail too
                 boolean isRetry = row.hasFailed() || row.follows();
-                if (isRetry && !takesRetries) {
-                    hasLeftRetries = true;
-                } else {
+                if (isRetry ? takesRetries : !isFull()) {
                     turn.add(new Pick(key, row.id(), isRetry, turn.isEmpty()));
+                } else {
+                    hasLeft = true;
+                    hasLeftRetries |= isRetry;
                 }
             }
+        }
+        if (!turn.isEmpty() || !hasLeft) {
+            offered.add(key);
         }
         if (!turn.isEmpty()) {
             turns.add(turn);
@@ -70,9 +83,11 @@ final class KeyChoice {
         }
     }
 
-    /** Whether a key has had no turn because no more retries were needed. */
+    /** Whether it has left out a retry since the last call. */
     boolean hasLeftRetries() {
-        return hasLeftRetries;
+        boolean has = hasLeftRetries;
+        hasLeftRetries = false;
+        return has;
     }
 
     /**

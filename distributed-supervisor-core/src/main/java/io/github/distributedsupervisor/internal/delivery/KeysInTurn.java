@@ -17,6 +17,8 @@ import java.util.stream.Collectors;
  * Reads the events of a listener with a key. A cursor goes round the keys, and each read continues where the last one was
  * full, so the keys take turns. After a hint, it goes round once. The table alone decides which event is the first of its
  * key, so this class needs no memory for a key, and a new instance needs nothing from the last one.
+ *
+ * <p>That cursor passes retries, because new events must not wait for their smaller share. A second one follows at their pace.
  */
 final class KeysInTurn implements EventReads {
 
@@ -45,15 +47,41 @@ final class KeysInTurn implements EventReads {
     /** The ids of the events with which keys have begun their turns. */
     private final Set<Long> openers = new HashSet<>();
 
-    private long cursor = KeyRows.NONE;
-
-    /** How far the cursor has to go until it has seen all that has changed. */
-    private long left;
+    private final Cursor forUntried = new Cursor();
+    private final Cursor forRetries = new Cursor();
 
     private boolean isFirstRound = true;
-    private boolean hasLeftRetries;
     private boolean mayLackKeys;
     private long adoptsAt;
+
+    private static final class Cursor {
+        long at = KeyRows.NONE;
+
+        /** How far it has to go until it has seen all that has changed. */
+        long toGo;
+
+        void goRound() {
+            toGo = KeyRows.HIGHEST;
+        }
+
+        void moveTo(long key) {
+            toGo = Math.max(0, toGo - (key - at));
+            at = key;
+        }
+
+        /** Leaves the rest of its way to a copy. */
+        Cursor handOver() {
+            Cursor copy = new Cursor();
+            copy.takeBack(this);
+            toGo = 0;
+            return copy;
+        }
+
+        void takeBack(Cursor copy) {
+            at = copy.at;
+            toGo = Math.max(toGo, copy.toGo);
+        }
+    }
 
     KeysInTurn(KeyRows rows, KeyRows.Scope scope, LongSupplier nanos) {
         this.rows = rows;
@@ -64,7 +92,7 @@ final class KeysInTurn implements EventReads {
 
     @Override
     public void hinted() {
-        left = KeyRows.HIGHEST;
+        forUntried.goRound();
         mayLackKeys = true;
     }
 
@@ -81,7 +109,7 @@ final class KeysInTurn implements EventReads {
 
     @Override
     public boolean mayFind(boolean withRetries) {
-        return left > 0 || !owed.isEmpty() || !open.isEmpty() || (withRetries && hasLeftRetries);
+        return forUntried.toGo > 0 || !owed.isEmpty() || !open.isEmpty() || (withRetries && forRetries.toGo > 0);
     }
 
     @Override
@@ -91,16 +119,12 @@ final class KeysInTurn implements EventReads {
 
     @Override
     public Read plan(Need need, long now) {
-        if (open.size() > MOST_OPEN || (need.withRetries() && hasLeftRetries)) {
-            left = KeyRows.HIGHEST;
-            hasLeftRetries = hasLeftRetries && !need.withRetries();
-        }
         if (open.size() > MOST_OPEN) {
+            forUntried.goRound();
             open.clear();
         }
         Round round = new Round(need, mayLackKeys && now - adoptsAt >= 0);
         mayLackKeys = mayLackKeys && !round.adopts;
-        left = 0;
         owed.clear();
         open.clear();
         return round;
@@ -115,8 +139,8 @@ final class KeysInTurn implements EventReads {
         private final Set<Long> last = new LinkedHashSet<>(open);
         private final List<Long> firstSeen = new ArrayList<>();
         private final List<Event> events = new ArrayList<>();
-        private long at = cursor;
-        private long toGo = left;
+        private final Cursor untried = forUntried.handOver();
+        private final Cursor retries = forRetries.handOver();
         private boolean hasWrapped = !isFirstRound;
         private boolean hasAdopted;
         private long nextAdoption = adoptsAt;
@@ -133,18 +157,27 @@ final class KeysInTurn implements EventReads {
             if (adopts) {
                 adopt();
             }
-            boolean isWholeRound = toGo == KeyRows.HIGHEST;
+            boolean isWholeRound = untried.toGo == KeyRows.HIGHEST;
             lookUp(first);
-            walk();
-            if (choice.isFull() && toGo > 0) {
-                toGo = KeyRows.HIGHEST;
+            walk(untried, false);
+            if (choice.isFull() && untried.toGo > 0) {
+                untried.goRound();
                 last.clear();
-            } else if (isWholeRound && toGo <= 0) {
+            } else if (isWholeRound && untried.toGo == 0) {
                 last.clear();
             }
+            noteLeftRetries();
+            walk(retries, true);
             lookUp(last);
+            noteLeftRetries();
             picks = choice.picks(last);
             fetch();
+        }
+
+        private void noteLeftRetries() {
+            if (choice.hasLeftRetries()) {
+                retries.goRound();
+            }
         }
 
         private void adopt() {
@@ -152,7 +185,9 @@ final class KeysInTurn implements EventReads {
             hasAdopted = rows.adopt(scope.receiver());
             long now = nanos.getAsLong();
             nextAdoption = hasAdopted ? now : now + Math.max(ADOPTION_PAUSE, PAUSES_PER_ADOPTION * (now - began));
-            toGo = hasAdopted ? KeyRows.HIGHEST : toGo;
+            if (hasAdopted) {
+                untried.goRound();
+            }
         }
 
         /** Removes the keys that it has offered. */
@@ -164,17 +199,21 @@ final class KeysInTurn implements EventReads {
             List<Long> some = keys.stream().limit(MOST_LOOKUPS).toList();
             Map<Long, List<First>> found = byKey(rows.of(scope, some));
             for (int i = 0; i < some.size() && !choice.isFull(); i++) {
-                choice.offer(some.get(i), found.getOrDefault(some.get(i), List.of()));
+                choice.offer(some.get(i), found.getOrDefault(some.get(i), List.of()), true);
                 keys.remove(some.get(i));
             }
         }
 
-        private void walk() {
+        private boolean needsMore(boolean ofRetries) {
+            return ofRetries ? choice.needsRetries() : !choice.isFull();
+        }
+
+        private void walk(Cursor cursor, boolean ofRetries) {
             int keys = size + 8;
-            for (int pages = 0; pages < MOST_PAGES && toGo > 0 && !choice.isFull(); pages++) {
-                KeyRows.Page page = rows.after(scope, at, keys);
+            for (int pages = 0; pages < MOST_PAGES && cursor.toGo > 0 && needsMore(ofRetries); pages++) {
+                KeyRows.Page page = rows.after(scope, cursor.at, keys);
                 for (Map.Entry<Long, List<First>> key : byKey(page.rows()).entrySet()) {
-                    if (choice.isFull()) {
+                    if (!needsMore(ofRetries)) {
                         return;
                     }
                     if (!hasWrapped) {
@@ -182,21 +221,16 @@ final class KeysInTurn implements EventReads {
                                 .filter(row -> !(scope.isOrdered() && row.follows()))
                                 .forEach(row -> firstSeen.add(row.id()));
                     }
-                    choice.offer(key.getKey(), key.getValue());
-                    moveTo(key.getKey());
+                    choice.offer(key.getKey(), key.getValue(), ofRetries);
+                    cursor.moveTo(key.getKey());
                 }
-                moveTo(page.last());
-                if (at == KeyRows.HIGHEST) {
-                    at = KeyRows.NONE;
-                    hasWrapped = true;
+                cursor.moveTo(page.last());
+                if (cursor.at == KeyRows.HIGHEST) {
+                    cursor.at = KeyRows.NONE;
+                    hasWrapped |= !ofRetries;
                 }
                 keys = Math.max(keys, Math.min(LARGEST_PAGE, 4 * keys));
             }
-        }
-
-        private void moveTo(long key) {
-            toGo = Math.max(0, toGo - (key - at));
-            at = key;
         }
 
         private void fetch() {
@@ -222,12 +256,10 @@ final class KeysInTurn implements EventReads {
             }
             mayLackKeys |= hasAdopted;
             isFirstRound = !hasWrapped;
-            cursor = at;
-            left = Math.max(left, hasAdopted ? KeyRows.HIGHEST : toGo);
-            hasLeftRetries |= choice.hasLeftRetries();
-            if (toGo == 0 && choice.hasLeftRetries()) {
-                // each new event has had its turn, so the next round can begin with the retries that have not
-                events.stream().filter(Event::isRetry).forEach(event -> cursor = event.key());
+            forUntried.takeBack(untried);
+            forRetries.takeBack(retries);
+            if (hasAdopted) {
+                forUntried.goRound();
             }
             putInFront(owed, first);
             putInFront(open, last);
@@ -235,7 +267,8 @@ final class KeysInTurn implements EventReads {
             picks.stream()
                     .filter(pick -> pick.opensTurn() && found.contains(pick.id()))
                     .forEach(pick -> openers.add(pick.id()));
-            return new Found(events, firstSeen, events.isEmpty() && toGo > 0 ? duration : 0);
+            boolean goesOn = untried.toGo > 0 || (retries.toGo > 0 && choice.needsRetries());
+            return new Found(events, firstSeen, events.isEmpty() && goesOn ? duration : 0);
         }
     }
 

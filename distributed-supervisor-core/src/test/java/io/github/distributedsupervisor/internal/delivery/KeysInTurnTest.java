@@ -183,6 +183,64 @@ class KeysInTurnTest {
         assertThat(tried).hasSize(10);
     }
 
+    private void addKeys(int count) {
+        new Random(1).longs(count, 1, KeyRows.HIGHEST).forEach(table::add);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1_000, 100_000})
+    void eachKeyGetsItsTurnAtTheSameCostAlthoughEachReadFollowsAHint(int keys) {
+        addKeys(keys);
+        Set<Long> served = new HashSet<>();
+
+        for (int i = 0; i < keys / 20; i++) {
+            reads.hinted();
+            for (Event event : read(20, true)) {
+                served.add(event.key());
+                table.add(event.key()); // so no key runs empty
+                finish(event);
+            }
+        }
+
+        assertThat(served).hasSize(keys);
+        assertThat(table.keysRead).isLessThan(2L * keys);
+    }
+
+    /** Each retry fails, and is due again at once. A sweep comes after each 10,000 of them. */
+    @ParameterizedTest
+    @ValueSource(ints = {1_000, 100_000})
+    void eachOfManyFailingKeysGetsItsRetry(int keys) {
+        addKeys(keys);
+        LongStream.rangeClosed(1, keys).forEach(table.failed::add);
+        Set<Long> tried = new HashSet<>();
+
+        for (int i = 0; i < keys / 20; i++) {
+            if (i % 500 == 0) {
+                reads.hinted();
+            }
+            read(20, true).forEach(event -> tried.add(event.key()));
+            known.clear();
+        }
+
+        assertThat(tried.size()).isEqualTo(keys);
+        assertThat(table.keysRead)
+                .as("one round for each sweep, and little for each retry")
+                .isLessThan(keys * (3 + keys / 10_000L) + 5_000);
+    }
+
+    @Test
+    void aNewEventPassesManyFailingKeys() {
+        addKeys(100_000);
+        LongStream.rangeClosed(1, 100_000).forEach(table.failed::add);
+        long fresh = table.add(KeyRows.HIGHEST - 1);
+
+        for (int i = 0; i < 100 && !known.containsKey(fresh); i++) {
+            read(20, true);
+        }
+
+        assertThat(known).containsKey(fresh);
+    }
+
     @Test
     void onlyTheFirstRoundNamesSuspects() {
         List<Long> first = LongStream.rangeClosed(1, 30).mapToObj(table::add).toList();
