@@ -188,7 +188,7 @@ public final class Borrower {
         try {
             NextPlace place = new NextPlace(loan.parts, () -> {});
             try {
-                if (!place.ask()) {
+                if (hasExpired(loan.request) || !place.ask()) {
                     return NodeReply.RETRY;
                 }
                 result = attempt(loan, place.ticket());
@@ -205,6 +205,10 @@ public final class Borrower {
             end(loan);
         }
         return NodeReply.text(0, result.name());
+    }
+
+    private boolean hasExpired(LoanRequest.Lend request) {
+        return request.expiresAt() > 0 && context.time().epochMillis() > request.expiresAt();
     }
 
     private Result attempt(Loan loan, @Nullable Ticket place) {

@@ -37,6 +37,9 @@ final class Lending {
 
     private static final int MOST_DOUBLINGS = 5;
 
+    /** With a rate, a loan must begin so soon. Otherwise a node that was paused would begin all its loans together. */
+    private static final long VALID_MILLIS = 100;
+
     /** Any thread; no method blocks. */
     interface Nodes {
 
@@ -119,6 +122,7 @@ final class Lending {
     private final String name;
     private final long incarnation;
     private final int placesOfNode;
+    private final boolean hasRate;
     private final long firstRest;
     private final Nodes nodes;
     private final Reader reader;
@@ -150,6 +154,7 @@ final class Lending {
         this.name = name;
         this.incarnation = incarnation;
         this.placesOfNode = placesOfNode;
+        this.hasRate = interval > 0;
         this.firstRest = Math.max(LOOK, Math.min(interval, Long.MAX_VALUE >> (MOST_DOUBLINGS + 1)));
         this.nodes = nodes;
         this.reader = reader;
@@ -284,7 +289,8 @@ final class Lending {
         Set<Long> ids = events.stream().map(Event::id).collect(Collectors.toSet());
         Loan loan = add(peer, new Loan(node, ++lastNumber, time.nanos(), ids, end));
         List<byte[]> bytes = events.stream().map(LentEvents::toBytes).toList();
-        send(node, new LoanRequest.Lend(name, incarnation, loan.number, suspected, bytes), reply -> {
+        long expiresAt = hasRate ? time.epochMillis() + VALID_MILLIS : 0;
+        send(node, new LoanRequest.Lend(name, incarnation, loan.number, suspected, expiresAt, bytes), reply -> {
             Result result = reply != null && reply.isOk() ? Result.valueOf(Objects.requireNonNull(reply.text())) : null;
             if (result == null || result == Result.UNFIT) {
                 rest(peer);

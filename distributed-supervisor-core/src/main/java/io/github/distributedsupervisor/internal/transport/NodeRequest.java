@@ -227,8 +227,13 @@ public sealed interface NodeRequest {
         /** Grows with each request of that instance. */
         long number();
 
-        /** Make one attempt at these events now, and answer when it has ended. RETRY says that it has not begun. */
-        record Lend(String listener, long incarnation, long number, boolean suspected, List<byte[]> events)
+        /**
+         * Make one attempt at these events now, and answer when it has ended. RETRY says that it has not begun.
+         *
+         * @param expiresAt it must not begin after this time, in epoch millis; 0 for any time
+         */
+        record Lend(
+                String listener, long incarnation, long number, boolean suspected, long expiresAt, List<byte[]> events)
                 implements LoanRequest {}
 
         /**

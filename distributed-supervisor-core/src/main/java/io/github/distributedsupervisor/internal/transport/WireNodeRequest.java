@@ -156,7 +156,7 @@ final class WireNodeRequest {
         name = request.listener();
         id = new UUID(request.incarnation(), request.number());
         if (request instanceof LoanRequest.Lend lend) {
-            number = lend.suspected() ? 1 : 0;
+            number = 2 * lend.expiresAt() + (lend.suspected() ? 1 : 0);
             states = lend.events();
         } else if (request instanceof LoanRequest.AskLoans question) {
             number = question.interruptsBelow();
@@ -226,7 +226,8 @@ final class WireNodeRequest {
             case DECLARED -> new Query.Declared(number);
             case DIFFERENCES -> new Query.Differences();
             case SLEEPERS_CHANGED -> new Query.SleepersChanged(number);
-            case LEND -> new LoanRequest.Lend(name, incarnationOfLoan(), numberOfLoan(), number == 1, states);
+            case LEND ->
+                new LoanRequest.Lend(name, incarnationOfLoan(), numberOfLoan(), number % 2 == 1, number / 2, states);
             case ASK_LOANS -> new LoanRequest.AskLoans(name, incarnationOfLoan(), numberOfLoan(), number);
         };
     }

@@ -97,8 +97,8 @@ class RequestBytesTest {
                 new Sample(new Query.Declared(5)),
                 new Sample(new Query.Differences()),
                 new Sample(new Query.SleepersChanged(5)),
-                new Sample(
-                        new NodeRequest.LoanRequest.Lend("child", 5, 6, true, List.of(new byte[] {1}, new byte[] {2}))),
+                new Sample(new NodeRequest.LoanRequest.Lend(
+                        "child", 5, 6, true, 0, List.of(new byte[] {1}, new byte[] {2}))),
                 new Sample(new NodeRequest.LoanRequest.AskLoans("child", 5, 6, 4)),
                 new Sample(new Query.Inspect("child")),
                 new Sample(new Query.IfLost()));
@@ -141,6 +141,13 @@ class RequestBytesTest {
     @Test
     void takeoverCarriesItsTerm() throws IOException {
         NodeRequest request = new AuditRequest.AskTakeover(Map.of("child", 5L), Set.of("a"), 1_700_000_000);
+
+        assertThat(read(write(request))).isEqualTo(request);
+    }
+
+    @Test
+    void aLoanCarriesItsExpiry() throws IOException {
+        NodeRequest request = new NodeRequest.LoanRequest.Lend("child", 5, 6, true, 1_700_000_000_001L, List.of());
 
         assertThat(read(write(request))).isEqualTo(request);
     }

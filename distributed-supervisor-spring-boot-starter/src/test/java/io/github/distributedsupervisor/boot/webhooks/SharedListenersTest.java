@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.distributedsupervisor.boot.Clusters;
 import io.github.distributedsupervisor.boot.DurableEventListener;
+import io.github.distributedsupervisor.operations.MessageOperations;
 import io.github.distributedsupervisor.test.SupervisorCluster;
 import java.time.Duration;
 import java.util.List;
@@ -54,6 +55,11 @@ class SharedListenersTest {
 
         @DurableEventListener(value = "exact", key = "key", concurrency = 4, condition = "#a0.listener == 'exact'")
         void exact(Task task) throws Exception {
+            run(task);
+        }
+
+        @DurableEventListener(value = "limited", rate = "5/s", condition = "#a0.listener == 'limited'")
+        void limited(Task task) throws Exception {
             run(task);
         }
 
@@ -230,5 +236,39 @@ class SharedListenersTest {
         await().until(() -> callsByNode().values().stream().mapToLong(n -> n).sum() == 8);
         release.countDown();
         assertOrderAndLimit();
+    }
+
+    @Test
+    void theAttemptsOfATerminatedChildKeepTheirKeysOnAllNodes() {
+        hangOnAllNodes();
+        CompletableFuture.delayedExecutor(2, TimeUnit.SECONDS).execute(release::countDown);
+
+        cluster.supervisor(0).terminateChild("exact:events");
+
+        assertOrderAndLimit();
+    }
+
+    /** They would all begin together. The listener is paused before the node wakes, so no later loan blurs the count. */
+    @Test
+    void aNodeThatWakesBeginsNoneOfTheLoansThatHaveWaitedForIt() {
+        endpoints.behaviour = (key, number) -> release.await();
+        publish("limited", 1, 1);
+        await().until(() -> endpoints.open() == 1);
+        int host = hostOf("limited");
+        int sleeper = (host + 1) % 3;
+        ApplicationContext awake = cluster.node(host).applicationContext();
+        MessageOperations messages = cluster.supervisor(host).operations().messages();
+
+        cluster.pause(sleeper);
+        upTo(3).forEach(number -> awake.publishEvent(new Task("limited", "late", number)));
+        await().until(() -> endpoints.open() >= 3); // this node gets the third, after each other one
+        messages.pause("limited");
+        await().during(Duration.ofMillis(300)).until(() -> !callsByNode().containsKey(nameOf(sleeper)));
+        cluster.resume(sleeper);
+
+        await().during(Duration.ofSeconds(1)).until(() -> !callsByNode().containsKey(nameOf(sleeper)));
+        messages.resume("limited");
+        release.countDown();
+        await().until(() -> endpoints.accepted() == 4);
     }
 }
