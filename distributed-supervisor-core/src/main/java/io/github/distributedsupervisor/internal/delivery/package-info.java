@@ -15,7 +15,7 @@
  * <ul>
  *   <li><b>The deletion is the fence.</b> A transactional method commits only if its statement deletes the event. So an
  *       instance that was replaced cannot add a second effect.
- *   <li><b>Other methods share their deletions</b>, every 50 ms and before the child stops. {@code ParallelReader} leaves
+ *   <li><b>Other methods share their deletions</b>, every 50 ms and before the child stops. {@code EventSupply} leaves
  *       an event out of its reads until the change of its row has committed.
  *   <li><b>A batch is one call</b>, with an attempt for each event. {@code EventBatches} says which events may share it.
  *   <li><b>A failed event waits like a delayed message</b>, so no read has to skip it.
