@@ -62,8 +62,7 @@ record NamedMessages(DueMessages due, Owner markers, Runnable deleted) {
 
     /** {@code CONCAT} keeps the planner from the indexes that begin with the cluster. */
     private List<NameRules.Row> rowsOf(Set<String> names) {
-        // When a limit ends its walk through the index for a list, H2 2.5 continues that walk in the next query. So it
-        // must sort.
+        // H2 must sort; see anyOf
         String id = due.statements().dialect() == Dialect.H2 ? "id + 0" : "id";
         Sql named = dialect().anyOf("message_name", new Statements.ArrayOf("varchar", names.toArray(String[]::new)));
         return due.statements()

@@ -137,7 +137,12 @@ abstract sealed class TransactionDialect permits PostgresDialect, MysqlDialect, 
         return "DELETE FROM " + table;
     }
 
-    /** The condition that a column has one of these values. */
+    /**
+     * The condition that a column has one of these values.
+     *
+     * <p>If an index begins with that column, and a limit ends the walk through it, H2 2.5 continues that walk when the query
+     * runs again. So does {@code IN}. Rows then come twice and out of order. Where that matters, order by an expression.
+     */
     Sql anyOf(String column, Statements.ArrayOf values) {
         return Sql.of(column + " = ANY (?)", values);
     }
