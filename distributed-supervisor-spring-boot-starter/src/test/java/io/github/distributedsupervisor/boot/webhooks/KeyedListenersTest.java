@@ -8,6 +8,7 @@ import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.DurableMessages;
 import io.github.distributedsupervisor.SupervisedEntity;
+import io.github.distributedsupervisor.boot.DurableEvent;
 import io.github.distributedsupervisor.boot.DurableEventListener;
 import io.github.distributedsupervisor.boot.webhooks.Webhooks.Export;
 import io.github.distributedsupervisor.boot.webhooks.Webhooks.Notice;
@@ -135,6 +136,33 @@ class KeyedListenersTest extends Nodes {
         await().until(() -> endpoints.accepted() == 50);
         end.countDown();
         await().until(() -> endpoints.accepted() == 250);
+    }
+
+    @Test
+    void aSoundEndpointFlowsBesideManyThatHangUntilTheirTimeout() {
+        ConfigurableApplicationContext node = start(
+                Webhooks.class,
+                QUICK_RETRIES,
+                "distributed-supervisor.messages.max-delay=20ms",
+                "distributed-supervisor.messages.types.webhook.concurrency=16",
+                "distributed-supervisor.messages.types.webhook.timeout=200ms");
+        Endpoints retries = new Endpoints();
+        retries.behaviour = (key, number) -> new CountDownLatch(1).await();
+        endpoints.behaviour = (key, number) -> {
+            if (key.startsWith("hanging") && DurableEvent.attempt() == 1) {
+                new CountDownLatch(1).await();
+            } else if (key.startsWith("hanging")) {
+                retries.call(key, number);
+            }
+        };
+        publish(node, upTo(400).stream().map(i -> new Notice("hanging" + i % 200, i / 200)));
+        await().until(() -> retries.peaks.size() == 1 + 200); // no key is left out
+
+        publish(node, upTo(50).stream().map(number -> new Notice("sound", number)));
+
+        await().until(() -> endpoints.acceptedBy("sound").contains(49));
+        assertThat(endpoints.acceptedBy("sound")).isSorted().containsAll(upTo(50));
+        assertThat(retries.peaks).containsEntry("", 8);
     }
 
     public interface Caller {
