@@ -274,6 +274,17 @@ public abstract class MessageTableContract extends MessageDeliveryContract {
     }
 
     @Test
+    void theNewestKeysAreThoseOfTheListenersDueEvents() {
+        publish("hook:events", KeyRows.NONE);
+        List.of(9L, 3L, 7L).forEach(key -> publish("hook:events", key));
+        putOff(publish("hook:events", 4), NEVER);
+        publish("other:events", 5);
+
+        assertThat(keys().newest("hook:events", 2)).containsExactly(7L, 3L);
+        assertThat(keys().newest("hook:events", 9)).containsExactly(7L, 3L, 9L);
+    }
+
+    @Test
     void aDelayedEventAndOneOfAnotherListenerHoldNoKey() {
         commit(new NewMessage("hook:events", 50, true, new byte[1], 1));
         putOff(publish("other:events", 1), NEVER);

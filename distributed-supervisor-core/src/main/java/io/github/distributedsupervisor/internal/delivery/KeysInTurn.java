@@ -169,6 +169,10 @@ final class KeysInTurn implements EventReads {
             noteLeftRetries();
             walk(retries, true);
             lookUp(last);
+            if (untried.toGo > 0 && !choice.isFull()) {
+                // many keys are held back or failing, and a new event should not wait until the cursor has passed them
+                lookUp(new LinkedHashSet<>(rows.newest(scope.receiver(), MOST_LOOKUPS)));
+            }
             noteLeftRetries();
             picks = choice.picks(last);
             fetch();

@@ -41,6 +41,7 @@
  *   <li><b>Each read of a key begins at its lowest id</b>, and looks for a failed event before that in the same statement.
  *   <li><b>The next event waits for the deletion of the last one</b>, so a kill repeats no event after its successor.
  *   <li><b>A key that is held back costs a step in each round.</b> A key whose event has ended is looked up directly.
+ *       So are those of the newest events while a round is long. Reads that find nothing take at most half of the time.
  *   <li><b>No end of the child frees a key.</b> A failed event is never set aside, and an attempt that outlives an abandoned
  *       child counts like a loan.
  *   <li><b>After a failover, the first events of all keys are suspects</b>, because any of them may have been running.

@@ -38,11 +38,13 @@ class KeysInTurnTest {
         final NavigableMap<Long, NavigableSet<Long>> due = new TreeMap<>();
         final Set<Long> held = new HashSet<>();
         final Set<Long> failed = new HashSet<>();
+        final NavigableMap<Long, Long> keysById = new TreeMap<>();
         long lastId;
         long keysRead;
 
         long add(long key) {
             due.computeIfAbsent(key, any -> new TreeSet<>()).add(++lastId);
+            keysById.put(lastId, key);
             return lastId;
         }
 
@@ -61,6 +63,11 @@ class KeysInTurnTest {
                             .limit(scope.perKey())
                             .map(id -> new First(key, id, failed.contains(id), held.contains(key))))
                     .toList();
+        }
+
+        @Override
+        public List<Long> newest(String receiver, int limit) {
+            return keysById.descendingMap().values().stream().limit(limit).toList();
         }
 
         @Override
@@ -105,6 +112,7 @@ class KeysInTurnTest {
 
     private void finish(Event event) {
         table.due.computeIfPresent(event.key(), (key, ids) -> ids.remove(event.id()) && ids.isEmpty() ? null : ids);
+        table.keysById.remove(event.id());
         known.remove(event.id());
         reads.gone(event.id(), event.key());
     }
@@ -228,17 +236,34 @@ class KeysInTurnTest {
                 .isLessThan(keys * (3 + keys / 10_000L) + 5_000);
     }
 
-    @Test
-    void aNewEventPassesManyFailingKeys() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void oneReadFindsANewEventBehindManyKeysThatFailOrAreHeldBack(boolean areHeld) {
         addKeys(100_000);
-        LongStream.rangeClosed(1, 100_000).forEach(table.failed::add);
+        if (areHeld) {
+            table.held.addAll(table.due.keySet());
+        } else {
+            table.failed.addAll(table.keysById.keySet());
+        }
         long fresh = table.add(KeyRows.HIGHEST - 1);
 
-        for (int i = 0; i < 100 && !known.containsKey(fresh); i++) {
-            read(20, true);
+        assertThat(read(20, true)).extracting(Event::id).contains(fresh);
+        assertThat(table.keysRead).isLessThan(3_000);
+    }
+
+    @Test
+    void anOldEventBehindManyHeldKeysIsNotLeftForTheNewOnes() {
+        long old = table.add(KeyRows.HIGHEST - 1);
+        addKeys(100_000);
+        table.held.addAll(table.due.headMap(KeyRows.HIGHEST - 1).keySet());
+
+        for (int i = 0; i < 100; i++) {
+            table.add(1 + i);
+            reads.hinted();
+            read(4, true).forEach(this::finish);
         }
 
-        assertThat(known).containsKey(fresh);
+        assertThat(table.keysById).doesNotContainKey(old);
     }
 
     @Test

@@ -372,8 +372,13 @@ class ServerBacklogsIT {
                     table -> assertThat(
                                     table.events().keys().after(scope, 50, 8).rows())
                             .hasSize(8));
+            long ofNewest = costOf(
+                    "the newest keys among " + size,
+                    table -> assertThat(table.events().keys().newest("hook:events", 200))
+                            .hasSize(200));
 
             assertThat(cost).isLessThan(500);
+            assertThat(ofNewest).isLessThan(1_000);
         }
     }
 }

@@ -62,6 +62,9 @@ public interface KeyRows {
     /** The same rows for some keys. */
     List<First> of(Scope scope, List<Long> keys);
 
+    /** The keys of the due events with the highest ids, of which it reads no more than the limit. A key may come twice. */
+    List<Long> newest(String receiver, int limit);
+
     /** The beginnings of those of these events that are due; none while the listener is paused. */
     List<StoredMessage> withIds(String receiver, List<Long> ids);
 

@@ -76,6 +76,20 @@ record DueMessages(
         return new KeyedMessages(this);
     }
 
+    /** See {@link KeyRows#newest}. */
+    List<Long> newestKeys(String receiver, int limit) {
+        String backwards = inOrder().replace(",", " DESC,") + " DESC";
+        List<Long> keys = hints.run(() -> statements
+                .of(Purpose.BACKGROUND_READ)
+                .query(
+                        "SELECT event_key FROM " + byDueTime() + DUE + " AND " + OF_RECEIVER + backwards + limit(limit),
+                        (row, number) -> row.getLong(1),
+                        owner.key(),
+                        receiver,
+                        receiver));
+        return keys.stream().filter(key -> key != KeyRows.NONE).toList();
+    }
+
     /** Only a comparison of rows lets PostgreSQL begin at an id within the range. */
     private Sql range(String receiver, long from) {
         if (from == 0) {

@@ -159,6 +159,11 @@ record KeyedMessages(DueMessages due) implements KeyRows {
                 receivers);
     }
 
+    @Override
+    public List<Long> newest(String receiver, int limit) {
+        return due.newestKeys(receiver, limit);
+    }
+
     /** The sum keeps the planner from all indexes but the primary key. */
     @Override
     public List<StoredMessage> withIds(String receiver, List<Long> ids) {

@@ -4,6 +4,7 @@ import io.github.distributedsupervisor.internal.turn.transactions.KeyRows;
 import io.github.distributedsupervisor.internal.turn.transactions.MessageFailure;
 import io.github.distributedsupervisor.internal.turn.transactions.StoredMessage;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -55,6 +56,16 @@ record MemoryKeys(Supplier<MessageRows> rows) implements KeyRows {
             }
         }
         return first;
+    }
+
+    @Override
+    public List<Long> newest(String receiver, int limit) {
+        return rows.get().keyed().stream()
+                .filter(row -> row.isDue() && row.event().receiver().equals(receiver))
+                .sorted(Comparator.comparingLong(row -> -row.event().id()))
+                .limit(limit)
+                .map(MessageRows.Keyed::key)
+                .toList();
     }
 
     @Override
