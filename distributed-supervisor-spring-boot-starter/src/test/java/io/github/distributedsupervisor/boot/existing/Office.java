@@ -4,6 +4,7 @@ import io.github.distributedsupervisor.Cast;
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.DistributedSupervisor;
+import io.github.distributedsupervisor.Durable;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.SupervisedChild;
 import io.github.distributedsupervisor.boot.once.OncePerCluster;
@@ -94,6 +95,7 @@ class Office {
         Flux<Long> ticks();
     }
 
+    @Durable(false)
     @SupervisedChild("desk")
     static class DeskChild implements Child, Stateful<Integer>, Desk {
         private int visits;
