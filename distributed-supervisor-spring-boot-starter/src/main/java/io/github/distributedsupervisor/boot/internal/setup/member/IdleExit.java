@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.boot.internal.setup.member;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 
 /** Closes the application when its JVM would end without Hazelcast, whose threads cannot be made daemons. */
 final class IdleExit {
@@ -17,8 +18,9 @@ final class IdleExit {
         this.close = close;
     }
 
-    void watch() {
-        Thread thread = new Thread(null, this::closeWhenIdle, NAME, 0, false);
+    /** @param member the name of the Hazelcast instance, with which some of its threads begin */
+    void watch(String member) {
+        Thread thread = new Thread(null, () -> closeWhenIdle(member), NAME, 0, false);
         thread.setDaemon(false); // the JVM must outlast the closing
         thread.start();
     }
@@ -27,11 +29,12 @@ final class IdleExit {
         cancelled = true;
     }
 
-    private void closeWhenIdle() {
+    private void closeWhenIdle(String member) {
+        Supplier<Optional<Thread>> search = () -> findWorking(member);
         Optional<Thread> working = Optional.empty();
         while (!cancelled) {
             // One search can miss a thread that is started by another one which then ends.
-            working = working.filter(Thread::isAlive).or(IdleExit::findWorking).or(IdleExit::findWorking);
+            working = working.filter(Thread::isAlive).or(search).or(search);
             if (working.isEmpty()) {
                 close.run();
                 return;
@@ -40,13 +43,16 @@ final class IdleExit {
         }
     }
 
-    private static Optional<Thread> findWorking() {
+    private static Optional<Thread> findWorking(String member) {
         return Thread.getAllStackTraces().keySet().stream()
-                .filter(thread -> !thread.isDaemon() && isOfApplication(thread.getName()))
+                .filter(thread -> !thread.isDaemon() && isOfApplication(thread.getName(), member))
                 .findAny();
     }
 
-    private static boolean isOfApplication(String thread) {
-        return !thread.startsWith("hz.") && !thread.equals("DestroyJavaVM") && !thread.equals(NAME);
+    private static boolean isOfApplication(String thread, String member) {
+        return !thread.startsWith("hz.")
+                && !thread.startsWith(member + "-NioNetworking-")
+                && !thread.equals("DestroyJavaVM")
+                && !thread.equals(NAME);
     }
 }

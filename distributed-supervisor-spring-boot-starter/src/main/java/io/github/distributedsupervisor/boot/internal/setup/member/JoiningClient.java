@@ -181,7 +181,7 @@ public final class JoiningClient implements ClientMember {
             leavePortsToNodes();
             current = start.get();
             member = current;
-            exit.watch();
+            exit.watch(current.getName());
         }
         return current;
     }
