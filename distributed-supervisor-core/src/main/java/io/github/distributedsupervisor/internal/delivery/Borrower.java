@@ -18,6 +18,8 @@ import io.github.distributedsupervisor.internal.turn.transactions.MessageTable;
 import io.github.distributedsupervisor.internal.turn.transactions.StoredMessage;
 import io.github.distributedsupervisor.internal.turn.transactions.Transactions;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
@@ -55,8 +57,8 @@ public final class Borrower {
     /** By listener, the last question. Its answer must stay true, so no earlier loan may begin. */
     private final Map<String, LoanRequest> questions = new HashMap<>();
 
-    /** The names of the listeners that are stopping here, by the keys of their attempts. See {@link #answerFor}. */
-    private final Map<Map<Long, Long>, String> stopping = new IdentityHashMap<>();
+    /** The names of the listeners that are stopping here, by their attempts. See {@link #answerFor}. */
+    private final Map<Collection<List<Event>>, String> stopping = new IdentityHashMap<>();
 
     private boolean isWatching;
     private boolean closed;
@@ -109,36 +111,36 @@ public final class Borrower {
 
     private synchronized NodeReply answer(LoanRequest.AskLoans question) {
         questions.merge(question.listener(), question, (last, next) -> isBefore(last, next) ? next : last);
-        Map<String, Long> keys = new HashMap<>();
+        List<List<Event>> attempts = new ArrayList<>();
         stopping.forEach((running, listener) -> {
             if (listener.equals(question.listener())) {
-                running.forEach((id, key) -> keys.put(id.toString(), key));
+                attempts.addAll(running);
             }
         });
         for (Loan loan : loans) {
             if (loan.request.listener().equals(question.listener())) {
                 loan.wasNamed = true;
-                loan.events.forEach(event -> keys.put(Long.toString(event.id()), event.key()));
+                attempts.add(loan.events);
                 if (question.interruptsBelow() > 0
                         && isBefore(loan.request, question.incarnation(), question.interruptsBelow())) {
                     services.timer().after(0, loan.methods::interruptAll); // that may close a channel, which blocks
                 }
             }
         }
-        return NodeReply.collected(keys);
+        return NamedAttempts.toReply(attempts);
     }
 
     /**
      * Names the attempts of a listener that stops here like loans, until the result is run. Its child is abandoned if a method
      * ignores its interruption, and the next instance must then leave that key alone.
      *
-     * @param keys by the ids of the events that run. Any thread may change it
+     * @param attempts the events of each one that runs. Any thread may change it
      */
-    synchronized Runnable answerFor(String listener, Map<Long, Long> keys) {
-        stopping.put(keys, listener);
+    synchronized Runnable answerFor(String listener, Collection<List<Event>> attempts) {
+        stopping.put(attempts, listener);
         return () -> {
             synchronized (this) {
-                stopping.remove(keys);
+                stopping.remove(attempts);
             }
         };
     }

@@ -8,6 +8,8 @@ import io.github.distributedsupervisor.internal.support.Timer;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
 import io.github.distributedsupervisor.internal.transport.NodeRequest.LoanRequest;
 import io.github.distributedsupervisor.internal.turn.transactions.MessageTable;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -60,7 +62,7 @@ final class Lending {
         CompletableFuture<NodeReply> send(String node, LoanRequest request);
 
         /** See {@link Borrower#answerFor}. */
-        default Runnable answerFor(String listener, Map<Long, Long> keys) {
+        default Runnable answerFor(String listener, Collection<List<Event>> attempts) {
             return () -> {};
         }
     }
@@ -259,13 +261,13 @@ final class Lending {
             if (reply == null || reply.status() == NodeReply.Status.RETRY) {
                 return;
             }
-            Map<String, Long> running = reply.incarnations();
+            Collection<Map<Long, Long>> running = NamedAttempts.in(reply);
             inDoubt.stream()
-                    .filter(loan -> loan.ids.stream().noneMatch(id -> running.containsKey(Long.toString(id))))
+                    .filter(loan -> running.stream().allMatch(keys -> Collections.disjoint(loan.ids, keys.keySet())))
                     .forEach(loan -> end(peer, loan, null));
             if (!peer.hasAnswered) {
                 if (!knowsAll && peer.equals(peers.get(node))) {
-                    running.forEach((id, key) -> inherit(node, peer, Long.parseLong(id), key));
+                    running.forEach(keys -> inherit(node, peer, keys));
                 }
                 lookedAt = time.nanos() - LOOK;
             }
@@ -274,9 +276,12 @@ final class Lending {
         });
     }
 
-    private void inherit(String node, Peer peer, long id, long key) {
-        Runnable ended = reader.inherit(id, key);
-        add(peer, new Loan(node, ++lastNumber, time.nanos(), Set.of(id), result -> ended.run())).isInDoubt = true;
+    private void inherit(String node, Peer peer, Map<Long, Long> keys) {
+        List<Runnable> ends = keys.entrySet().stream()
+                .map(event -> reader.inherit(event.getKey(), event.getValue()))
+                .toList();
+        Loan loan = new Loan(node, ++lastNumber, time.nanos(), keys.keySet(), result -> ends.forEach(Runnable::run));
+        add(peer, loan).isInDoubt = true;
     }
 
     /**

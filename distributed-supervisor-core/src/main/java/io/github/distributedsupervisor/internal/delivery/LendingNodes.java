@@ -3,11 +3,13 @@ package io.github.distributedsupervisor.internal.delivery;
 import com.hazelcast.core.HazelcastInstanceNotActiveException;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
+import io.github.distributedsupervisor.internal.delivery.EventReads.Event;
 import io.github.distributedsupervisor.internal.placement.decisions.ClusterView;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
 import io.github.distributedsupervisor.internal.transport.NodeRequest.LoanRequest;
+import java.util.Collection;
 import java.util.HashSet;
-import java.util.Map;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
@@ -51,7 +53,7 @@ record LendingNodes(NodeContext context, Borrower own) implements Lending.Nodes 
     }
 
     @Override
-    public Runnable answerFor(String listener, Map<Long, Long> keys) {
-        return own.answerFor(listener, keys);
+    public Runnable answerFor(String listener, Collection<List<Event>> attempts) {
+        return own.answerFor(listener, attempts);
     }
 }

@@ -50,8 +50,8 @@ final class ParallelReader implements QueueOwner.Attempts {
     /** The events whose attempts have begun and not ended, by id. */
     private final Map<Long, StoredMessage> begun = new HashMap<>();
 
-    /** The keys of those that have one and run on this node, by id. Needs no lock. */
-    private final Map<Long, Long> keysHere = new ConcurrentHashMap<>();
+    /** The attempts on this node that hold a key or count for a set concurrency, by their first ids. Needs no lock. */
+    private final Map<Long, List<Event>> limitedHere = new ConcurrentHashMap<>();
 
     private Stage stage = Stage.OPEN;
 
@@ -209,17 +209,15 @@ final class ParallelReader implements QueueOwner.Attempts {
             };
         });
         nextPlace.taken();
-        for (Event event : events) {
-            if (event.key() != KeyRows.NONE) {
-                keysHere.put(event.id(), event.key());
-            }
+        if (events.get(0).key() != KeyRows.NONE || !parts.type().followsPool()) {
+            limitedHere.put(events.get(0).id(), events);
         }
     }
 
     /** @param result null if another node has refused the attempt, or has not told its result */
     private void ended(Event event, ListenerCall.@Nullable Result result) {
         begun.remove(event.id());
-        keysHere.remove(event.id());
+        limitedHere.remove(event.id());
         if (result == null) {
             supply.returned(event);
             return;
@@ -287,7 +285,7 @@ final class ParallelReader implements QueueOwner.Attempts {
 
     /** Returns when no method runs, because only then may another node take the listener. Passes an interruption on to them. */
     void stop(boolean atOnce) {
-        Runnable over = nodes.answerFor(parts.name(), keysHere);
+        Runnable over = nodes.answerFor(parts.name(), limitedHere.values());
         List<StoredMessage> last = awaitMethods(atOnce);
         over.run();
         try {

@@ -57,6 +57,7 @@
  * <ul>
  *   <li><b>A loan keeps its place and its key</b> until its node says that it is over, or the lease of that node has ended.
  *   <li><b>A new instance asks all nodes before it reads</b>, and takes over the loans that still run.
+ *   <li><b>A concurrency that is set counts the attempts of an abandoned child too</b>, until their methods return.
  *   <li><b>A node refuses a loan that a question has overtaken</b>, so its answer stays true.
  *   <li><b>With a rate, a loan expires after 0.1 s</b> of the common clock, so a node that wakes makes no burst.
  *   <li><b>Nothing is lent beside a node of 0.6.0</b>, whose listener would not ask.
