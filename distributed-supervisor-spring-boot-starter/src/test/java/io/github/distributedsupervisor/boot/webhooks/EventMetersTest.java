@@ -113,7 +113,8 @@ class EventMetersTest extends Nodes {
         await().until(() -> messages(node).failed(9).size() == 1 && age(node) > 0);
         awaitBacklog(node, 1, 0, 0);
 
-        upTo(3).forEach(number -> events.named("nudge").after(Duration.ofDays(1)).publish(new Notice("e", 1)));
+        upTo(3).forEach(number ->
+                events.named("nudge").after(Duration.ofDays(1)).publish(new Notice("e", 1)));
 
         awaitBacklog(node, 0, 1, 0);
         assertThat(age(node)).isZero();
