@@ -112,7 +112,8 @@ public @interface DurableEventListener {
     /**
      * Gives the events with equal keys an order, and lets the keys take turns. It is evaluated on the thread of the
      * publisher, which gets an {@link io.github.distributedsupervisor.exception.InvalidMessageException} if the result is null or has
-     * more than 1,000 characters. Keys are equal if their {@code toString()} is.
+     * more than 1,000 characters. Keys are equal if their {@code toString()} is, so each part of a list or record needs
+     * one, and a set must be sorted.
      *
      * @return an expression such as {@code #event.endpoint}, in which {@code #event} is the parameter; by default events
      *     have no key

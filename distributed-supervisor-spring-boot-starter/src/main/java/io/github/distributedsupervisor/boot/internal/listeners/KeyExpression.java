@@ -60,7 +60,10 @@ final class KeyExpression {
         }
         shared.setBeanResolver(new BeanFactoryResolver(beans));
         Class<?> result = typeOf(expression.getAST(), eventType());
-        if (result != null && Modifier.isFinal(result.getModifiers()) && !result.isPrimitive() && !hasText(result)) {
+        if (result != null
+                && Modifier.isFinal(result.getModifiers())
+                && !result.isPrimitive()
+                && !KeyText.isDeclaredBy(result)) {
             throw invalid("a " + result.getSimpleName() + " has no toString() of its own");
         }
     }
@@ -138,11 +141,6 @@ final class KeyExpression {
                 .filter(method -> method.getName().equals(name));
     }
 
-    /** The text of {@link Object} differs for equal values, which would lose their order. */
-    private static boolean hasText(Class<?> type) {
-        return ClassUtils.getMethod(type, "toString").getDeclaringClass() != Object.class;
-    }
-
     private InvalidSupervisorSetupException invalid(String why) {
         return listener.refusal(
                 "has the invalid key '" + text() + "', because " + why,
@@ -163,9 +161,9 @@ final class KeyExpression {
         if (value == null) {
             throw unusable("is null. Give the event a value, or the expression a default with ?:", null);
         }
-        if (!hasText(value.getClass())) {
-            throw unusable("is a " + value.getClass().getName() + " without a toString(). Use an id instead", null);
-        }
+        KeyText.flawOf(value).ifPresent(flaw -> {
+            throw unusable("contains " + flaw, null);
+        });
         String key = value instanceof Enum<?> constant ? constant.name() : value.toString();
         if (key.length() > LONGEST) {
             throw unusable("has " + key.length() + " characters. Use an id with at most " + LONGEST, null);

@@ -29,7 +29,25 @@ class KeyExpressionTest {
     record Tenant(UUID id) {}
 
     @SuppressWarnings("ArrayRecordComponent") // a key that must be refused
-    record Order(Tenant tenant, long number, Region region, Map<String, String> tags, byte[] bytes, Object any) {}
+    record Order(Tenant tenant, long number, Region region, Map<String, String> tags, byte[] bytes, Object any) {
+
+        public Wrapped wrapped() {
+            return new Wrapped(any);
+        }
+
+        public Label label() {
+            return new Label(any);
+        }
+    }
+
+    record Wrapped(Object part) {}
+
+    record Label(Object part) {
+        @Override
+        public String toString() {
+            return "own";
+        }
+    }
 
     private static final Order ORDER =
             new Order(new Tenant(new UUID(0, 1)), 7, Region.NORTH, Map.of("shop", "a"), new byte[0], new Object());
@@ -63,6 +81,9 @@ class KeyExpressionTest {
             a/7 | #event.tags[shop] + '/' + #p0.number
             main | #event.tags['none'] ?: @shop
             Tenant[id=00000000-0000-0000-0000-000000000001] | #event.tenant
+            [a, 7, null] | {#event.tags[shop], #event.number, null}
+            {shop=a, n=7} | {shop: #event.tags[shop], n: #event.number}
+            [own] | {#event.label()}
             """)
     void aKeyIsTheTextOfItsValue(String key, String text) {
         assertThat(key(text).of(ORDER)).isEqualTo(key);
@@ -89,6 +110,12 @@ class KeyExpressionTest {
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             is null | #event.tags['none']
             without a toString() | #event.any
+            without a toString() | {#event.number, #event.any}
+            without a toString() | {part: {#event.bytes}}
+            without a toString() | T(java.util.Optional).of(#event.any)
+            without a toString() | #event.wrapped()
+            whose order can differ | #event.tags
+            whose order can differ | {#event.tags.keySet()}
             has failed | #event.any.missing
             """)
     void aValueThatIsNoKeyNamesTheListener(String why, String text) {
