@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.internal.delivery;
 
 import io.github.distributedsupervisor.DurableEvents;
 import io.github.distributedsupervisor.internal.turn.transactions.DurableListener;
+import io.github.distributedsupervisor.internal.turn.transactions.MessageTable;
 import io.github.distributedsupervisor.internal.turn.transactions.NameRules;
 import java.time.Duration;
 import java.util.List;
@@ -24,7 +25,7 @@ record EventSender(MessageSender sender) implements DurableEvents {
     @Override
     public void publish(Object event) {
         List<DurableListener.Selected> listeners = selection().of(Objects.requireNonNull(event, "event"));
-        String to = listeners.isEmpty() ? Publication.NOBODY : listeners.get(0).listener() + ":" + DurableListener.ID;
+        String to = listeners.isEmpty() ? MessageTable.NOBODY : listeners.get(0).listener() + ":" + DurableListener.ID;
         Publication rows = sender.publication(NameRules.OF_EVENT, to);
         listeners.forEach(each -> sender.publish(each, event, rows));
         rows.insert();
@@ -33,7 +34,7 @@ record EventSender(MessageSender sender) implements DurableEvents {
     @Override
     public void cancel(String name) {
         var unused = selection(); // another supervisor would cancel nothing
-        sender.named(name).publication(NameRules.OF_EVENT, Publication.NOBODY).insert();
+        sender.named(name).publication(NameRules.OF_EVENT, MessageTable.NOBODY).insert();
     }
 
     private DurableListener.Selection selection() {

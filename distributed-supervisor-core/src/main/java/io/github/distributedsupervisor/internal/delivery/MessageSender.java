@@ -123,6 +123,7 @@ public record MessageSender(
 
     @Override
     public MessageSender named(String newName) {
+        Objects.requireNonNull(newName, "the name of an event or a message must not be null");
         if (newName.isEmpty() || newName.length() > LONGEST_NAME) {
             throw new IllegalArgumentException("the name of an event or a message must have 1 to " + LONGEST_NAME
                     + " characters, but has " + newName.length());
@@ -132,7 +133,7 @@ public record MessageSender(
 
     @Override
     public void cancel(String cancelled) {
-        named(cancelled).publication(NameRules.OF_MESSAGE, Publication.NOBODY).insert();
+        named(cancelled).publication(NameRules.OF_MESSAGE, MessageTable.NOBODY).insert();
     }
 
     public DurableEvents events() {
@@ -343,7 +344,7 @@ public record MessageSender(
                 ? "publish an event for " + describeListener(type)
                 : "send a durable message to child '" + receiver + "'";
         throw new IllegalStateException("child '" + sender.name + "' cannot "
-                + (receiver.equals(Publication.NOBODY) ? "cancel an event or a message" : what)
+                + (receiver.equals(MessageTable.NOBODY) ? "cancel an event or a message" : what)
                 + ", because that would not commit with its state. Annotate its class with @Durable(transactional = true),"
                 + " and send from a method or a run, not from onStart or onStop"
                 + (isEvent ? ". Another worker can publish in a @Transactional method, together with its SQL" : ""));

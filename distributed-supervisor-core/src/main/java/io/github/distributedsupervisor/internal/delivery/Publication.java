@@ -11,9 +11,6 @@ import org.jspecify.annotations.Nullable;
 /** The rows of one send, which commit together. With a name, the first is its {@linkplain NameRules marker}. Used by one thread. */
 final class Publication {
 
-    /** Stands for the receiver of a cancellation. */
-    static final String NOBODY = "(cancellation)";
-
     /** As in the table; null for none. */
     final @Nullable String name;
 

@@ -84,6 +84,11 @@ class MarketSetUpTest {
         void on(List<String> events) {}
     }
 
+    static class ListWithoutType {
+        @DurableEventListener(value = "a", batchSize = 10)
+        void on(List<?> events) {}
+    }
+
     static class SizeWithoutList {
         @DurableEventListener(value = "a", batchSize = 10)
         void on(String event) {}
@@ -116,6 +121,7 @@ class MarketSetUpTest {
                 Arguments.of(WithBadRate.class, "invalid rate '50'"),
                 Arguments.of(WithBadTimeout.class, "invalid timeout '30'"),
                 Arguments.of(ListWithoutSize.class, "has no batchSize"),
+                Arguments.of(ListWithoutType.class, "without the type of its events"),
                 Arguments.of(SizeWithoutList.class, "has the batchSize 10"),
                 Arguments.of(BatchOfStreams.class, "field 'content' cannot be saved"),
                 Arguments.of(Twice.class, "has the name 'a', and so has"),

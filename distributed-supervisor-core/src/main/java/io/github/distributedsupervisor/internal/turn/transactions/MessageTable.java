@@ -17,6 +17,9 @@ public interface MessageTable {
     /** Stands for a change that does not depend on the owner of the receiver. */
     long ANY_INCARNATION = -1;
 
+    /** Stands for the receiver of a cancellation. */
+    String NOBODY = "(cancellation)";
+
     /** The size of a batch, unless it is one message. */
     int BATCH_BYTES = 65_536;
 

@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.boot.internal.jdbc;
 import io.github.distributedsupervisor.exception.SupervisorException;
 import io.github.distributedsupervisor.internal.records.rows.StoreBusyException;
 import io.github.distributedsupervisor.internal.turn.transactions.KeyRows;
+import io.github.distributedsupervisor.internal.turn.transactions.MessageTable;
 import io.github.distributedsupervisor.internal.turn.transactions.MessageTable.NewMessage;
 import java.sql.SQLException;
 import java.util.List;
@@ -178,7 +179,13 @@ public final class MessageInserts {
     }
 
     private static String nothingSent(NewMessage message) {
-        return "nothing was sent to child '" + message.receiver() + "'";
+        return nothingSent(message.receiver());
+    }
+
+    public static String nothingSent(String receiver) {
+        return receiver.equals(MessageTable.NOBODY)
+                ? "nothing was cancelled"
+                : "nothing was sent to child '" + receiver + "'";
     }
 
     private List<?> valuesOf(NewMessage message) {

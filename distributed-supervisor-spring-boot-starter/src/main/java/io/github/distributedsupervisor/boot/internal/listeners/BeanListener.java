@@ -156,6 +156,9 @@ public record BeanListener(
                     "Set batchSize to get several events in one call. If one event is a list, declare the parameter as a"
                             + " Collection, which keeps the waiting events.");
         }
+        if (takesList && eventClass() == Object.class) {
+            throw refusal("takes a List without the type of its events", "Declare it as in List<OrderPlaced>.");
+        }
         if (batchSize() < 0 || batchSize() > MOST_AT_ONCE || (batchSize() > 0 && !takesList)) {
             throw refusal(
                     "has the batchSize " + batchSize(),

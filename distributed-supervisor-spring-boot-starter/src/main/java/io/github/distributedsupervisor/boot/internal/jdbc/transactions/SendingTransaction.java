@@ -40,7 +40,8 @@ public record SendingTransaction(TransactionManagers managers) implements JdbcMe
             throw refusal(receiver, "is read-only. A durable message is a row, so remove readOnly = true");
         }
         List<DataSource> open = new ArrayList<>();
-        for (Object key : TransactionSynchronizationManager.getResourceMap().keySet().toArray()) {
+        for (Object key :
+                TransactionSynchronizationManager.getResourceMap().keySet().toArray()) {
             if (key instanceof DataSource dataSource && isOpen(dataSource) && managers.mayHaveTables(dataSource)) {
                 open.add(dataSource);
             }
@@ -57,7 +58,7 @@ public record SendingTransaction(TransactionManagers managers) implements JdbcMe
     }
 
     private static IllegalStateException refusal(String receiver, String reason) {
-        return new IllegalStateException("nothing was sent to child '" + receiver + "', because the transaction '"
+        return new IllegalStateException(MessageInserts.nothingSent(receiver) + ", because the transaction '"
                 + TransactionSynchronizationManager.getCurrentTransactionName() + "' " + reason);
     }
 
