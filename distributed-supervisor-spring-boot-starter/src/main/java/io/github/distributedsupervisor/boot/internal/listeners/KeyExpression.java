@@ -21,6 +21,7 @@ import org.springframework.expression.ExpressionException;
 import org.springframework.expression.spel.SpelNode;
 import org.springframework.expression.spel.ast.CompoundExpression;
 import org.springframework.expression.spel.ast.Indexer;
+import org.springframework.expression.spel.ast.InlineMap;
 import org.springframework.expression.spel.ast.MethodReference;
 import org.springframework.expression.spel.ast.Projection;
 import org.springframework.expression.spel.ast.PropertyOrFieldReference;
@@ -94,7 +95,9 @@ final class KeyExpression {
         }
         for (int i = 0; i < node.getChildCount(); i++) {
             boolean hasOtherRoot = node instanceof Projection || node instanceof Selection || node instanceof Indexer;
-            var unused = typeOf(node.getChild(i), hasOtherRoot ? null : eventType());
+            boolean isMapKey =
+                    node instanceof InlineMap && i % 2 == 0 && node.getChild(i) instanceof PropertyOrFieldReference;
+            var unused = typeOf(node.getChild(i), hasOtherRoot || isMapKey ? null : eventType());
         }
         if (target == null || target == Object.class || target.isArray()) {
             return null;
