@@ -19,11 +19,12 @@ import java.util.Map;
  * <p>The settings also apply to the application's own maps. There, a change waits for its backups for one second
  * instead of five.
  *
- * <p>The settings do not shorten the wait for a lost migration. Suppose that a member joins while another one cannot
- * reach it, and the network recovers before either is removed. Hazelcast has then dropped the requests that move
- * partitions between the two, and waits six minutes for their answers. Calls to the children in the affected partitions
- * can fail meanwhile. The time is the sum of {@code hazelcast.partition.migration.timeout} and {@code
- * hazelcast.operation.call.timeout.millis}, which also apply to the application's own maps.
+ * <p>The settings do not shorten the wait for a lost migration. On each member, the library itself ends a migration
+ * that was lost between the owner of a partition and its destination, and Hazelcast repeats it within seconds. But if
+ * the connection between the oldest member and the owner breaks during a migration, and neither is removed, Hazelcast
+ * may wait six minutes for the owner's answer. Calls to the children in the affected partitions can fail meanwhile. The
+ * time is the sum of {@code hazelcast.partition.migration.timeout} and {@code hazelcast.operation.call.timeout.millis},
+ * which also apply to the application's own maps.
  */
 public final class RecommendedHazelcastSettings {
 

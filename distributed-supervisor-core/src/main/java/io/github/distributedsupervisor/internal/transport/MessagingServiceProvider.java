@@ -24,6 +24,7 @@ public final class MessagingServiceProvider implements ServiceDescriptorProvider
     public Object getService(NodeEngine nodeEngine) {
         MessagingService service = new MessagingService();
         SplitSearch.start(nodeEngine, service::isOnActiveSide);
+        LostMigrations.watch(nodeEngine);
         return service;
     }
 }
