@@ -66,7 +66,7 @@ final class EventSelection extends ApplicationListenerMethodAdapter {
 
     /** Whether an event fits the parameter, whatever the condition says. */
     boolean fits(PayloadApplicationEvent<?> event) {
-        return supportsEventType(event.getResolvableType());
+        return element == null ? supportsEventType(event.getResolvableType()) : resolveArguments(event) != null;
     }
 
     @Override
