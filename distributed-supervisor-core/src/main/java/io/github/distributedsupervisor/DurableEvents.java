@@ -43,7 +43,7 @@ public interface DurableEvents {
     /**
      * Lets each event replace the waiting one with this name, for all listeners. With a delay, this is a debounce.
      *
-     * @param name 1 to 1,000 characters
+     * @param name 1 to 1,000 characters, without half of a surrogate pair. Names are compared exactly
      * @return a publisher with this name
      */
     DurableEvents named(String name);

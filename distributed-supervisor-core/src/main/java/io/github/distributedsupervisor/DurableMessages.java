@@ -175,7 +175,7 @@ public interface DurableMessages {
      * Lets each message replace the waiting one with this name, whichever receiver and method that has. All messages of a tenant
      * share their names, so put an id into each. {@link DurableEvents} has the rules.
      *
-     * @param name 1 to 1,000 characters
+     * @param name 1 to 1,000 characters, without half of a surrogate pair. Names are compared exactly
      * @return a sender with this name
      * @since 0.7.0
      */

@@ -30,6 +30,7 @@ import io.github.distributedsupervisor.internal.turn.transactions.NameRules;
 import io.github.distributedsupervisor.spi.MessageObserver;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -127,6 +128,10 @@ public record MessageSender(
         if (newName.isEmpty() || newName.length() > LONGEST_NAME) {
             throw new IllegalArgumentException("the name of an event or a message must have 1 to " + LONGEST_NAME
                     + " characters, but has " + newName.length());
+        }
+        if (!StandardCharsets.UTF_8.newEncoder().canEncode(newName)) { // its hash would be that of a name with '?'
+            throw new IllegalArgumentException(
+                    "the name of an event or a message must not contain half of a surrogate pair");
         }
         return new MessageSender(parts, delay, newName);
     }

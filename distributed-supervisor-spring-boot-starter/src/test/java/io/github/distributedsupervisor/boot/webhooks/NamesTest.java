@@ -21,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -184,6 +185,29 @@ class NamesTest extends Nodes {
         List.of("b", "c", "unknown").forEach(events::cancel);
         awaitBacklog(0);
         assertThatThrownBy(() -> events.named("")).isInstanceOf(IllegalArgumentException.class);
+    }
+
+    @Test
+    void noNameStandsForAnother() {
+        begin();
+        List<String> names = List.of("a", "A", "a ", "a\0", "ä", "a?", "a😀", "a😁");
+        names.forEach(name -> events.named(name).after(LONG).publish(new Many(1)));
+
+        for (String half : List.of("a😀".substring(0, 2), "a😀".substring(2))) {
+            List<Consumer<String>> uses =
+                    List.of(events::named, events::cancel, supervisor.messages()::named, supervisor.messages()::cancel);
+            for (Consumer<String> use : uses) {
+                assertThatThrownBy(() -> use.accept(half))
+                        .isInstanceOf(IllegalArgumentException.class)
+                        .hasMessageContaining("surrogate pair");
+                assertThatThrownBy(() -> use.accept(null))
+                        .isInstanceOf(NullPointerException.class)
+                        .hasMessageContaining("name");
+            }
+        }
+        events.cancel("a");
+
+        awaitBacklog(names.size() - 1);
     }
 
     @Test
