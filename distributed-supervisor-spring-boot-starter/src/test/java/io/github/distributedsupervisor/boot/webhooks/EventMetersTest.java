@@ -99,6 +99,22 @@ class EventMetersTest extends Nodes {
         assertThat(age(node)).isZero();
     }
 
+    /** Its row may be in an attempt, which must be able to delete it. */
+    @Test
+    void aCancelledEventThatIsDueLeavesTheGaugesAtItsTurn() {
+        ConfigurableApplicationContext node = start(Webhooks.class);
+        DurableEvents events = node.getBean(DistributedSupervisor.class).events();
+        messages(node).pause("webhook");
+        events.named("nudge").publish(new Notice("e", 0));
+        awaitBacklog(node, 1, 0, 0);
+
+        events.cancel("nudge");
+        messages(node).resume("webhook");
+
+        awaitBacklog(node, 0, 0, 0);
+        assertThat(endpoints.accepted()).isZero();
+    }
+
     @Test
     void aReplacedOrCancelledEventLeavesTheGauges() {
         ConfigurableApplicationContext node = start(
