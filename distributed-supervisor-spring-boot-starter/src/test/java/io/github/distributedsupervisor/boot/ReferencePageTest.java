@@ -16,6 +16,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /** docs/reference/properties.md contains the current descriptions from the source code. */
@@ -26,6 +27,9 @@ class ReferencePageTest {
     private static final Path SOURCES = Path.of("src/main/java/io/github/distributedsupervisor/boot");
     private static final Pattern JAVADOC = Pattern.compile("/\\*\\*(.*?)\\*/\\s*(.*?)[;{]", Pattern.DOTALL);
     private static final Pattern PARAMETER = Pattern.compile("@param (\\w+) (.*?)(?=@param|@return|$)", Pattern.DOTALL);
+
+    private static final Pattern SELECTOR = Pattern.compile("@Selector String (\\w+)");
+    private static final Map<String, String> HTTP_METHODS = Map.of("Read", "GET", "Write", "POST", "Delete", "DELETE");
 
     /** The defaults that depend on the application, so that the metadata does not have them. */
     private static final Map<String, String> CHOSEN_AT_START = Map.of("distributed-supervisor.call-timeout", "`25s`");
@@ -147,9 +151,12 @@ class ReferencePageTest {
 
     private static String operation(String subject) {
         Matcher kind = Pattern.compile("@(\\w+)Operation").matcher(subject);
-        Matcher method = Pattern.compile("(\\w+)\\(").matcher(subject.replaceAll("@\\w+(\\([^)]*\\))?", ""));
-        assertThat(kind.find() && method.find()).isTrue();
-        return kind.group(1).toLowerCase(Locale.ROOT) + " " + method.group(1);
+        assertThat(kind.find()).isTrue();
+        String path = SELECTOR.matcher(subject)
+                .results()
+                .map(selector -> "{" + selector.group(1) + "}")
+                .collect(Collectors.joining("/"));
+        return HTTP_METHODS.get(kind.group(1)) + " /" + path;
     }
 
     private static List<Path> files(Path directory, String pattern) throws IOException {
