@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.delivery;
 
+import io.github.distributedsupervisor.internal.calls.content.MessageContent;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.delivery.EventReads.Event;
 import io.github.distributedsupervisor.internal.delivery.ListenerCall.Result;
@@ -14,6 +15,7 @@ import io.github.distributedsupervisor.internal.transport.NodeRequest.LoanReques
 import io.github.distributedsupervisor.internal.turn.ProcessOwner;
 import io.github.distributedsupervisor.internal.turn.ProcessServices;
 import io.github.distributedsupervisor.internal.turn.transactions.Gate.Ticket;
+import io.github.distributedsupervisor.internal.turn.transactions.KeyRows;
 import io.github.distributedsupervisor.internal.turn.transactions.MessageTable;
 import io.github.distributedsupervisor.internal.turn.transactions.StoredMessage;
 import io.github.distributedsupervisor.internal.turn.transactions.Transactions;
@@ -30,6 +32,8 @@ import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
@@ -56,6 +60,9 @@ public final class Borrower {
 
     /** By listener, the last question. Its answer must stay true, so no earlier loan may begin. */
     private final Map<String, LoanRequest> questions = new HashMap<>();
+
+    /** By listener, when its last question came. */
+    private final Map<String, Long> askedAtNanos = new HashMap<>();
 
     /** The names of the listeners that are stopping here, by their attempts. See {@link #answerFor}. */
     private final Map<Collection<List<Event>>, String> stopping = new IdentityHashMap<>();
@@ -103,18 +110,21 @@ public final class Borrower {
         if (!(types.factoryOf(MessageTable.typeOf(request.listener())) instanceof ListenerType type)) {
             replyTo.accept(NodeReply.NONE);
         } else if (request instanceof LoanRequest.AskLoans question) {
-            replyTo.accept(answer(question));
+            replyTo.accept(answer(question, type));
         } else if (!begin((LoanRequest.Lend) request, type, replyTo)) {
             replyTo.accept(NodeReply.RETRY);
         }
     }
 
-    private synchronized NodeReply answer(LoanRequest.AskLoans question) {
+    private synchronized NodeReply answer(LoanRequest.AskLoans question, ListenerType type) {
         questions.merge(question.listener(), question, (last, next) -> isBefore(last, next) ? next : last);
+        askedAtNanos.put(question.listener(), context.time().nanos());
         List<List<Event>> attempts = new ArrayList<>();
         stopping.forEach((running, listener) -> {
             if (listener.equals(question.listener())) {
-                attempts.addAll(running);
+                running.stream() // the others hold no key, and count for no limit of the cluster
+                        .filter(events -> events.get(0).key() != KeyRows.NONE || !type.followsPool())
+                        .forEach(attempts::add);
             }
         });
         for (Loan loan : loans) {
@@ -143,6 +153,26 @@ public final class Borrower {
                 stopping.remove(attempts);
             }
         };
+    }
+
+    /** The time since an instance of a listener has last asked this node; {@link Long#MAX_VALUE} if none has. */
+    synchronized long nanosSinceQuestion(String listener) {
+        Long askedAt = askedAtNanos.get(listener);
+        return askedAt == null ? Long.MAX_VALUE : context.time().nanos() - askedAt;
+    }
+
+    /**
+     * Returns the ids of a publisher's events that run here for a type, by their {@linkplain MessageContent#keyOf keys}. The
+     * instance that has begun them may be gone, and the next one does not know their publishers.
+     */
+    public synchronized Map<String, Long> running(String type, String publisher) {
+        return Stream.concat(
+                        loans.stream().map(loan -> loan.events),
+                        stopping.keySet().stream().flatMap(Collection::stream))
+                .flatMap(List::stream)
+                .map(Event::row)
+                .filter(row -> MessageTable.typeOf(row.receiver()).equals(type) && EventSupply.isOf(publisher, row))
+                .collect(Collectors.toMap(MessageContent::keyOf, StoredMessage::id, (one, copy) -> one));
     }
 
     private static boolean isBefore(LoanRequest one, LoanRequest other) {
@@ -234,17 +264,29 @@ public final class Borrower {
         }
     }
 
+    /** Holds no lock meanwhile, because an interruption may close a channel, which blocks. */
+    private void look() {
+        List<Loan> running = currentLoans();
+        if (mustEnd()) {
+            running.forEach(loan -> loan.methods.interruptAll());
+        }
+        running.forEach(this::reportIfStuck);
+        synchronized (this) {
+            isWatching = false;
+            watch();
+        }
+    }
+
+    private synchronized List<Loan> currentLoans() {
+        return List.copyOf(loans);
+    }
+
     /** Others may count on the end of the attempts when the lease is over, and a drain waits for them. */
-    private synchronized void look() {
+    private synchronized boolean mustEnd() {
         long now = context.time().millis();
         readyAtMillis = context.directory().state() == NodeState.READY ? now : readyAtMillis;
         boolean isLate = now - readyAtMillis > context.settings().drainTimeout().toMillis() * 3 / 4;
-        if (isLate || !services.permit().getAsBoolean()) {
-            loans.forEach(loan -> loan.methods.interruptAll());
-        }
-        loans.forEach(this::reportIfStuck);
-        isWatching = false;
-        watch();
+        return isLate || !services.permit().getAsBoolean();
     }
 
     /** The node of the listener reports it too, but cannot see the stack. */
@@ -264,8 +306,10 @@ public final class Borrower {
         return !loans.isEmpty();
     }
 
-    public synchronized void close() {
-        closed = true;
-        loans.forEach(loan -> loan.methods.interruptAll());
+    public void close() {
+        synchronized (this) {
+            closed = true;
+        }
+        currentLoans().forEach(loan -> loan.methods.interruptAll());
     }
 }

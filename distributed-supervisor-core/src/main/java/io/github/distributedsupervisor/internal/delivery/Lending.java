@@ -65,6 +65,11 @@ final class Lending {
         default Runnable answerFor(String listener, Collection<List<Event>> attempts) {
             return () -> {};
         }
+
+        /** See {@link Borrower#nanosSinceQuestion}. */
+        default long nanosSinceQuestion(String listener) {
+            return Long.MAX_VALUE;
+        }
     }
 
     /**
@@ -347,6 +352,12 @@ final class Lending {
                             reader.change(() -> then.accept(isOlder ? NodeReply.NONE : reply));
                         },
                         timer);
+    }
+
+    /** Tells all nodes by a question that an attempt may just have begun, so the next instance waits wherever it starts. */
+    void announceEnd() {
+        LoanRequest question = new LoanRequest.AskLoans(name, incarnation, ++lastNumber, 0);
+        nodes.view(MessageTable.typeOf(name)).witnesses().forEach(node -> send(node, question, any -> {}));
     }
 
     /** Whether a result is still to come. */

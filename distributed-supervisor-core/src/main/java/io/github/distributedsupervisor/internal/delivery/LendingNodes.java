@@ -56,4 +56,9 @@ record LendingNodes(NodeContext context, Borrower own) implements Lending.Nodes 
     public Runnable answerFor(String listener, Collection<List<Event>> attempts) {
         return own.answerFor(listener, attempts);
     }
+
+    @Override
+    public long nanosSinceQuestion(String listener) {
+        return own.nanosSinceQuestion(listener);
+    }
 }

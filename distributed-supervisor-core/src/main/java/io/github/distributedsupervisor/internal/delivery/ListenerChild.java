@@ -69,7 +69,7 @@ final class ListenerChild implements Child, QueueOwner {
     @Override
     public void onStop(StopReason reason) {
         if (queue != null) {
-            queue.stop(reason == StopReason.FENCED || reason == StopReason.SUPERSEDED);
+            queue.stop(reason);
         }
     }
 }

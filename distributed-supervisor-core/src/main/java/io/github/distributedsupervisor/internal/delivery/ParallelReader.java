@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.delivery;
 
+import io.github.distributedsupervisor.StopReason;
 import io.github.distributedsupervisor.internal.calls.content.MessageContent;
 import io.github.distributedsupervisor.internal.delivery.EventReads.Event;
 import io.github.distributedsupervisor.internal.support.LimitedWarnings;
@@ -7,7 +8,6 @@ import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.turn.QueueOwner;
 import io.github.distributedsupervisor.internal.turn.Reception;
 import io.github.distributedsupervisor.internal.turn.transactions.Gate.Ticket;
-import io.github.distributedsupervisor.internal.turn.transactions.KeyRows;
 import io.github.distributedsupervisor.internal.turn.transactions.StoredMessage;
 import java.time.Duration;
 import java.util.HashMap;
@@ -50,8 +50,8 @@ final class ParallelReader implements QueueOwner.Attempts {
     /** The events whose attempts have begun and not ended, by id. */
     private final Map<Long, StoredMessage> begun = new HashMap<>();
 
-    /** The attempts on this node that hold a key or count for a set concurrency, by their first ids. Needs no lock. */
-    private final Map<Long, List<Event>> limitedHere = new ConcurrentHashMap<>();
+    /** The attempts on this node, by their first ids. Needs no lock. */
+    private final Map<Long, List<Event>> runningHere = new ConcurrentHashMap<>();
 
     private Stage stage = Stage.OPEN;
 
@@ -87,11 +87,10 @@ final class ParallelReader implements QueueOwner.Attempts {
                 parts.services().timer(),
                 parts.time());
         this.nextPlace = new NextPlace(parts, () -> change(() -> {}));
-        this.runs = new Step(
-                parts,
-                changes,
-                parts.type().concurrency(),
-                reception.followsRest() ? 0 : parts.type().interval().toNanos());
+        // the first instance of a child may follow one that an operator has terminated
+        long rested = reception.followsRest() ? nodes.nanosSinceQuestion(parts.name()) : 0;
+        long firstPause = Math.max(0, parts.type().interval().toNanos() - rested);
+        this.runs = new Step(parts, changes, parts.type().concurrency(), firstPause);
         reception.forgetFailover();
     }
 
@@ -209,15 +208,13 @@ final class ParallelReader implements QueueOwner.Attempts {
             };
         });
         nextPlace.taken();
-        if (events.get(0).key() != KeyRows.NONE || !parts.type().followsPool()) {
-            limitedHere.put(events.get(0).id(), events);
-        }
+        runningHere.put(events.get(0).id(), events);
     }
 
     /** @param result null if another node has refused the attempt, or has not told its result */
     private void ended(Event event, ListenerCall.@Nullable Result result) {
         begun.remove(event.id());
-        limitedHere.remove(event.id());
+        runningHere.remove(event.id());
         if (result == null) {
             supply.returned(event);
             return;
@@ -284,9 +281,9 @@ final class ParallelReader implements QueueOwner.Attempts {
     }
 
     /** Returns when no method runs, because only then may another node take the listener. Passes an interruption on to them. */
-    void stop(boolean atOnce) {
-        Runnable over = nodes.answerFor(parts.name(), limitedHere.values());
-        List<StoredMessage> last = awaitMethods(atOnce);
+    void stop(StopReason reason) {
+        Runnable over = nodes.answerFor(parts.name(), runningHere.values());
+        List<StoredMessage> last = awaitMethods(reason);
         over.run();
         try {
             if (!last.isEmpty() && parts.host().outage() == null) {
@@ -297,13 +294,16 @@ final class ParallelReader implements QueueOwner.Attempts {
         }
     }
 
-    private synchronized List<StoredMessage> awaitMethods(boolean atOnce) {
+    private synchronized List<StoredMessage> awaitMethods(StopReason reason) {
         if (stage == Stage.OPEN && move != null) {
             move.run(); // it learns that another stop has come first
         }
         change(() -> stage = Stage.FINISHING);
         methods.close();
-        boolean interrupts = atOnce;
+        if (reason == StopReason.TERMINATED && runs.restOfPause() > 0) {
+            lending.announceEnd();
+        }
+        boolean interrupts = reason == StopReason.FENCED || reason == StopReason.SUPERSEDED;
         // a node that is cut off gets no results, and the next instance inherits the loans
         while (runs.underWay() > 0 || (lending.awaitsResults() && !interrupts)) {
             if (interrupts) {

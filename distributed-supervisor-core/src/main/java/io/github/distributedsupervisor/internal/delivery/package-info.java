@@ -60,6 +60,8 @@
  *   <li><b>A concurrency that is set counts the attempts of an abandoned child too</b>, until their methods return.
  *   <li><b>A node refuses a loan that a question has overtaken</b>, so its answer stays true.
  *   <li><b>With a rate, a loan expires after 0.1 s</b> of the common clock, so a node that wakes makes no burst.
+ *   <li><b>With a rate, a terminated child asks all nodes once more.</b> Its successor has a new record, and counts the first
+ *       interval from the last question that its node has got.
  *   <li><b>Nothing is lent beside a node of 0.6.0</b>, whose listener would not ask.
  * </ul>
  *

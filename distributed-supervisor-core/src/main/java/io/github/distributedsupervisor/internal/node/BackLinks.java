@@ -7,6 +7,7 @@ import io.github.distributedsupervisor.internal.delivery.WaitingMessages;
 import io.github.distributedsupervisor.internal.placement.decisions.Placement;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
 import io.github.distributedsupervisor.internal.transport.NodeRequest;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -35,6 +36,10 @@ public final class BackLinks {
 
     boolean hasBorrowed() {
         return borrower.filter(Borrower::isBusy).isPresent();
+    }
+
+    Map<String, Long> borrowedEvents(String type, String publisher) {
+        return borrower.map(each -> each.running(type, publisher)).orElse(Map.of());
     }
 
     public void follow(PostOffice office) {

@@ -131,7 +131,8 @@ public final class CoordinatorAssembly {
         Timer leaseThread = threads.ownThread("lease");
         LeaseKeeper keeper = new LeaseKeeper(context, new LeasedChildren(context, host, unsaved, checks), leaseThread);
         OperatorRequests operators = new OperatorRequests(context, directory, host, types, records, coordinator);
-        ChildQueries queries = new ChildQueries(context, host, types, differences, declarations::answer);
+        ChildQueries queries =
+                new ChildQueries(context, host, types, differences, declarations::answer, links::borrowedEvents);
         RequestHandler requests = new RequestHandler(
                 host,
                 new ChildRequestHandler(

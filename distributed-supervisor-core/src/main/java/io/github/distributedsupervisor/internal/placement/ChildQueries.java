@@ -33,6 +33,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -68,13 +69,17 @@ public final class ChildQueries {
     private final ProcessLoad load = new ProcessLoad();
     private final AtomicLong waitingBytes = new AtomicLong();
     private final Function<Query, NodeReply> declarations;
+    private final BiFunction<String, String, Map<String, Long>> borrowedEvents;
 
+    /** @param borrowedEvents by a type and a publisher, the events that run here apart from the child of their listener */
     public ChildQueries(
             NodeContext context,
             ChildHost host,
             ChildTypes types,
             ChildDifferences childDifferences,
-            Function<Query, NodeReply> declarations) {
+            Function<Query, NodeReply> declarations,
+            BiFunction<String, String, Map<String, Long>> borrowedEvents) {
+        this.borrowedEvents = borrowedEvents;
         this.declarations = declarations;
         this.context = context;
         this.host = host;
@@ -173,6 +178,7 @@ public final class ChildQueries {
         Map<String, Long> handled = new HashMap<>();
         for (String type : types.known()) {
             host.recallEvents(type, publisher).forEach((key, id) -> handled.put(key + SEPARATOR + type, id));
+            borrowedEvents.apply(type, publisher).forEach((key, id) -> handled.put(key + SEPARATOR + type, id));
         }
         return NodeReply.collected(handled);
     }

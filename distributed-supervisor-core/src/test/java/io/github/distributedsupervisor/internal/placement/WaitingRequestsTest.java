@@ -35,7 +35,7 @@ class WaitingRequestsTest {
     @Test
     void largeComparisonsAreRefusedUntilMemoryIsFree() {
         ChildQueries queries = new ChildQueries(
-                new NodeContext(null, null, null, null, hanging, null, null, null), null, null, null, null);
+                new NodeContext(null, null, null, null, hanging, null, null, null), null, null, null, null, null);
         Map<String, Long> names = new HashMap<>();
         for (long i = 0; i < 100_000; i++) {
             names.put("child-" + i, i);

@@ -7,8 +7,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.distributedsupervisor.boot.Clusters;
 import io.github.distributedsupervisor.boot.DurableEventListener;
 import io.github.distributedsupervisor.operations.MessageOperations;
+import io.github.distributedsupervisor.operations.SupervisorOperations;
 import io.github.distributedsupervisor.test.SupervisorCluster;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadInfo;
+import java.nio.channels.spi.AbstractInterruptibleChannel;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -60,6 +65,11 @@ class SharedListenersTest {
 
         @DurableEventListener(value = "limited", rate = "5/s", condition = "#a0.listener == 'limited'")
         void limited(Task task) throws Exception {
+            run(task);
+        }
+
+        @DurableEventListener(value = "rare", rate = "20/m", condition = "#a0.listener == 'rare'")
+        void rare(Task task) throws Exception {
             run(task);
         }
 
@@ -246,6 +256,60 @@ class SharedListenersTest {
         cluster.supervisor(0).terminateChild("exact:events");
 
         assertOrderAndLimit();
+    }
+
+    @Test
+    void theRateHoldsAcrossATermination() {
+        List<Long> nanos = new CopyOnWriteArrayList<>();
+        endpoints.behaviour = (key, number) -> nanos.add(System.nanoTime());
+        publish("rare", 1, 1);
+        await().until(() -> nanos.size() == 1);
+        int host = hostOf("rare");
+        SupervisorOperations operations = cluster.supervisor(0).operations();
+        var child = operations.child("rare:events").orElseThrow();
+
+        cluster.supervisor(0).terminateChild("rare:events");
+        operations.drain(child.info().node());
+        publish("rare", 1, 1);
+
+        await().until(() -> nanos.size() == 2);
+        assertThat(hostOf("rare")).isNotEqualTo(host);
+        assertThat(Duration.ofNanos(nanos.get(1) - nanos.get(0))).isGreaterThan(Duration.ofMillis(2_900));
+    }
+
+    /** An interruption closes the channel in which its thread waits, and that can block. */
+    private static final class Channel extends AbstractInterruptibleChannel {
+        private final List<String> locks;
+
+        Channel(List<String> locks) {
+            this.locks = locks;
+        }
+
+        void read(CountDownLatch data) throws InterruptedException {
+            begin();
+            data.await();
+        }
+
+        @Override
+        protected void implCloseChannel() {
+            long[] self = {Thread.currentThread().getId()};
+            ThreadInfo[] threads = ManagementFactory.getThreadMXBean().getThreadInfo(self, true, false);
+            locks.add(Arrays.toString(threads[0].getLockedMonitors()));
+        }
+    }
+
+    @Test
+    void aBorrowerInterruptsWithoutTheLockThatItsRequestsNeed() {
+        List<String> locks = new CopyOnWriteArrayList<>();
+        endpoints.behaviour = (key, number) -> new Channel(locks).read(release);
+        publish("exact", 4, 1);
+        await().until(() -> endpoints.open() == 4);
+
+        cluster.partition((hostOf("exact") + 1) % 3);
+
+        await().until(() -> !locks.isEmpty());
+        cluster.heal();
+        assertThat(locks).noneMatch(held -> held.contains("Borrower"));
     }
 
     /** They would all begin together. The listener is paused before the node wakes, so no later loan blurs the count. */
