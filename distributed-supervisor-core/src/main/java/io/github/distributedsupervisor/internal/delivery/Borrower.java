@@ -65,7 +65,7 @@ public final class Borrower {
     private final Map<String, Long> askedAtNanos = new HashMap<>();
 
     /** The names of the listeners that are stopping here, by their attempts. See {@link #answerFor}. */
-    private final Map<Collection<List<Event>>, String> stopping = new IdentityHashMap<>();
+    private final IdentityHashMap<Collection<List<Event>>, String> stopping = new IdentityHashMap<>();
 
     private boolean isWatching;
     private boolean closed;
