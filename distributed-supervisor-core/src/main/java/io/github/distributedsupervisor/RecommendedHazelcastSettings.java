@@ -21,10 +21,10 @@ import java.util.Map;
  *
  * <p>The settings do not shorten the wait for a lost migration. On each member, the library itself ends a migration
  * that was lost between the owner of a partition and its destination, and Hazelcast repeats it within seconds. But if
- * the connection between the oldest member and the owner breaks during a migration, and neither is removed, Hazelcast
- * may wait six minutes for the owner's answer. Calls to the children in the affected partitions can fail meanwhile. The
- * time is the sum of {@code hazelcast.partition.migration.timeout} and {@code hazelcast.operation.call.timeout.millis},
- * which also apply to the application's own maps.
+ * the connection between the oldest member and the owner breaks during a migration, or one of an owner that is shutting
+ * down, and no member is removed, Hazelcast may wait six minutes for an answer. Calls to the children in the affected
+ * partitions can fail meanwhile. The time is the sum of {@code hazelcast.partition.migration.timeout} and {@code
+ * hazelcast.operation.call.timeout.millis}, which also apply to the application's own maps.
  */
 public final class RecommendedHazelcastSettings {
 

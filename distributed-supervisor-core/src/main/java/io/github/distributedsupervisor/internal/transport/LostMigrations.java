@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.internal.transport;
 
 import com.hazelcast.instance.EndpointQualifier;
 import com.hazelcast.internal.nio.ConnectionListener;
+import com.hazelcast.internal.partition.MigrationInfo;
 import com.hazelcast.internal.partition.operation.MigrationOperation;
 import com.hazelcast.internal.server.ServerConnection;
 import com.hazelcast.spi.impl.NodeEngine;
@@ -24,7 +25,10 @@ import org.slf4j.Logger;
  * its owner. A migration that is only slow is left alone while its connection lasts.
  *
  * <p>The master's request to the owner is not ended like this. The owner might still be sending, and would then mark the
- * migration as active again after its rollback.
+ * migration as active again after its rollback. Nor is a migration to the master: other members refuse a request that
+ * runs after its rollback, but the master accepts it, and the partition then stays blocked for good.
+ *
+ * <p>Hazelcast reports no connections to a member that is shutting down, so this class does nothing there.
  */
 final class LostMigrations implements ConnectionListener<ServerConnection> {
 
@@ -65,12 +69,17 @@ final class LostMigrations implements ConnectionListener<ServerConnection> {
         for (Invocation<?> request : unanswered) {
             if (request.op instanceof MigrationOperation operation
                     && operation.getMigrationInfo().getDestination().uuid().equals(connection.getRemoteUuid())
+                    && !isToMaster(operation.getMigrationInfo())
                     && System.nanoTime() - request.firstInvocationTimeNanos >= leastAge.toNanos()) {
                 long call = operation.getCallId();
                 Future<?> unused = engine.getExecutionService()
                         .schedule(() -> failIfUnanswered(call), SECONDS_TO_ANSWER, TimeUnit.SECONDS);
             }
         }
+    }
+
+    private static boolean isToMaster(MigrationInfo migration) {
+        return migration.getMaster().equals(migration.getDestinationAddress());
     }
 
     /** Is synchronized because both events may name a request, which takes only one such answer. */
