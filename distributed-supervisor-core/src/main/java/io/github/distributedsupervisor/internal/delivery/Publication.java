@@ -1,5 +1,7 @@
 package io.github.distributedsupervisor.internal.delivery;
 
+import io.github.distributedsupervisor.internal.calls.content.Tenants;
+import io.github.distributedsupervisor.internal.host.HostedChild;
 import io.github.distributedsupervisor.internal.support.CurrentChild;
 import io.github.distributedsupervisor.internal.support.CurrentChild.InTransaction;
 import io.github.distributedsupervisor.internal.turn.transactions.MessageTable.NewMessage;
@@ -8,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The rows of one send, which commit together. With a name, the first is its {@linkplain NameRules marker}. Used by one thread. */
+/** The rows of one send, which commit together. With a name, its {@linkplain NameRules markers} come first. Used by one thread. */
 final class Publication {
 
     /** As in the table; null for none. */
@@ -23,13 +25,33 @@ final class Publication {
         this.name = null;
     }
 
-    /** Runs user code, because a name belongs to the tenant of this thread. */
+    /**
+     * Outdates the name for the tenant of this thread, and the name without a tenant, which belongs to everybody. Runs user code.
+     */
     Publication(SendingNode node, String kind, String given, String receiver) {
         String tenant = node.contexts().currentTenant(receiver);
         this.node = node;
-        this.name = NameRules.stored(
-                kind, tenant == null ? null : node.contexts().tenants().hashOf(tenant), given);
-        add(NewMessage.marker(receiver, name), false);
+        String ofEverybody = NameRules.stored(kind, null, given);
+        add(NewMessage.marker(receiver, ofEverybody), false);
+        if (tenant == null) {
+            this.name = ofEverybody;
+        } else {
+            String ofTenant = NameRules.stored(kind, node.contexts().tenants().hashOf(tenant), given);
+            add(NewMessage.marker(receiver, ofTenant), false);
+            this.name = runsSharedEntity(node) ? ofEverybody : ofTenant;
+        }
+    }
+
+    /** The names of such an entity have no tenant, like its state, unless it derives one from its id. */
+    private static boolean runsSharedEntity(SendingNode node) {
+        String child = CurrentChild.name();
+        HostedChild hosted = child.isEmpty() ? null : node.find(child);
+        if (hosted == null) {
+            return false;
+        }
+        String type = hosted.record().spec().type();
+        return node.types().classOf(type).filter(Tenants::share).isPresent()
+                && node.contexts().forChild(type, child).takesTenantOfCaller();
     }
 
     void add(NewMessage row, boolean creates) {

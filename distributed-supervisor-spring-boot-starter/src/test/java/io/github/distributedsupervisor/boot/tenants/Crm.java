@@ -93,12 +93,21 @@ class Crm {
 
         void remindIn(Duration delay);
 
+        /** Sends a message with this name, which waits for a day. */
+        void nudge(String name);
+
+        void cancel(String name);
+
+        void cancelInReminder(String name);
+
         @Nullable
         String tenant();
     }
 
     @SupervisedEntity(value = "customer", passivateAfter = "${customers.sleep:2m}")
     static class CustomerEntity extends EntityChild<String> implements Customer {
+
+        private static final String CANCEL = "cancel ";
 
         CustomerEntity() {
             super("none");
@@ -112,6 +121,9 @@ class Crm {
         @Override
         public void onSchedule(Due due) {
             seenBy(id()).add("reminder for " + TENANT.get());
+            if (due.name().startsWith(CANCEL)) {
+                cancel(due.name().substring(CANCEL.length()));
+            }
         }
 
         @Override
@@ -151,6 +163,25 @@ class Crm {
         }
 
         @Override
+        public void nudge(String name) {
+            messages()
+                    .named(name)
+                    .after(Duration.ofDays(1))
+                    .to("customer", name, Customer.class)
+                    .change("nudged");
+        }
+
+        @Override
+        public void cancel(String name) {
+            messages().cancel(name);
+        }
+
+        @Override
+        public void cancelInReminder(String name) {
+            context().remind(CANCEL + name, Duration.ofMillis(100));
+        }
+
+        @Override
         public @Nullable String tenant() {
             return TENANT.get();
         }
@@ -174,6 +205,9 @@ class Crm {
     @SupervisedEntity("branch")
     static class Branch extends CustomerEntity {}
 
+    @SupervisedEntity(value = "branch-office", sharedByTenants = true)
+    static class SharedBranch extends CustomerEntity {}
+
     @Bean
     Tenant tenant() {
         return new Tenant();
@@ -182,6 +216,6 @@ class Crm {
     @Bean
     DistributedSupervisorCustomizer tenantOfBranches() {
         return builder -> builder.deriveContext(
-                "tenant", (type, id) -> type.equals("branch") ? id.substring(0, id.indexOf('/')) : null);
+                "tenant", (type, id) -> type.startsWith("branch") ? id.substring(0, id.indexOf('/')) : null);
     }
 }

@@ -231,7 +231,64 @@ abstract class TenantContract {
             Customer customer = supervisor.entity("customer", tenant + id, Customer.class);
             eventually(() -> assertThat(customer.email()).isEqualTo(tenant));
         }
+        awaitDelayed(0);
+    }
+
+    private void awaitDelayed(long count) {
         eventually(() -> assertThat(supervisor.operations().messages().backlog().delayed())
-                .isZero());
+                .isEqualTo(count));
+    }
+
+    @Test
+    void anAdoptedEntityCancelsWhatItHasSentWithoutATenant() {
+        Customer customer = entity("customer");
+        customer.nudge(id);
+        awaitDelayed(1);
+
+        runAs("acme", () -> customer.cancel(id));
+
+        awaitDelayed(0);
+    }
+
+    @Test
+    void theNamesOfASharedEntityHaveNoTenant() {
+        Customer supplier = entity("supplier");
+        runAs("acme", () -> supplier.nudge(id));
+        runAs("beta", () -> supplier.nudge(id));
+        awaitDelayed(1);
+
+        runAs("acme", () -> supplier.cancelInReminder(id));
+
+        awaitDelayed(0);
+    }
+
+    @Test
+    void aSharedEntityCancelsTheNameOfItsCallerAndOfNoOtherTenant() {
+        for (String tenant : List.of("acme", "beta")) {
+            runAs(
+                    tenant,
+                    () -> supervisor
+                            .entity("customer", tenant + id, Customer.class)
+                            .nudge(id));
+        }
+
+        runAs("acme", () -> entity("supplier").cancel(id));
+        awaitDelayed(1);
+
+        runAs("beta", () -> entity("supplier").cancel(id));
+        awaitDelayed(0);
+    }
+
+    @Test
+    void aSharedEntityWithADerivedTenantHasTheNamesOfThatTenant() {
+        supervisor.entity("branch-office", "acme/" + id, Customer.class).nudge(id);
+        supervisor.entity("branch-office", "beta/" + id, Customer.class).nudge(id);
+        awaitDelayed(2);
+
+        runAs("acme", () -> supervisor.messages().cancel(id));
+        awaitDelayed(1);
+
+        runAs("beta", () -> supervisor.messages().cancel(id));
+        awaitDelayed(0);
     }
 }

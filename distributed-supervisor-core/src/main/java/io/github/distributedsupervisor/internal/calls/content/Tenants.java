@@ -22,8 +22,19 @@ public record Tenants(@Nullable ContextPropagator context, MessageCodec codec) {
 
     /** Whether each child of this class belongs to one tenant. */
     public static boolean own(Class<?> type) {
+        SupervisedEntity entity = entityOf(type);
+        return entity != null && !entity.sharedByTenants();
+    }
+
+    /** Whether the children of this class are entities that all tenants use. */
+    public static boolean share(Class<?> type) {
+        SupervisedEntity entity = entityOf(type);
+        return entity != null && entity.sharedByTenants();
+    }
+
+    private static @Nullable SupervisedEntity entityOf(Class<?> type) {
         SupervisedEntity entity = type.getAnnotation(SupervisedEntity.class);
-        return entity != null ? !entity.sharedByTenants() : type.getSuperclass() != null && own(type.getSuperclass());
+        return entity != null || type.getSuperclass() == null ? entity : entityOf(type.getSuperclass());
     }
 
     /** The tenant of a message; null when it has none. */
