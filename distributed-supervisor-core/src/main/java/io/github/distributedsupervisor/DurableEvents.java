@@ -13,17 +13,23 @@ import java.time.Duration;
  *
  * <h2>Names</h2>
  *
- * <p>All events of a tenant share their names, so put an id into each. Work without a tenant has its own names, and so have
- * {@linkplain DurableMessages#named messages}. Only a hash of a name is saved.
+ * <p>All events of a tenant share their names, so put an id into each. {@linkplain DurableMessages#named Messages} have their
+ * own names. Only a hash of a name is saved.
+ *
+ * <p>Only code that runs for a tenant can replace or cancel that tenant's events. A name that was published without a tenant, or
+ * by an entity that is {@linkplain SupervisedEntity#sharedByTenants shared}, belongs to everybody: any tenant can replace or
+ * cancel its event, and so can work without a tenant.
  *
  * <table>
  *   <caption>When the transaction of a replacement or a cancellation commits</caption>
  *   <tr><th>The earlier event <th>Result, for each of its listeners
  *   <tr><td>waits for its time, a place or a retry, or is a dead letter <td>it never runs again
- *   <tr><td>is in an attempt <td>that attempt goes on and can commit, but is not retried. The replacement runs as well, so a
- *       listener can publish its own name again
+ *   <tr><td>is in an attempt <td>that attempt goes on and can commit, but is not retried. The replacement runs as well
  *   <tr><td>comes from a transaction that overlaps <td>either may win. Both run if one has become due before the other commits
  * </table>
+ *
+ * <p>A listener can repeat itself by publishing the name of its event again, provided that it is the only listener of that
+ * event. Any other would lose the earlier event if it has not begun it yet, or needs a retry.
  *
  * <p>Publishers do not lock each other. The earlier row leaves the table and the meters at the next sweep, or at its turn if it
  * is due already. Until then, a node of 0.6.0 would still deliver it.
