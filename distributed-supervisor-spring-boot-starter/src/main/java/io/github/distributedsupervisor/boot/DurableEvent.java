@@ -80,7 +80,7 @@ public final class DurableEvent {
     /**
      * The {@link #id} of each event of a {@linkplain DurableEventListener#batchSize batch}.
      *
-     * @return the ids, in the order of the method's list
+     * @return the ids, in the order in which the method has got its list
      * @throws IllegalStateException on a thread that is not handling a durable event
      * @since 0.7.0
      */

@@ -140,7 +140,7 @@ public @interface DurableEventListener {
      *
      * <p>The {@link #concurrency}, {@link #rate} and {@link #timeout} count calls, and all calls together have at most 4,000
      * events. The {@link #condition} and the {@link #key} see one event, and a list has only one event of an ordered key.
-     * {@link DurableEvent#ids} returns the ids.
+     * The method may change its list, for example sort it. {@link DurableEvent#ids} returns the ids in the original order.
      *
      * @return from 1 to 1,000; by default the method takes one event
      * @since 0.7.0

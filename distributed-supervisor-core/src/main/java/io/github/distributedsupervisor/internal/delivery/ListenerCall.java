@@ -147,7 +147,7 @@ record ListenerCall(
             return chosen.size() > 1 ? Result.BATCH_FAILED : Result.of(first.putOff(LogText.explain(e)));
         }
         try {
-            return call(attempts, parts.listener().batchSize() > 0 ? List.copyOf(values) : values.get(0));
+            return call(attempts, parts.listener().batchSize() > 0 ? new ArrayList<>(values) : values.get(0));
         } finally {
             first.leave();
         }

@@ -44,7 +44,9 @@ class Warehouse {
         @DurableEventListener(value = "booking", batchSize = 100)
         void book(List<OrderPlaced> events) {
             events.forEach(event -> jdbc.update("insert into booked values (?)", event.id()));
-            called(events.stream().map(OrderPlaced::id).toList());
+            List<String> ids = events.stream().map(OrderPlaced::id).toList();
+            events.clear(); // the list is its own
+            called(ids);
         }
 
         @DurableEventListener(value = "notice", batchSize = 10, concurrency = 1, condition = "#a0.id != 'silent'")
