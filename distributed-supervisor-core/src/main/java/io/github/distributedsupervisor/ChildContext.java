@@ -176,8 +176,11 @@ public interface ChildContext {
      * context().remind("invoice", Schedule.cron("0 0 6 1 * *", ZoneId.of("Europe/Berlin")));
      * }</pre>
      *
-     * <p>If the reminder has this schedule already, its next run stays as it is. {@link Child#onStart} keeps any pending reminder, so
-     * change a schedule in another method, such as {@code onSchedule}.
+     * <p>If the reminder has this schedule already, its next run stays as it is.
+     *
+     * <p>A call in {@link Child#onStart} or the constructor changes a pending reminder only if an earlier start has set its
+     * schedule. So a new default takes effect at the child's next start, and a schedule that another method has set stays. A run
+     * that is due, or is due within a minute, keeps its time. A new period counts from the beginning of the old one.
      *
      * <p>A node of 0.6.0 would run it only once. So it cannot be set while such a node is in the cluster, and it ends after a
      * rollback to that release.

@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.boot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.distributedsupervisor.ChildContext;
 import io.github.distributedsupervisor.Due;
 import io.github.distributedsupervisor.EntityChild;
 import io.github.distributedsupervisor.Schedule;
@@ -40,6 +41,11 @@ class RecurringRemindersTest {
         PlanEntity(RecurringRemindersTest test) {
             super(0);
             this.test = test;
+        }
+
+        @Override
+        public void onStart(ChildContext context) {
+            test.defaults.forEach(schedule -> context.remind("bill", schedule));
         }
 
         @Override
@@ -86,6 +92,9 @@ class RecurringRemindersTest {
 
     /** What the next attempts do. */
     private final List<String> script = new CopyOnWriteArrayList<>();
+
+    /** What the deployed {@code onStart} sets. */
+    private volatile List<Schedule> defaults = List.of();
 
     private final ChildProbe<PlanEntity> probe = ChildProbe.of(PlanEntity.class, arguments -> new PlanEntity(this))
             .spec(spec -> spec.name("plan:a").passivateAfter(Duration.ofSeconds(5)))
@@ -139,6 +148,92 @@ class RecurringRemindersTest {
 
         assertThat(runs).hasSize(3);
         assertThat(plan.reminders()).isEmpty();
+    }
+
+    private static Schedule hours(int hours) {
+        return Schedule.every(Duration.ofHours(hours));
+    }
+
+    /** Starts the entity with other code, and returns its next run. */
+    private Instant deploy(Schedule... schedules) {
+        plan.reminders(); // only an entity that is awake can move
+        defaults = List.of(schedules);
+        probe.move();
+        return plan.reminders().get("bill");
+    }
+
+    @Test
+    void onStartChangesTheExpressionAndTheZoneThatItHasSet() {
+        deploy(hours(5));
+        ZoneId tokyo = ZoneId.of("Asia/Tokyo");
+
+        assertThat(deploy(Schedule.cron("0 0 6 29 2 *", BERLIN)).atZone(BERLIN).toString())
+                .contains("-02-29T06:00");
+        assertThat(deploy(Schedule.cron("0 0 6 29 2 *", tokyo)).atZone(tokyo).toString())
+                .contains("-02-29T06:00");
+        deploy(Schedule.cron("0 0 7 * * *", tokyo));
+        pass(49);
+
+        assertThat(runs).hasSizeBetween(2, 3).allMatch(run -> run.atZone(tokyo).getHour() == 7);
+    }
+
+    @Test
+    void startsWithOldAndNewCodePostponeNothing() {
+        Instant first = deploy(hours(10));
+        for (int i = 0; i < 3; i++) {
+            pass(1);
+            assertThat(deploy(hours(10))).isEqualTo(first);
+            assertThat(deploy(hours(12))).isEqualTo(first.plus(Duration.ofHours(2)));
+            assertThat(deploy(hours(1), hours(10))).isEqualTo(first);
+        }
+        assertThat(runs).isEmpty();
+
+        deploy(hours(2));
+        pass(1);
+
+        assertThat(runs).containsExactly(first.minus(Duration.ofHours(7)));
+    }
+
+    @Test
+    void theRunThatWakesAnEntityOutlastsItsSchedule() {
+        Instant first = deploy(hours(1));
+        probe.advance(Duration.ofMinutes(30));
+        defaults = List.of(hours(3));
+
+        pass(4);
+
+        assertThat(runs).containsExactly(first, first.plus(Duration.ofHours(3)));
+    }
+
+    @Test
+    void aRunThatIsNearOrIsRetriedOutlastsItsSchedule() {
+        Instant first = deploy(hours(1));
+        script.addAll(Collections.nCopies(13, "crash"));
+        probe.advance(Duration.ofHours(1).minusSeconds(4));
+        assertThat(deploy(hours(2))).isEqualTo(first);
+        probe.advance(Duration.ofMinutes(2));
+
+        defaults = List.of(hours(3)); // it sleeps between its later attempts
+        pass(1);
+
+        assertThat(runs).containsOnly(first);
+        assertThat(attempts).hasSize(14).endsWith("14");
+        assertThat(plan.reminders()).containsEntry("bill", first.plus(Duration.ofHours(3)));
+    }
+
+    @Test
+    void onStartKeepsWhatAMethodHasSet() {
+        Instant first = deploy(hours(1));
+        probe.advance(Duration.ofMinutes(10));
+        plan.run("hourly");
+        assertThat(deploy(hours(1))).isEqualTo(first);
+        assertThat(deploy(hours(2))).isEqualTo(first);
+
+        for (String action : List.of("daily", "once")) {
+            plan.run(action);
+            Instant chosen = plan.reminders().get("bill");
+            assertThat(deploy(hours(30))).isEqualTo(chosen);
+        }
     }
 
     @Test

@@ -22,8 +22,10 @@ import io.github.distributedsupervisor.internal.turn.transactions.SupervisorOfCh
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
@@ -56,6 +58,11 @@ final class ProcessContext implements ChildContext, JobContext {
     /** The reminders that the constructor and {@code onStart} have set so far; null after them. On the child's thread. */
     private @Nullable Set<String> setInStart = new HashSet<>();
 
+    /** What {@code onStart} has found of the reminders whose schedule it has changed, because it may do so twice. */
+    private final Map<String, Found> foundInStart = new HashMap<>();
+
+    private record Found(Recurrence recurrence, long due) {}
+
     ProcessContext(
             InstanceParts parts,
             ChildTimers timers,
@@ -78,6 +85,7 @@ final class ProcessContext implements ChildContext, JobContext {
             parts.child().get().onStart(this);
         } finally {
             setInStart = null;
+            foundInStart.clear();
         }
     }
 
@@ -194,20 +202,42 @@ final class ProcessContext implements ChildContext, JobContext {
     public void remind(String name, Schedule schedule) {
         requireOwnThread("remind");
         Long pending = requireRoom(name);
-        Recurrence recurrence = Recurrence.of(name, schedule);
-        boolean isPlanned = pending != null && recurrence.equals(reminders.recurrenceOf(name));
-        if (keepsPending(name, pending) || isPlanned) {
+        Recurrence before = reminders.recurrenceOf(name);
+        Recurrence recurrence = Recurrence.of(name, schedule, setInStart != null);
+        if (keepsPending(name, pending)) {
+            if (before != null && before.ofStart() && !before.equals(recurrence)) {
+                reschedule(before, Objects.requireNonNull(pending), recurrence, schedule);
+            }
+            return;
+        }
+        if (pending != null && recurrence.hasScheduleOf(before)) {
+            if (!recurrence.equals(before)) { // a method has chosen what onStart had set
+                change(name, Map.of(), recurrence);
+            }
             return;
         }
         if (!parts.owner().owner().allRepeatReminders()) {
             throw new RetryLaterException("child '" + name() + "' cannot set the recurring reminder '" + name
                     + "' yet, because a node of 0.6.0 would run it only once. Finish the update of all nodes");
         }
+        plan(name, firstOf(name, schedule, now()), recurrence);
+    }
+
+    /** Gives a reminder of an earlier start the schedule of this one. A run that stays keeps its attempts. */
+    private void reschedule(Recurrence before, long pending, Recurrence after, Schedule schedule) {
+        String name = after.reminder();
+        Found found = foundInStart.computeIfAbsent(name, same -> new Found(before, pending));
         Instant now = now();
-        Instant first = schedule.next(now, now)
+        long first = firstOf(name, schedule, now);
+        long due = after.dueAfter(found.recurrence(), found.due(), first, now.toEpochMilli());
+        change(name, due == pending ? Map.of() : Collections.singletonMap(name, due), after);
+    }
+
+    private static long firstOf(String reminder, Schedule schedule, Instant now) {
+        return schedule.next(now, now)
                 .orElseThrow(() -> new IllegalArgumentException(
-                        "the schedule '" + schedule + "' of the reminder '" + name + "' has no further time"));
-        plan(name, first.toEpochMilli(), recurrence);
+                        "the schedule '" + schedule + "' of the reminder '" + reminder + "' has no further time"))
+                .toEpochMilli();
     }
 
     /** Returns when the reminder is due so far; null for a new one. */
@@ -272,6 +302,11 @@ final class ProcessContext implements ChildContext, JobContext {
     /** Sets a reminder, or cancels it when {@code due} is null. */
     private void plan(String reminder, @Nullable Long due, @Nullable Recurrence recurrence) {
         requireOwnThread(due == null ? "cancelReminder" : "remind");
+        change(reminder, Collections.singletonMap(reminder, due), recurrence);
+    }
+
+    /** @param time has the reminder, unless its time stays */
+    private void change(String reminder, Map<String, @Nullable Long> time, @Nullable Recurrence recurrence) {
         boolean transactional = parts.child().isTransactional();
         if (transactional && stopping && parts.ending().crashed()) {
             throw new IllegalStateException(
@@ -279,7 +314,7 @@ final class ProcessContext implements ChildContext, JobContext {
         }
         boolean withTurn = (transactional || parts.child().isDurable()) && !stopping;
         Recurrence before = reminders.recurrenceOf(reminder);
-        ChildChange atOnce = reminders.plan(reminder, due, withTurn);
+        ChildChange atOnce = time.isEmpty() ? ChildChange.NONE : reminders.plan(reminder, time.get(reminder), withTurn);
         if (before != null && !before.equals(recurrence)) {
             atOnce = atOnce.then(reminders.plan(before.entry(), null, withTurn));
         }
