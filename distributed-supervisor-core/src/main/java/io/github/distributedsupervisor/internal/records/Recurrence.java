@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * like them. One has the name and the next time. The other is never due, and its name is the {@link #entry}.
  *
  * @param schedule as text, because this JVM may not know its zone
- * @param ofStart whether {@code onStart} has set it, and so may change it
+ * @param ofStart whether the start of the child has set it, so that a later start may change it
  */
 public record Recurrence(String reminder, String schedule, Missed missed, boolean ofStart) {
 
