@@ -84,7 +84,7 @@ final class Indexes {
                     .toList();
             if (!missing.isEmpty() && mayCreate.getAsBoolean() && hasFewRows(tables.message())) {
                 for (Index index : missing) {
-                    Ddl.run(dataSource, dialect, creationOf(index, tables.message(), ""));
+                    run(creationOf(index, tables.message(), ""));
                 }
             } else {
                 warnOfKeys(missing.stream().filter(ofKeys::contains).toList());
@@ -210,13 +210,22 @@ final class Indexes {
         LOGGER.info("Creating the missing index {} of the table '{}'", needed.name(), tables.child());
         try {
             for (String statement : statementsFor(needed, namesake.isPresent(), "")) {
-                Ddl.run(dataSource, dialect, statement);
+                run(statement);
             }
         } catch (SQLException e) {
             List<Index> now = indexesOf(tables.child()); // another node may have been faster
             if (!anyServes(now, needed)) {
                 warn(needed, namesakeIn(now, needed), " This node could not create it: " + e.getMessage() + ".");
             }
+        }
+    }
+
+    /** While H2 adds a column, the indexes have other names, and so seem to be missing. */
+    private void run(String statement) throws SQLException {
+        if (dialect == Dialect.H2) {
+            H2Upgrade.runAlone(dataSource, tables, statement);
+        } else {
+            Ddl.run(dataSource, dialect, statement);
         }
     }
 
