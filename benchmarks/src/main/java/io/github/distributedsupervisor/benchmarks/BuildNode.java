@@ -62,17 +62,23 @@ final class BuildNode {
         return Deposits.perSecond(callers, Deposits.children(supervisor, type));
     }
 
+    /** It is not {@link Stateful}, because release 0.6.0 would read {@code @Durable(false)} as {@code @Durable}. */
     @Profile(PROFILE)
     @SupervisedChild(value = "plain", onDemand = true)
-    @Durable(false)
-    static class PlainChild implements Account, Child, Stateful<Long> {
-        private long balance;
+    static class PlainChild implements Account, Child {
+        long balance;
 
         @Override
         public long deposit(long amount) {
             balance += amount;
             return balance;
         }
+    }
+
+    @Profile(PROFILE)
+    @Durable
+    @SupervisedChild(value = "durable", onDemand = true)
+    static class DurableChild extends PlainChild implements Stateful<Long> {
 
         @Override
         public Long captureState() {
@@ -84,9 +90,4 @@ final class BuildNode {
             balance = saved;
         }
     }
-
-    @Profile(PROFILE)
-    @Durable
-    @SupervisedChild(value = "durable", onDemand = true)
-    static class DurableChild extends PlainChild {}
 }
