@@ -53,8 +53,9 @@ class WorkOfLibrary implements Accounts, Outbox {
 
     @Override
     public void copyReceipt(String wallet, int copies) {
-        String hash =
-                DatabaseServer.current() == DatabaseServer.MYSQL ? "unhex(md5(n))" : "decode(md5(n::text), 'hex')";
+        String hash = DatabaseServer.current() == DatabaseServer.MYSQL
+                ? "unhex(left(sha2(n, 256), 32))"
+                : "decode(md5(n::text), 'hex')";
         jdbc.update(
                 "INSERT INTO supervised_receipt SELECT cluster_name, supervisor_name, child_name, "
                         + hash + ", expires_at, 0, content FROM supervised_receipt, "
