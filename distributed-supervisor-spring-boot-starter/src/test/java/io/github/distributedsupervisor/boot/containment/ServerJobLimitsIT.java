@@ -278,7 +278,7 @@ class ServerJobLimitsIT {
                 hit(work.id());
             }
             if (times.size() < 6) {
-                jdbc().execute(POSTGRESQL ? "select pg_terminate_backend(pg_backend_pid())" : "kill connection_id()");
+                loseConnection();
             }
         });
 
@@ -287,6 +287,16 @@ class ServerJobLimitsIT {
         assertThat(job.attempts().subList(0, 6)).containsOnly(job.attempts().get(0));
         assertThat(times.get(5) - times.get(4)).isGreaterThan(1_500);
         assertThat(hits(job)).isOne();
+    }
+
+    /** MySQL answers a session that kills itself as if only its statement had been cancelled. */
+    private void loseConnection() {
+        if (POSTGRESQL) {
+            jdbc().execute("select pg_terminate_backend(pg_backend_pid())");
+        } else {
+            new JdbcTemplate(outside).execute("kill " + jdbc().queryForObject("select connection_id()", Long.class));
+            jdbc().execute("select sleep(5)");
+        }
     }
 
     /** The other connection stands for the transaction that a frozen node leaves open. */
