@@ -41,8 +41,8 @@ class BatchesInTheKitTest {
 
     @BeforeEach
     void reset() {
-        jdbc.execute("create table if not exists booked (id varchar(20))");
-        jdbc.update("delete from booked");
+        jdbc.execute("create table if not exists stocked (id varchar(20))");
+        jdbc.update("delete from stocked");
         Warehouse.CALLS.clear();
         Warehouse.duringCall = texts -> {};
     }
@@ -67,7 +67,7 @@ class BatchesInTheKitTest {
         publish();
         test.advance(Duration.ofMillis(100));
 
-        assertThat(jdbc.queryForList("select id from booked", String.class)).containsExactlyInAnyOrder("a", "c");
+        assertThat(jdbc.queryForList("select id from stocked", String.class)).containsExactlyInAnyOrder("a", "c");
         assertThat(test.failedMessages()).singleElement().matches(failed -> failed.attempts() == 1);
     }
 

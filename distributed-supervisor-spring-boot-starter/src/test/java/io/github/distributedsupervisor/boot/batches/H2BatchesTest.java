@@ -90,7 +90,7 @@ class H2BatchesTest {
         supervisor = context.getBean(DistributedSupervisor.class);
         jdbc = context.getBean(JdbcTemplate.class);
         transaction = context.getBean(TransactionTemplate.class);
-        jdbc.execute("create table if not exists booked (id varchar(20))");
+        jdbc.execute("create table if not exists stocked (id varchar(20))");
     }
 
     /** Notes the statements that are prepared on the application's connections. */
@@ -135,7 +135,7 @@ class H2BatchesTest {
         Warehouse.duringCall = texts -> {};
         beforeStatement = sql -> {};
         Stream.of("booking", "notice", "shelf").forEach(supervisor.operations().messages()::discardAll);
-        jdbc.update("delete from booked");
+        jdbc.update("delete from stocked");
         Warehouse.CALLS.clear();
         STATEMENTS.clear();
     }
@@ -160,7 +160,7 @@ class H2BatchesTest {
     }
 
     private List<String> booked() {
-        return jdbc.queryForList("select id from booked", String.class);
+        return jdbc.queryForList("select id from stocked", String.class);
     }
 
     private static long statements(String verb) {

@@ -29,7 +29,7 @@ class PostgresOrderCostsIT {
     void anEventNeedsOneInsertOneReadAndOneDeletion() throws IOException {
         Warehouse.duringCall = texts -> {};
         JdbcTemplate direct = new JdbcTemplate(new DriverManagerDataSource(URL, "postgres", ""));
-        direct.execute("create table if not exists booked (id varchar(20))");
+        direct.execute("create table if not exists stocked (id varchar(20))");
         try (Relay relay = new Relay(URL);
                 ConfigurableApplicationContext node = new SpringApplicationBuilder(Warehouse.class)
                         .web(WebApplicationType.NONE)

@@ -43,7 +43,7 @@ class Warehouse {
         @Transactional
         @DurableEventListener(value = "booking", batchSize = 100)
         void book(List<OrderPlaced> events) {
-            events.forEach(event -> jdbc.update("insert into booked values (?)", event.id()));
+            events.forEach(event -> jdbc.update("insert into stocked values (?)", event.id()));
             List<String> ids = events.stream().map(OrderPlaced::id).toList();
             events.clear(); // the list is its own
             called(ids);
