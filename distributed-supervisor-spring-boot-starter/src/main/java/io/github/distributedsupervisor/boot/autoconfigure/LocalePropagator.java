@@ -34,8 +34,15 @@ final class LocalePropagator implements ContextPropagator {
     @Override
     public Runnable restore(@Nullable Object value) {
         LocaleContext before = LocaleContextHolder.getLocaleContext();
-        LocaleContextHolder.setLocaleContext(value == null ? null : contextOf((String) value));
-        return () -> LocaleContextHolder.setLocaleContext(before);
+        hold(value == null ? null : contextOf((String) value));
+        return () -> hold(before);
+    }
+
+    /** Setting null removes two thread-local entries, which the next read creates again. That is slow for each turn. */
+    private static void hold(@Nullable LocaleContext context) {
+        if (context != null || LocaleContextHolder.getLocaleContext() != null) {
+            LocaleContextHolder.setLocaleContext(context);
+        }
     }
 
     private static LocaleContext contextOf(String text) {
