@@ -14,6 +14,7 @@ import io.github.distributedsupervisor.internal.turn.transactions.MessageFailure
 import io.github.distributedsupervisor.internal.turn.transactions.MessageTable.Head;
 import io.github.distributedsupervisor.internal.turn.transactions.MessageTable.NewMessage;
 import io.github.distributedsupervisor.internal.turn.transactions.MessageTable.Position;
+import io.github.distributedsupervisor.internal.turn.transactions.NameRules;
 import io.github.distributedsupervisor.internal.turn.transactions.StoredMessage;
 import io.github.distributedsupervisor.operations.MessageBacklog;
 import java.time.Duration;
@@ -325,7 +326,11 @@ public abstract class MessageTableContract extends MessageDeliveryContract {
     }
 
     private void withName(String name, long until, String... receivers) {
-        List<NewMessage> rows = new ArrayList<>(List.of(NewMessage.marker("a:1", name)));
+        withName(name, NameRules.SPARES_NOTHING, until, receivers);
+    }
+
+    private void withName(String name, long sparedUntil, long until, String... receivers) {
+        List<NewMessage> rows = new ArrayList<>(List.of(NewMessage.marker("a:1", name, sparedUntil)));
         for (String receiver : receivers) {
             rows.add(new NewMessage(receiver, Math.max(1, until), until > 0, new byte[1], KeyRows.NONE, name));
         }
@@ -366,13 +371,48 @@ public abstract class MessageTableContract extends MessageDeliveryContract {
     }
 
     @Test
+    void whatAMarkerHasSparedStaysUntilOneSparesNothing() {
+        List<String> all = List.of("a:1", "b:1", "c:1", "d:1", "e:1");
+        withName("e1", 20, "a:1", "b:1");
+        table().releaseDelayed(20);
+        StoredMessage due = table().first("a:1").orElseThrow();
+        table().events().putOff(table().first("b:1").orElseThrow(), until(90), 20);
+        withName("e1", 20, 30, "c:1");
+        withName("e1", 30, 50, "d:1"); // the sweep has not released c:1 yet
+        withName("e1", 20, 50, "e:1");
+        table().settleNames(30);
+
+        assertThat(table().dropIfWithdrawn(due, "e1", 30)).isFalse();
+        assertThat(table().withMessages(all, true)).containsExactlyInAnyOrder("a:1", "b:1", "c:1", "e:1");
+
+        withName("e1", 0);
+        assertThat(table().dropIfWithdrawn(due, "e1", 30)).isTrue();
+        assertThat(table().hasAny()).isFalse();
+    }
+
+    @Test
+    void moreRowsCanBeSparedThanOneStatementReads() {
+        String[] receivers = IntStream.range(0, 100).mapToObj(i -> "a:" + i).toArray(String[]::new);
+        IntStream.range(0, 51).forEach(round -> withName("e1", 20, 20, receivers));
+        withName("e1", 20, 0, "b:1");
+        assertThat(table().dropIfWithdrawn(table().first("b:1").orElseThrow(), "e1", 10))
+                .isFalse();
+        assertThat(table().backlog(10).get("a").delayed()).isEqualTo(5_100);
+
+        withName("e1", 0);
+        table().settleNames(10);
+
+        assertThat(table().backlog(10)).doesNotContainKey("a");
+    }
+
+    @Test
     void anAttemptSettlesANameWithMoreRowsThanOneStatementReads() {
         withName("m1", 0, "a:1");
         StoredMessage first = table().first("a:1").orElseThrow();
         List<NewMessage> many = Collections.nCopies(
                         100,
                         List.of(
-                                NewMessage.marker("a:2", "m1"),
+                                NewMessage.marker("a:2", "m1", NameRules.SPARES_NOTHING),
                                 new NewMessage("a:2", 50, true, new byte[1], KeyRows.NONE, "m1")))
                 .stream()
                 .flatMap(List::stream)

@@ -28,8 +28,10 @@ import java.time.Duration;
  *   <tr><td>comes from a transaction that overlaps <td>either may win. Both run if one has become due before the other commits
  * </table>
  *
- * <p>A listener can repeat itself by publishing the name of its event again, provided that it is the only listener of that
- * event. Any other would lose the earlier event if it has not begun it yet, or needs a retry.
+ * <p>The table does not hold for the code that handles an event. If that publishes or cancels the name of its event, it means the
+ * next one: all listeners still get the events that were due when its attempt began, with their retries. So a listener can repeat
+ * itself. Such code is the listener's thread, the children that it calls, and the receivers of the messages and events that these
+ * send without a delay. Another thread, a reminder or a request over HTTP is other code, which also withdraws the earlier events.
  *
  * <p>Publishers do not lock each other. The earlier row leaves the table and the meters at the next sweep, or at its turn if it
  * is due already. Until then, a node of 0.6.0 would still deliver it.

@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.internal.delivery;
 
 import io.github.distributedsupervisor.internal.calls.content.CallerContexts;
+import io.github.distributedsupervisor.internal.calls.content.HandledNames;
 import io.github.distributedsupervisor.internal.calls.content.MessageContent;
 import io.github.distributedsupervisor.internal.turn.transactions.StoredMessage;
 import java.util.LinkedHashSet;
@@ -18,8 +19,8 @@ final class EventBatches {
     /** A larger event is handled alone, which limits the memory of a batch. */
     private static final int MOST_BYTES = 16_000;
 
-    /** It differs for each request, and decides nothing. */
-    private static final String MDC = CallerContexts.HEADER + "mdc";
+    /** These headers differ for each request, and do not say for whom the method runs. */
+    private static final Set<String> OF_REQUEST = Set.of(CallerContexts.HEADER + "mdc", HandledNames.HEADER);
 
     /** The most events of one call. */
     final int size;
@@ -46,7 +47,7 @@ final class EventBatches {
             return null;
         }
         Map<String, String> context = new TreeMap<>(headers);
-        context.keySet().removeIf(name -> !name.startsWith(CallerContexts.HEADER) || name.equals(MDC));
+        context.keySet().removeIf(name -> !name.startsWith(CallerContexts.HEADER) || OF_REQUEST.contains(name));
         return context;
     }
 

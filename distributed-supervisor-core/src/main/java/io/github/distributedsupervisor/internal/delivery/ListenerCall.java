@@ -11,9 +11,7 @@ import io.github.distributedsupervisor.internal.turn.transactions.StoredMessage;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
@@ -136,10 +134,7 @@ record ListenerCall(
                 return Result.NO_LONGER_DUE;
             }
             first = attempts.get(0);
-            Map<String, String> common = new HashMap<>(first.content().headers());
-            attempts.forEach(attempt ->
-                    common.entrySet().retainAll(attempt.content().headers().entrySet()));
-            first.enter(parts.services().calls().contexts(), common);
+            first.enter(parts.services().calls().contexts(), attempts);
         } catch (IOException | RuntimeException | LinkageError e) {
             if (isLent) {
                 return Result.UNFIT;

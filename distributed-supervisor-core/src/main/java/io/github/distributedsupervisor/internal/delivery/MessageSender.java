@@ -11,6 +11,7 @@ import io.github.distributedsupervisor.internal.calls.Messenger;
 import io.github.distributedsupervisor.internal.calls.content.CallerContexts;
 import io.github.distributedsupervisor.internal.calls.content.ChildMethods;
 import io.github.distributedsupervisor.internal.calls.content.Envelope;
+import io.github.distributedsupervisor.internal.calls.content.HandledNames;
 import io.github.distributedsupervisor.internal.calls.content.MessageContent;
 import io.github.distributedsupervisor.internal.calls.content.Payload;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
@@ -313,13 +314,16 @@ public record MessageSender(
             Map<String, String> headers =
                     new HashMap<>(Messenger.merged(sending == null ? Map.of() : sending.headers(), context));
             headers.putAll(origin);
+            if (!delay.isZero()) {
+                headers.remove(HandledNames.HEADER); // it is no part of the work that is due now
+            }
             if (rows.name != null) {
                 headers.put(MessageContent.NAME, rows.name);
             }
             rows.add(
                     new MessageTable.NewMessage(
                             receiver,
-                            parts.time().epochMillis() + delay.toMillis(),
+                            rows.dueAfter(delay),
                             !delay.isZero(),
                             new MessageContent(UUID.randomUUID(), signature, headers, encoded, onlyFor).toBytes(),
                             key,

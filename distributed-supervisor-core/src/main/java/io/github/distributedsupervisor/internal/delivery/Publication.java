@@ -1,11 +1,13 @@
 package io.github.distributedsupervisor.internal.delivery;
 
+import io.github.distributedsupervisor.internal.calls.content.HandledNames;
 import io.github.distributedsupervisor.internal.calls.content.Tenants;
 import io.github.distributedsupervisor.internal.host.HostedChild;
 import io.github.distributedsupervisor.internal.support.CurrentChild;
 import io.github.distributedsupervisor.internal.support.CurrentChild.InTransaction;
 import io.github.distributedsupervisor.internal.turn.transactions.MessageTable.NewMessage;
 import io.github.distributedsupervisor.internal.turn.transactions.NameRules;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -17,11 +19,14 @@ final class Publication {
     final @Nullable String name;
 
     private final SendingNode node;
+    private final long sentAt;
     private final List<NewMessage> rows = new ArrayList<>(1);
     private final List<Runnable> afterCommit = new ArrayList<>(1);
+    private long sparedUntil = NameRules.SPARES_NOTHING;
 
     Publication(SendingNode node) {
         this.node = node;
+        this.sentAt = node.time().epochMillis();
         this.name = null;
     }
 
@@ -31,15 +36,28 @@ final class Publication {
     Publication(SendingNode node, String kind, String given, String receiver) {
         String tenant = node.contexts().currentTenant(receiver);
         this.node = node;
+        this.sentAt = node.time().epochMillis();
         String ofEverybody = NameRules.stored(kind, null, given);
-        add(NewMessage.marker(receiver, ofEverybody), false);
+        mark(receiver, ofEverybody);
         if (tenant == null) {
             this.name = ofEverybody;
         } else {
             String ofTenant = NameRules.stored(kind, node.contexts().tenants().hashOf(tenant), given);
-            add(NewMessage.marker(receiver, ofTenant), false);
+            mark(receiver, ofTenant);
             this.name = runsSharedEntity(node) ? ofEverybody : ofTenant;
         }
+    }
+
+    private void mark(String receiver, String stored) {
+        long until = HandledNames.sparedUntil(stored);
+        sparedUntil = Math.max(sparedUntil, until);
+        add(NewMessage.marker(receiver, stored, until), false);
+    }
+
+    /** The same for all rows, so that a marker spares all or none. The next marker of this code spares none. */
+    long dueAfter(Duration delay) {
+        long due = sentAt + delay.toMillis();
+        return due == sentAt && NameRules.spares(sparedUntil, due) ? sparedUntil + 1 : due;
     }
 
     /** The names of such an entity have no tenant, like its state, unless it derives one from its id. */

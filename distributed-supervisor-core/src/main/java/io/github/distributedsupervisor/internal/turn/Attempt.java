@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.internal.turn;
 
 import io.github.distributedsupervisor.exception.RetryLaterException;
 import io.github.distributedsupervisor.internal.calls.content.CallerContexts;
+import io.github.distributedsupervisor.internal.calls.content.HandledNames;
 import io.github.distributedsupervisor.internal.calls.content.MessageContent;
 import io.github.distributedsupervisor.internal.calls.content.UncallableException;
 import io.github.distributedsupervisor.internal.support.LogText;
@@ -19,6 +20,8 @@ import io.github.distributedsupervisor.internal.turn.transactions.Transactions;
 import io.github.distributedsupervisor.operations.FailedMessage;
 import io.github.distributedsupervisor.spi.MessageObserver;
 import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -140,9 +143,22 @@ public final class Attempt implements Numbered {
         return Objects.requireNonNull(content);
     }
 
-    /** Gives this thread the context of the sender that is in these headers, until {@link #leave}. */
-    public void enter(CallerContexts contexts, Map<String, String> headers) {
-        leaveContext = contexts.restore(headers);
+    /**
+     * Gives this thread the context that the senders have in common, and the names of their rows, until {@link #leave}.
+     *
+     * @param call the attempts that share the call of the method, including this one
+     */
+    public void enter(CallerContexts contexts, List<Attempt> call) {
+        Map<String, String> common = new HashMap<>(content().headers());
+        call.forEach(
+                each -> common.entrySet().retainAll(each.content().headers().entrySet()));
+        HandledNames.together(call.stream().map(Attempt::names).toList()).addTo(common);
+        leaveContext = contexts.restore(common);
+    }
+
+    /** The clock of this node may be behind the due time. */
+    private HandledNames names() {
+        return HandledNames.of(content().headers(), Math.max(beganAt, message.dueSince()));
     }
 
     /** Begins the meters and the trace, until {@link #ended}. The call begins with its signature. */

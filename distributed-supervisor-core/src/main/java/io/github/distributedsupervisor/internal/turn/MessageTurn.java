@@ -15,6 +15,7 @@ import io.github.distributedsupervisor.internal.turn.transactions.RetryRules;
 import io.github.distributedsupervisor.internal.turn.transactions.StoredMessage;
 import java.io.IOException;
 import java.lang.reflect.Method;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -141,7 +142,7 @@ final class MessageTurn implements Work {
             duplicate = true;
             return skip(Attempt.Row.SET_ASIDE);
         }
-        attempt.enter(parts.child().contexts(), headers);
+        attempt.enter(parts.child().contexts(), List.of(attempt));
         if (!owner.admits(headers)) {
             return skip(attempt.refuse(RetryRules.ITS_RECEIVER + Tenants.REFUSAL));
         }

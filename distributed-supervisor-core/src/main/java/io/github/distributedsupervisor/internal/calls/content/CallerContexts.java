@@ -20,7 +20,7 @@ import org.slf4j.Logger;
 
 /**
  * Carries the values of the {@link ContextPropagator}s in the headers of a message. They are encoded also for a child
- * on the same node, so that it gets the same as one on another.
+ * on the same node, so that it gets the same as one on another. The {@link HandledNames} travel with them.
  */
 public final class CallerContexts {
 
@@ -138,10 +138,12 @@ public final class CallerContexts {
 
     /** The headers for the context of the current thread. */
     public Map<String, String> capture(String child) {
+        String handled = HandledNames.capture();
+        Map<String, String> names = handled == null ? Map.of() : Map.of(HandledNames.HEADER, handled);
         if (propagators.isEmpty()) {
-            return Map.of();
+            return names;
         }
-        Map<String, String> headers = new HashMap<>();
+        Map<String, String> headers = new HashMap<>(names);
         for (CarriedContext propagator : propagators) {
             byte[] bytes = propagator.travel() == Travel.IF_POSSIBLE
                     ? captureIfPossible(propagator, child)
@@ -198,7 +200,12 @@ public final class CallerContexts {
      * @throws InvalidMessageException when a value cannot be restored; the thread then has none of them
      */
     public Runnable restore(Map<String, String> headers) {
-        return propagators.isEmpty() ? () -> {} : set(false, propagator -> valueIn(headers, propagator));
+        if (propagators.isEmpty()) {
+            return HandledNames.restore(headers);
+        }
+        List<Runnable> resets =
+                List.of(set(false, propagator -> valueIn(headers, propagator)), HandledNames.restore(headers));
+        return () -> reset(resets);
     }
 
     private Runnable set(boolean ofChild, Function<CarriedContext, @Nullable Object> values) {

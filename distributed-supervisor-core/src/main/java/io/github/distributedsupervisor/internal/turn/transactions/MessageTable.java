@@ -42,9 +42,13 @@ public interface MessageTable {
             this(receiver, dueSince, delayed, content, key, null);
         }
 
-        /** Outdates the earlier rows with a name. Its receiver appears only in the text of a failure. */
-        public static NewMessage marker(String receiver, String name) {
-            return new NewMessage(receiver, 1, true, new byte[0], KeyRows.NONE, name);
+        /**
+         * Outdates the earlier rows with a name. Its receiver appears only in the text of a failure.
+         *
+         * @param sparedUntil see {@link NameRules#spares}
+         */
+        public static NewMessage marker(String receiver, String name, long sparedUntil) {
+            return new NewMessage(receiver, sparedUntil, true, new byte[0], KeyRows.NONE, name);
         }
 
         public boolean isMarker() {

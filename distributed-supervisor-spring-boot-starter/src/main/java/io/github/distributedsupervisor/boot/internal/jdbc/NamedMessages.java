@@ -5,7 +5,9 @@ import io.github.distributedsupervisor.internal.turn.transactions.NameRules;
 import io.github.distributedsupervisor.internal.turn.transactions.StoredMessage;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The statements that {@linkplain NameRules settle} names. Each commits alone, and any node may repeat it.
@@ -20,6 +22,9 @@ record NamedMessages(DueMessages due, Owner markers, Runnable deleted) {
 
     /** Bounds the wait of an attempt whose name has very many rows. */
     private static final int MOST_PAGES = 20;
+
+    /** Ends the name of a row that was spared. */
+    private static final String SPARED = "+";
 
     /** No supervisor can have this name. */
     static Owner markersOf(Owner owner) {
@@ -49,8 +54,8 @@ record NamedMessages(DueMessages due, Owner markers, Runnable deleted) {
             List<NameRules.Row> rows = rowsOf(Set.of(name));
             List<Long> outdated = settle(rows, now);
             if (rows.size() < ROWS_AT_ONCE) {
-                boolean withdrawn =
-                        outdated.contains(message.id()) || rows.stream().noneMatch(row -> row.id() == message.id());
+                boolean withdrawn = outdated.contains(message.id())
+                        || (rows.stream().noneMatch(row -> row.id() == message.id()) && !wasSpared(message, name));
                 if (withdrawn) {
                     due.delete(List.of(message));
                 }
@@ -58,6 +63,15 @@ record NamedMessages(DueMessages due, Owner markers, Runnable deleted) {
             }
         }
         throw new SupervisorException("its name was published so often that the earlier rows are still being removed");
+    }
+
+    private boolean wasSpared(StoredMessage message, String name) {
+        return due.statements()
+                .of(Purpose.BACKGROUND_READ)
+                .exists(
+                        "SELECT 1 FROM " + due.table() + " WHERE id = ? AND CONCAT(message_name, '') = ?",
+                        message.id(),
+                        name + SPARED);
     }
 
     /** {@code CONCAT} keeps the planner from the indexes that begin with the cluster. */
@@ -68,14 +82,15 @@ record NamedMessages(DueMessages due, Owner markers, Runnable deleted) {
         return due.statements()
                 .of(Purpose.BACKGROUND_READ)
                 .query(
-                        "SELECT id, message_name, receiver, supervisor_name, due_at, failure FROM " + due.table()
-                                + " WHERE message_name IS NOT NULL AND " + named.text()
+                        "SELECT id, message_name, receiver, supervisor_name, due_at, failure, due_since FROM "
+                                + due.table() + " WHERE message_name IS NOT NULL AND " + named.text()
                                 + " AND CONCAT(cluster_name, '') = ? AND CONCAT(supervisor_name, '') IN (?, ?)"
                                 + " ORDER BY message_name, " + id + limit(ROWS_AT_ONCE),
                         (row, number) -> new NameRules.Row(
                                 row.getLong(1),
                                 row.getString(2),
                                 row.getString(3),
+                                row.getLong(7),
                                 row.getString(4).equals(markers.supervisor()),
                                 row.getLong(5) > 0 && row.getString(6) == null),
                         named.values(),
@@ -85,10 +100,14 @@ record NamedMessages(DueMessages due, Owner markers, Runnable deleted) {
 
     /** Returns the outdated rows. The markers go last, so that a failure in between loses nothing. */
     private List<Long> settle(List<NameRules.Row> rows, long now) {
-        List<Long> outdated = NameRules.outdated(rows);
-        if (!outdated.isEmpty() && deleteWaiting(outdated, now) < outdated.size()) {
-            change(Sql.of(dialect().updateByIds(due.table()) + " SET message_name = NULL WHERE 1 = 1"), outdated);
-            deleteWaiting(outdated, now); // an attempt may have failed meanwhile, and still seen its name
+        NameRules.Verdict verdict = NameRules.judge(rows);
+        withdraw(verdict.outdated(), now);
+        withdrawSpared(rows, now);
+        if (!verdict.spared().isEmpty()) { // another node may have renamed or withdrawn them meanwhile
+            rename(
+                    "CASE WHEN message_name IS NOT NULL THEN CONCAT(REPLACE(message_name, '" + SPARED + "', ''), '"
+                            + SPARED + "') END",
+                    verdict.spared());
         }
         List<Long> done = new ArrayList<>(rows.stream()
                 .filter(NameRules.Row::isMarker)
@@ -100,7 +119,34 @@ record NamedMessages(DueMessages due, Owner markers, Runnable deleted) {
         if (!done.isEmpty()) {
             change(Sql.of(dialect().deleteByIds(due.table()) + " WHERE 1 = 1"), done);
         }
-        return outdated;
+        return verdict.outdated();
+    }
+
+    /** Withdraws the rows that were spared before a marker that spares nothing. */
+    private void withdrawSpared(List<NameRules.Row> rows, long now) {
+        Map<String, Long> lastMarkers = rows.stream()
+                .filter(row -> row.isMarker() && row.dueSince() == NameRules.SPARES_NOTHING)
+                .collect(Collectors.toMap(row -> row.name() + SPARED, NameRules.Row::id, Math::max));
+        for (boolean more = !lastMarkers.isEmpty(); more; ) {
+            List<NameRules.Row> spared = rowsOf(lastMarkers.keySet());
+            List<Long> outdated = spared.stream()
+                    .filter(row -> row.id() < lastMarkers.getOrDefault(row.name(), 0L))
+                    .map(NameRules.Row::id)
+                    .toList();
+            withdraw(outdated, now);
+            more = spared.size() == ROWS_AT_ONCE && !outdated.isEmpty();
+        }
+    }
+
+    private void withdraw(List<Long> ids, long now) {
+        if (!ids.isEmpty() && deleteWaiting(ids, now) < ids.size()) {
+            rename("NULL", ids);
+            deleteWaiting(ids, now); // an attempt may have failed meanwhile, and still seen its name
+        }
+    }
+
+    private void rename(String expression, List<Long> ids) {
+        change(Sql.of(dialect().updateByIds(due.table()) + " SET message_name = " + expression + " WHERE 1 = 1"), ids);
     }
 
     /** Deletes those that cannot be in an attempt. The sums keep the planner to the ids. */

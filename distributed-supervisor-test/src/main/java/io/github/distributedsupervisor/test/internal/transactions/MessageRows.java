@@ -36,6 +36,7 @@ public final class MessageRows {
     private final Set<Long> delayed = new HashSet<>();
     private final Map<Long, Long> keys = new HashMap<>();
     private final Map<Long, String> names = new TreeMap<>();
+    private final Set<Long> spared = new HashSet<>();
     private final Set<String> paused = new HashSet<>();
     private final Consumer<NewMessage> inserted;
     private long lastId;
@@ -54,6 +55,7 @@ public final class MessageRows {
         copy.delayed.addAll(delayed);
         copy.keys.putAll(keys);
         copy.names.putAll(names);
+        copy.spared.addAll(spared);
         copy.paused.addAll(paused);
         copy.lastId = lastId;
         return copy;
@@ -66,7 +68,7 @@ public final class MessageRows {
     synchronized void insert(NewMessage message) {
         String name = message.name();
         if (message.isMarker()) { // it is settled at once
-            withdraw(idsOf(name), 0);
+            idsOf(name).forEach(id -> settle(id, message.dueSince()));
             return;
         }
         inserted.accept(message);
@@ -80,6 +82,15 @@ public final class MessageRows {
         }
         if (name != null) {
             names.put(lastId, name);
+        }
+    }
+
+    private void settle(long id, long sparedUntil) {
+        long dueSince = Objects.requireNonNull(rows.get(id)).dueSince();
+        if (NameRules.spares(sparedUntil, dueSince)) {
+            spared.add(id);
+        } else if (sparedUntil == NameRules.SPARES_NOTHING || !spared.contains(id)) {
+            withdraw(List.of(id), 0);
         }
     }
 
@@ -98,12 +109,16 @@ public final class MessageRows {
     /** Without markers, this finds only the rows of senders that have committed at the same time. */
     synchronized void settle(long now) {
         names.keySet().retainAll(rows.keySet());
+        spared.retainAll(names.keySet());
         List<NameRules.Row> named = new ArrayList<>();
         names.forEach((id, name) -> {
             StoredMessage row = Objects.requireNonNull(rows.get(id));
-            named.add(new NameRules.Row(id, name, row.receiver(), false, !isDue(row) && row.failure() == null));
+            boolean unbegun = !isDue(row) && row.failure() == null;
+            if (!spared.contains(id)) {
+                named.add(new NameRules.Row(id, name, row.receiver(), row.dueSince(), false, unbegun));
+            }
         });
-        withdraw(NameRules.outdated(named), now);
+        withdraw(NameRules.judge(named).outdated(), now);
     }
 
     private void withdraw(List<Long> ids, long now) {
