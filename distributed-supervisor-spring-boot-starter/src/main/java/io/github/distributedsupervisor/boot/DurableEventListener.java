@@ -133,7 +133,12 @@ public @interface DurableEventListener {
     /**
      * Lets a method whose parameter is a {@code List} get up to so many events in one call, and in one transaction. A
      * call has the events that are waiting, so none waits for others. After a failed call, each of its events is tried in
-     * a list of its own, and only that counts as an attempt. A {@code RetryLaterException} delays them all.
+     * a list of its own, and only that counts as an attempt.
+     *
+     * <p>After a {@code RetryLaterException}, the events wait and come back together. If they are put off again, one of them is
+     * tried alone at once. If that succeeds, the others return in batches of a quarter of the size. So an event that always causes
+     * this exception is soon alone, but delays its closest neighbours a few times. {@link DurableEvent#attempt} is the lowest
+     * number of the batch.
      *
      * <p>The publishers of a batch have the same tenant, user and locale, so that the method runs in their context. It has
      * their MDC only if that is the same too. An event of more than 16 KB comes alone.

@@ -229,7 +229,7 @@ public final class Borrower {
             }
             if (!endUnlessNamed(loan) && result == Result.FINISHED) {
                 loan.parts.table().events().delete(loan.rows());
-                result = Result.NO_LONGER_DUE;
+                result = Result.DELETED;
             }
         } catch (Throwable e) {
             warnings.warn(loan.parts.subject() + " cannot read or change its events: " + LogText.explain(e));

@@ -124,7 +124,7 @@ final class EventSupply implements Lending.Reader {
             }
             for (Event event : found.events()) {
                 known.put(event.id(), event.key());
-                ready.add(event, now, event.isRetry() || isSuspect(event) ? null : batches.groupOf(event.row()));
+                ready.add(event, now, isSuspect(event) ? null : batches.groupOf(event.row()));
             }
             recalled.forEach(this::forget);
             readAhead.readEnded(began, now);
@@ -140,7 +140,7 @@ final class EventSupply implements Lending.Reader {
     }
 
     Next next(int places) {
-        List<Event> events = ready.next(places, batches.size);
+        List<Event> events = ready.next(places);
         Next next = new Next(events, isSuspect(events.get(0)));
         events.forEach(event -> suspects.remove(event.id()));
         readAhead.attemptBegins(parts.time().nanos());
@@ -151,22 +151,22 @@ final class EventSupply implements Lending.Reader {
         return event.row().dueSince() < suspects.getOrDefault(event.id(), Long.MIN_VALUE);
     }
 
-    void ended(Event event, ListenerCall.Result result) {
-        ready.ended(event);
-        batches.ended(event.row(), result);
+    void ended(List<Event> call, ListenerCall.Result result) {
+        ready.ended(call);
+        batches.ended(call.stream().map(Event::row).toList(), result);
         switch (result) {
             case FINISHED -> {} // it stays known until it is deleted
-            case NO_LONGER_DUE -> gone(event);
-            case DUE_AGAIN -> changes.after(AFTER_CONFLICT, () -> readAgain(event));
-            case BATCH_FAILED, UNFIT -> readAgain(event);
-            case UNCHANGED -> changes.after(Step.AFTER_FAILURE, () -> readAgain(event));
+            case DELETED, NO_LONGER_DUE -> call.forEach(this::gone);
+            case DUE_AGAIN, BATCH_PUT_OFF -> changes.after(AFTER_CONFLICT, () -> call.forEach(this::readAgain));
+            case BATCH_FAILED, UNFIT -> call.forEach(this::readAgain);
+            case UNCHANGED -> changes.after(Step.AFTER_FAILURE, () -> call.forEach(this::readAgain));
         }
     }
 
     /** Another node has refused the attempt, or has not told its result. */
-    void returned(Event event) {
-        ready.ended(event);
-        release(event.id(), () -> readAgain(event));
+    void returned(List<Event> call) {
+        ready.ended(call);
+        call.forEach(event -> release(event.id(), () -> readAgain(event)));
     }
 
     /** The deletion or the failure of an event has committed. */

@@ -31,10 +31,14 @@ record ListenerCall(
     enum Result {
         /** Its method has returned, and its row is still to be deleted. */
         FINISHED,
+        /** Its method has returned, and its row is deleted. */
+        DELETED,
         NO_LONGER_DUE,
         DUE_AGAIN,
         /** Its row is as before, and it must be tried alone. */
         BATCH_FAILED,
+        /** Its batch has asked for a retry. Its row has the delay, unless it is the {@linkplain EventBatches#scoutOf scout}. */
+        BATCH_PUT_OFF,
         /** The borrowing node cannot read it, probably because it runs another version. It has saved no failure. */
         UNFIT,
         /** A stop or an outage has come in between. */
@@ -74,7 +78,7 @@ record ListenerCall(
         return attempt.isLastChance() ? lastChance(attempt, place) : afterLoss(attempt);
     }
 
-    /** Calls the method once for several small events that have not failed before. The result holds for each. */
+    /** Calls the method once for several small events that {@link EventBatches} has chosen. The result holds for each. */
     private Result runBatch(List<StoredMessage> events) {
         return deliver(events.stream()
                 .map(event -> new Attempt(parts, parts.services(), parts.transactions(), event, false))
@@ -88,7 +92,7 @@ record ListenerCall(
             return result;
         }
         parts.table().events().delete(List.of(attempt.message()));
-        return Result.NO_LONGER_DUE;
+        return Result.DELETED;
     }
 
     /** It gives up its place meanwhile, because a message that has the last chance may need that. */
@@ -142,7 +146,9 @@ record ListenerCall(
             return chosen.size() > 1 ? Result.BATCH_FAILED : Result.of(first.putOff(LogText.explain(e)));
         }
         try {
-            return call(attempts, parts.listener().batchSize() > 0 ? new ArrayList<>(values) : values.get(0));
+            long scout =
+                    EventBatches.scoutOf(chosen.stream().map(Attempt::message).toList());
+            return call(attempts, scout, parts.listener().batchSize() > 0 ? new ArrayList<>(values) : values.get(0));
         } finally {
             first.leave();
         }
@@ -159,7 +165,7 @@ record ListenerCall(
         return Objects.requireNonNull(values[0]);
     }
 
-    private Result call(List<Attempt> attempts, Object value) {
+    private Result call(List<Attempt> attempts, long scout, Object value) {
         Object bean = parts.listener().bean();
         RunningMethods.Call running = parts.services().permit().getAsBoolean() ? methods.enter() : null;
         if (running == null) {
@@ -177,7 +183,7 @@ record ListenerCall(
         boolean committed = outcome.stage() == TransactionOutcome.Stage.COMMITTED;
         if (committed || (outcome.transaction() == null && outcome.failure() == null)) {
             parts.type().handled().add(attempts.size());
-            return committed ? Result.NO_LONGER_DUE : Result.FINISHED;
+            return committed ? Result.DELETED : Result.FINISHED;
         }
         if (running.interruption() == RunningMethods.Interruption.STOP) {
             LOG.warn(
@@ -186,7 +192,7 @@ record ListenerCall(
                     attempts.get(0).message().id());
             return Result.UNCHANGED;
         }
-        return parts.host().outage() != null ? Result.UNCHANGED : failed(attempts, method.failureOf(outcome));
+        return parts.host().outage() != null ? Result.UNCHANGED : failed(attempts, scout, method.failureOf(outcome));
     }
 
     /** Each event has its own observation, and the method runs in that of the first. */
@@ -203,7 +209,7 @@ record ListenerCall(
         }
     }
 
-    private Result failed(List<Attempt> attempts, Attempt.Failure failure) {
+    private Result failed(List<Attempt> attempts, long scout, Attempt.Failure failure) {
         Throwable thrown = failure.thrown();
         try {
             if (thrown != null && failure.end() == TurnRules.End.CRASH) {
@@ -212,10 +218,9 @@ record ListenerCall(
             if (attempts.size() == 1) {
                 return Result.of(attempts.get(0).failed(failure, true));
             }
-            if (failure.end() == TurnRules.End.RETRY_LATER) { // the delay that the method has asked for holds for all
-                attempts.forEach(attempt -> attempt.failed(failure, true));
-            }
-            return Result.BATCH_FAILED;
+            return failure.end() == TurnRules.End.RETRY_LATER && Attempt.retryTogether(attempts, scout, failure)
+                    ? Result.BATCH_PUT_OFF
+                    : Result.BATCH_FAILED;
         } finally {
             Optional.ofNullable(FatalError.of(thrown))
                     .ifPresent(parts.services().fatal());

@@ -86,8 +86,9 @@ final class ListenerMethod implements TransactionDriver.Party {
                 : null;
         List<String> ids =
                 attempts.stream().map(each -> each.content().key().toString()).toList();
-        Numbered attempt =
-                attempts.size() == 1 ? attempts.get(0) : Numbered.FIRST; // a failed batch is tried again singly
+        int lowest = attempts.stream().mapToInt(Attempt::number).min().orElseThrow();
+        // the last attempt at an event has a call of its own
+        Numbered attempt = attempts.size() == 1 ? attempts.get(0) : new Numbered.Given(lowest, false);
         Transactions.Code call =
                 () -> CurrentEvent.during(ids.get(0), attempt, services, () -> listener.invoke(bean, value));
         Transactions.Code method = listener.batchSize() > 0 ? () -> CurrentEvent.inBatch(ids, call) : call;

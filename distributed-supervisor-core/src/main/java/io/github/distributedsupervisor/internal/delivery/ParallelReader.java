@@ -191,7 +191,7 @@ final class ParallelReader implements QueueOwner.Attempts {
         runs.pause(parts.type().interval().toNanos());
         events.forEach(event -> begun.put(event.id(), event.row()));
         if (node != null) {
-            lending.lend(node, events, suspected, result -> events.forEach(event -> ended(event, result)));
+            lending.lend(node, events, suspected, result -> ended(events, result));
             return;
         }
         Ticket place = nextPlace.ticket();
@@ -204,7 +204,7 @@ final class ParallelReader implements QueueOwner.Attempts {
             }
             return () -> {
                 lending.measured(duration);
-                events.forEach(event -> ended(event, result));
+                ended(events, result);
             };
         });
         nextPlace.taken();
@@ -212,16 +212,16 @@ final class ParallelReader implements QueueOwner.Attempts {
     }
 
     /** @param result null if another node has refused the attempt, or has not told its result */
-    private void ended(Event event, ListenerCall.@Nullable Result result) {
-        begun.remove(event.id());
-        runningHere.remove(event.id());
+    private void ended(List<Event> events, ListenerCall.@Nullable Result result) {
+        events.forEach(event -> begun.remove(event.id()));
+        runningHere.remove(events.get(0).id());
         if (result == null) {
-            supply.returned(event);
+            supply.returned(events);
             return;
         }
-        supply.ended(event, result);
+        supply.ended(events, result);
         if (result == ListenerCall.Result.FINISHED) {
-            finished.add(event);
+            events.forEach(finished::add);
         }
     }
 

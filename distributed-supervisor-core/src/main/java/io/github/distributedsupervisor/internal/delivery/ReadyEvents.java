@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.delivery;
 
+import io.github.distributedsupervisor.internal.delivery.EventBatches.Group;
 import io.github.distributedsupervisor.internal.delivery.EventReads.Event;
 import io.github.distributedsupervisor.internal.turn.transactions.Shares;
 import java.util.ArrayDeque;
@@ -14,14 +15,14 @@ import org.jspecify.annotations.Nullable;
 final class ReadyEvents {
 
     /** @param group see {@link EventBatches#groupOf} */
-    record Ready(Event event, long readAt, @Nullable Object group) {}
+    record Ready(Event event, long readAt, @Nullable Group group) {}
 
     private final Deque<Ready> untried = new ArrayDeque<>();
     private final Deque<Ready> retries = new ArrayDeque<>();
     private int runningRetries;
     private boolean retryIsNext;
 
-    void add(Event event, long readAt, @Nullable Object group) {
+    void add(Event event, long readAt, @Nullable Group group) {
         (event.isRetry() ? retries : untried).add(new Ready(event, readAt, group));
     }
 
@@ -56,14 +57,16 @@ final class ReadyEvents {
     }
 
     /** Returns the events of the next call: one, and later ones of its group. */
-    List<Event> next(int places, int most) {
+    List<Event> next(int places) {
         boolean retry = mayRetry(places) && (retryIsNext || untried.isEmpty());
         retryIsNext = !retry;
         runningRetries += retry ? 1 : 0;
-        Ready first = (retry ? retries : untried).remove();
-        Object group = first.group();
+        Deque<Ready> queue = retry ? retries : untried;
+        Ready first = queue.remove();
+        Group group = first.group();
         List<Event> events = new ArrayList<>(List.of(first.event()));
-        for (Iterator<Ready> later = untried.iterator(); group != null && events.size() < most && later.hasNext(); ) {
+        Iterator<Ready> later = queue.iterator();
+        while (group != null && events.size() < group.most() && later.hasNext()) {
             Ready each = later.next();
             if (group.equals(each.group())) {
                 events.add(each.event());
@@ -73,8 +76,8 @@ final class ReadyEvents {
         return events;
     }
 
-    void ended(Event event) {
-        runningRetries -= event.isRetry() ? 1 : 0;
+    void ended(List<Event> call) {
+        runningRetries -= call.get(0).isRetry() ? 1 : 0;
     }
 
     int untried() {

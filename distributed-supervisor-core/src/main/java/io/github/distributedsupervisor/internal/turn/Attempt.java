@@ -20,6 +20,9 @@ import io.github.distributedsupervisor.internal.turn.transactions.Transactions;
 import io.github.distributedsupervisor.operations.FailedMessage;
 import io.github.distributedsupervisor.spi.MessageObserver;
 import java.io.IOException;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -225,6 +228,35 @@ public final class Attempt implements Numbered {
         return note(next, reportsRetry || next.status() == FailedMessage.Status.DEAD_LETTER);
     }
 
+    /**
+     * Saves that the method has asked to retry some events. They get one time, so that they come back together. An event that
+     * is out of time must learn that in an attempt of its own, so nothing is saved then.
+     *
+     * @param scout the id of the event that is tried at once
+     * @return whether it is saved
+     */
+    public static boolean retryTogether(List<Attempt> attempts, long scout, Failure failure) {
+        if (attempts.stream().anyMatch(each -> each.rules().isOutOfTime(each.beganAt))) {
+            return false;
+        }
+        RetryRules first = Collections.min(attempts, Comparator.comparingInt(Attempt::number))
+                .rules();
+        Duration delay = first.delayFor(askedBy(failure.thrown()));
+        for (Attempt each : attempts) {
+            RetryRules rules = new RetryRules(each.message, first.policy(), first.now());
+            boolean scouts = each.message.id() == scout;
+            MessageFailure next = scouts
+                    ? rules.scouts(failure.cause(), delay)
+                    : rules.retryLater(failure.cause(), delay, each.beganAt);
+            each.note(RetryRules.counting(each.number(), next), !scouts);
+        }
+        return true;
+    }
+
+    private static @Nullable Duration askedBy(@Nullable Throwable thrown) {
+        return thrown instanceof RetryLaterException later ? later.retryAfter().orElse(null) : null;
+    }
+
     private MessageFailure next(Failure failure, RetryRules rules) {
         End end = failure.end();
         String cause = failure.cause();
@@ -245,12 +277,7 @@ public final class Attempt implements Numbered {
     private MessageFailure backOff(Failure failure, RetryRules rules) {
         Throwable thrown = failure.thrown();
         if (failure.end() == End.RETRY_LATER) {
-            return rules.retryLater(
-                    failure.cause(),
-                    thrown instanceof RetryLaterException later
-                            ? later.retryAfter().orElse(null)
-                            : null,
-                    beganAt);
+            return rules.retryLater(failure.cause(), askedBy(thrown), beganAt);
         }
         boolean notBegun = failure.end() == End.NO_TRANSACTION
                 || (failure.end() != End.INTERRUPTION

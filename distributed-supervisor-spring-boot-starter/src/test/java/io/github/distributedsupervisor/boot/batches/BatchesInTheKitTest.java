@@ -6,13 +6,19 @@ import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.boot.DurableEvent;
 import io.github.distributedsupervisor.boot.batches.Warehouse.OrderPlaced;
 import io.github.distributedsupervisor.boot.batches.Warehouse.Shelf;
+import io.github.distributedsupervisor.exception.RetryLaterException;
 import io.github.distributedsupervisor.test.AutoConfigureTestSupervisor;
 import io.github.distributedsupervisor.test.TestSupervisor;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.context.ApplicationEventPublisher;
@@ -26,6 +32,7 @@ import org.springframework.test.annotation.DirtiesContext;
 class BatchesInTheKitTest {
 
     private static final List<String> IDS = List.of("a", "b", "c");
+    private static final Duration PAUSE = Duration.ofSeconds(30);
 
     @Autowired
     private DistributedSupervisor supervisor;
@@ -69,6 +76,68 @@ class BatchesInTheKitTest {
 
         assertThat(jdbc.queryForList("select id from stocked", String.class)).containsExactlyInAnyOrder("a", "c");
         assertThat(test.failedMessages()).singleElement().matches(failed -> failed.attempts() == 1);
+    }
+
+    private List<String> publishMany(int count) {
+        List<String> ids = IntStream.range(0, count).mapToObj(i -> "id" + i).toList();
+        ids.forEach(id -> events.publishEvent(new OrderPlaced(id)));
+        return ids;
+    }
+
+    private List<String> booked() {
+        return jdbc.queryForList("select id from stocked", String.class);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10, true", "200, true", "600, false"})
+    void eventsThatAProviderHasPutOffComeBackTogether(int seconds, boolean namesDelay) {
+        Warehouse.duringCall = ids -> {
+            throw namesDelay ? RetryLaterException.after(PAUSE, "429") : new RetryLaterException("429");
+        };
+        List<String> all = publishMany(300);
+        test.advance(Duration.ofSeconds(seconds));
+        assertThat(Warehouse.CALLS.size()).isLessThanOrEqualTo(3 + 2 * 3 * (seconds / 30));
+        Warehouse.CALLS.clear();
+        List<Integer> attempts = new CopyOnWriteArrayList<>();
+        Warehouse.duringCall = ids -> attempts.add(DurableEvent.attempt());
+
+        test.advance(Duration.ofMinutes(5));
+
+        assertThat(booked()).containsExactlyInAnyOrderElementsOf(all);
+        assertThat(Warehouse.CALLS.size()).isEqualTo(3);
+        assertThat(attempts).allMatch(number -> number > 1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"id0", "id1", "id57", "id99"})
+    void anEventThatIsAlwaysPutOffEndsUpAlone(String bad) {
+        Warehouse.duringCall = ids -> {
+            if (ids.contains(bad)) {
+                throw RetryLaterException.after(PAUSE, "not this one");
+            }
+        };
+        publishMany(100);
+
+        test.advance(PAUSE.multipliedBy(7));
+
+        assertThat(booked()).hasSize(99).doesNotHaveDuplicates();
+        assertThat(Warehouse.CALLS.size()).isLessThan(30);
+        assertThat(test.failedMessages()).singleElement().matches(failed -> failed.attempts() == 0);
+        supervisor.operations().messages().discardAll("booking");
+    }
+
+    @Test
+    void eachEventOfABatchLearnsOfItsLastAttempt() {
+        Warehouse.duringCall = ids -> {
+            if (!DurableEvent.isLastAttempt()) {
+                throw RetryLaterException.after(Duration.ofDays(4), "closed");
+            }
+        };
+
+        publish();
+        test.advance(Duration.ofDays(9));
+
+        assertThat(booked()).containsExactlyInAnyOrderElementsOf(IDS);
     }
 
     @Test

@@ -259,6 +259,37 @@ class H2BatchesTest {
     }
 
     @Test
+    void aBatchThatWasPutOffComesBackAsOne() {
+        Warehouse.duringCall = texts -> {
+            if (Warehouse.CALLS.size() == 1) {
+                throw RetryLaterException.after(Duration.ofSeconds(1), "too many requests");
+            }
+        };
+
+        publish(ids(100), OrderPlaced::new);
+        awaitDelivery();
+
+        assertThat(booked()).containsExactlyInAnyOrderElementsOf(ids(100));
+        assertThat(Warehouse.CALLS).hasSizeLessThan(5);
+    }
+
+    @Test
+    void anEventThatIsAlwaysPutOffHoldsBackNoOther() {
+        Warehouse.duringCall = texts -> {
+            if (texts.contains("id7")) {
+                throw RetryLaterException.after(Duration.ofMillis(300), "not this one");
+            }
+        };
+
+        publish(ids(100), OrderPlaced::new);
+
+        Clusters.await().until(() -> booked().size() == 99);
+        Warehouse.duringCall = texts -> {};
+        awaitDelivery();
+        assertThat(booked()).containsExactlyInAnyOrderElementsOf(ids(100));
+    }
+
+    @Test
     void aBatchHasOneContextAndNoMdcOfASingleEvent() {
         List<String> seen = new CopyOnWriteArrayList<>();
         Warehouse.duringCall =

@@ -44,6 +44,8 @@ public record RetryRules(StoredMessage message, MessagePolicy policy, long now) 
     private static final double JITTER = 0.25;
 
     private static final Pattern IN_A_ROW = Pattern.compile("failure (\\d{1,9}) in a row since (\\d{4}-[-:.T\\d]+Z): ");
+    private static final String BATCH_WAITS = "its batch waits until ";
+    private static final Pattern SCOUT = Pattern.compile(IN_A_ROW.pattern() + BATCH_WAITS + "(\\d{4}-[-:.T\\d]+Z): ");
     private static final String UNDER_WAY = ", and another attempt has begun";
     private static final Pattern LOSSES =
             Pattern.compile("its node has failed (\\d) of \\d times(" + UNDER_WAY + ")?: ");
@@ -67,8 +69,36 @@ public record RetryRules(StoredMessage message, MessagePolicy policy, long now) 
     public MessageFailure retryLater(String cause, @Nullable Duration asked, long beganAt) {
         Streak streak = streak();
         boolean over = isOver(streak, beganAt);
-        long delay = asked == null ? delayAfter(streak.failures()) : asked.toMillis();
+        long delay = earlier(SCOUT)
+                .map(note -> Instant.parse(note.group(3)).toEpochMilli() - now)
+                .filter(untilBatch -> untilBatch > 0)
+                .orElseGet(() -> delayFor(asked).toMillis());
         return over ? deadLetter(streak.before(cause)) : free(delay, streak.before(cause));
+    }
+
+    /** It is tried at once, while the rest of its batch waits. If it is put off too, it comes back with them. */
+    public MessageFailure scouts(String cause, Duration delayOfBatch) {
+        Instant until = Instant.ofEpochMilli(now + delayOfBatch.toMillis());
+        return free(0, streak().before(BATCH_WAITS + until + ": " + cause));
+    }
+
+    /** The delay after a method has asked for a retry. */
+    public Duration delayFor(@Nullable Duration asked) {
+        return asked != null ? asked : Duration.ofMillis(delayAfter(streak().failures()));
+    }
+
+    /** Whether a request for a retry makes it a dead letter, in an attempt that has begun at this time. */
+    public boolean isOutOfTime(long beganAt) {
+        return earlier(IN_A_ROW).isPresent()
+                ? isOver(streak(), beganAt)
+                : policy.retryLaterLimit().isZero();
+    }
+
+    /** Whether an event has only been put off, so that nothing speaks against its content, and is no {@linkplain #scouts scout}. */
+    public static boolean mayShareCall(MessageFailure last) {
+        return last.attempts() == 0
+                && IN_A_ROW.matcher(last.cause()).lookingAt()
+                && !SCOUT.matcher(last.cause()).lookingAt();
     }
 
     /**
@@ -106,10 +136,7 @@ public record RetryRules(StoredMessage message, MessagePolicy policy, long now) 
 
     /** Whether an attempt that begins at this time has reached one of the limits, so that its failure makes a dead letter. */
     public boolean isLast(long beganAt) {
-        return message.attempts() + 1 >= policy.maxAttempts()
-                || (earlier(IN_A_ROW).isPresent()
-                        ? isOver(streak(), beganAt)
-                        : policy.retryLaterLimit().isZero());
+        return message.attempts() + 1 >= policy.maxAttempts() || isOutOfTime(beganAt);
     }
 
     private boolean isOver(Streak streak, long beganAt) {
