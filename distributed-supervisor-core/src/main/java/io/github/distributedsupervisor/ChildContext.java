@@ -238,7 +238,8 @@ public interface ChildContext {
     /**
      * The number of this attempt at a durable message, a reminder or a scheduled run, which is 1 for the first. It grows with
      * each failure that is retried. An attempt that a stop or the loss of its node has ended is repeated with the same number.
-     * For a run, a move or a failover also takes back the failures since the child last woke.
+     * The failures of a run are saved when its child moves or is passivated. A failover takes back those since then, also for
+     * the {@linkplain #isLastAttempt limit}.
      *
      * @return the number
      * @throws IllegalStateException when the child is handling something else, such as a call

@@ -279,6 +279,19 @@ class RecurringRemindersTest {
     }
 
     @Test
+    void aMoveKeepsTheNumberOfTheAttemptAndTheRetriesQuick() {
+        plan.run("once");
+        script.addAll(Collections.nCopies(5, "crash"));
+        probe.advance(Duration.ofMinutes(1));
+
+        probe.move();
+        probe.move();
+        probe.advance(Duration.ofSeconds(3));
+
+        assertThat(attempts).containsExactly("1", "2", "3", "4", "5", "6");
+    }
+
+    @Test
     void aMessageKnowsItsAttemptsAndACallHasNone() {
         script.addAll(Collections.nCopies(999, "crash"));
 

@@ -41,7 +41,7 @@ final class Departures {
     }
 
     Departure sleep(HostedChild child) {
-        UnaryOperator<StoredSpec> attempts = DueRuns.withAttempts(child);
+        UnaryOperator<StoredSpec> attempts = DueRuns.withAttempts(child, true);
         return new Departure(
                 Kind.SLEEP,
                 new Stop(StopReason.PASSIVATED, ownLimit(child), true),
@@ -67,7 +67,8 @@ final class Departures {
                 insist ? limitFor(child, target) : ownLimit(child),
                 !insist,
                 abandonment(time.epochMillis() - child.record().changedAt()));
-        return new Departure(Kind.HAND_OFF, unlessBackingOff(child, stop), target, released(child, target));
+        return new Departure(
+                Kind.HAND_OFF, unlessBackingOff(child, stop), target, withAttempts(child, released(child, target)));
     }
 
     /**
@@ -80,25 +81,23 @@ final class Departures {
                 target == null ? StopReason.PASSIVATED : StopReason.HANDOFF,
                 insist && !child.record().spec().hasOwnShutdown() ? afterRun : ownLimit(child),
                 !insist);
+        Change updated = state ->
+                unlessFinished(child, record -> newSpec.apply(record).released(target, state, time.epochMillis()));
         return new Departure(
-                Kind.HAND_OFF,
-                child.is(Stage.RUNNING) ? stop : null,
-                target,
-                state -> unlessFinished(
-                        child, record -> newSpec.apply(record).released(target, state, time.epochMillis())));
+                Kind.HAND_OFF, child.is(Stage.RUNNING) ? stop : null, target, withAttempts(child, updated));
     }
 
     /** A store keeps the child for the next start of the cluster, unless it is temporary. */
     Departure shutdown(HostedChild child) {
         Stop stop = new Stop(StopReason.NODE_STOPPING, limitFor(child, null), false);
+        Change kept = withAttempts(child, released(child, null));
         return new Departure(
                 Kind.SHUTDOWN,
                 unlessBackingOff(child, stop),
                 null,
-                state -> record -> (record.spec().restart() == Restart.TEMPORARY
-                                ? removed(null)
-                                : released(child, null).with(state))
-                        .apply(record));
+                state -> record -> record.spec().restart() == Restart.TEMPORARY
+                        ? removed(null).apply(record)
+                        : kept.with(state).apply(record));
     }
 
     Departure termination(HostedChild child) {
@@ -155,6 +154,15 @@ final class Departures {
 
     private Change released(HostedChild child, @Nullable String target) {
         return state -> unlessFinished(child, record -> record.released(target, state, time.epochMillis()));
+    }
+
+    /** Lets the next host go on counting the failures of the child's runs. */
+    private static Change withAttempts(HostedChild child, Change change) {
+        UnaryOperator<StoredSpec> attempts = DueRuns.withAttempts(child, false);
+        return state -> record -> {
+            StoredSpec spec = attempts.apply(record.spec());
+            return change.with(state).apply(spec.equals(record.spec()) ? record : record.withSpec(spec));
+        };
     }
 
     private UnaryOperator<ChildRecord> removed(@Nullable ChildFailure failure) {

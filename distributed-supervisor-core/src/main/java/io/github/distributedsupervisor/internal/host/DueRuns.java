@@ -186,30 +186,39 @@ public final class DueRuns {
                         && first.attemptAt() <= time.epochMillis() + awakeMillis);
     }
 
-    /** Notes the last attempts of the runs that wait for a retry now. The result can be used on any thread. */
-    static UnaryOperator<StoredSpec> withAttempts(HostedChild child) {
+    /**
+     * Notes the last attempts of the runs that wait for a retry now. The result can be used on any thread.
+     *
+     * @param keepsDelay false for a move, because the next host may have the code or the connection that this one lacks
+     */
+    static UnaryOperator<StoredSpec> withAttempts(HostedChild child, boolean keepsDelay) {
         Map<PlannedRun, HostedChild.RunRetry> retries = Map.copyOf(child.retries);
         return spec -> retries.isEmpty()
                 ? spec
                 : spec.withRuns(spec.runs().stream()
                         .map(run -> {
                             HostedChild.RunRetry retry = retries.get(run);
-                            return retry == null ? run : attempted(run, retry);
+                            return retry == null ? run : attempted(run, retry, keepsDelay);
                         })
                         .toList());
     }
 
-    private static PlannedRun attempted(PlannedRun run, HostedChild.RunRetry retry) {
+    private static PlannedRun attempted(PlannedRun run, HostedChild.RunRetry retry, boolean keepsDelay) {
         int failures = failuresOf(run, retry);
-        String text = failures > 1 ? AttemptCount.addTo(retry.failure(), failures, Integer.MAX_VALUE) : retry.failure();
-        return run.attempted(retry.firedAt(), text, retry.at());
+        String failure = AttemptCount.withObstacles(retry.failure(), retry.obstacles());
+        String text = failures > 1 ? AttemptCount.addTo(failure, failures, Integer.MAX_VALUE) : failure;
+        return run.attempted(retry.firedAt(), text, keepsDelay ? retry.at() : retry.firedAt());
     }
 
     /** Those that are noted in the record, and those on this node. */
     private static int failuresOf(PlannedRun run, HostedChild.@Nullable RunRetry retry) {
-        PastRun last = run.last();
-        int noted = last != null && run.awaitsRetry() ? AttemptCount.in(String.valueOf(last.failure()), 1) : 0;
+        int noted = run.awaitsRetry() ? AttemptCount.in(noteOf(run), 1) : 0;
         return noted + (retry == null ? 0 : retry.failures());
+    }
+
+    private static String noteOf(PlannedRun run) {
+        PastRun last = run.last();
+        return last != null && run.awaitsRetry() ? String.valueOf(last.failure()) : "";
     }
 
     private void setTimer() {
@@ -270,7 +279,7 @@ public final class DueRuns {
             child.touchedMillis = time.millis();
             HostedChild.RunRetry retry = child.retries.get(run);
             boolean isRetry = run.awaitsRetry() || retry != null;
-            int obstacles = retry == null ? 0 : retry.obstacles();
+            int obstacles = retry == null ? AttemptCount.obstaclesIn(noteOf(run)) : retry.obstacles();
             begin(new GivenRun(this, child, child.process(), run, isRetry, obstacles, failuresOf(run, retry)));
         }
     }

@@ -11,7 +11,19 @@ public final class AttemptCount {
 
     private static final Pattern NOTE = Pattern.compile(" \\[attempts so far: (\\d{1,9})]\\z");
 
+    private static final Pattern OBSTACLES = Pattern.compile(" \\[counted for its limit: (\\d{1,9})]\\z");
+
     private AttemptCount() {}
+
+    /** How many attempts of a run have counted for its limit. That note comes before the other. */
+    public static int obstaclesIn(String failure) {
+        Matcher note = OBSTACLES.matcher(without(failure));
+        return note.find() ? Integer.parseInt(note.group(1)) : 0;
+    }
+
+    public static String withObstacles(String failure, int obstacles) {
+        return obstacles == 0 ? failure : failure + " [counted for its limit: " + obstacles + "]";
+    }
 
     /** Returns the number in the text of a failure, or {@code otherwise} if it has none. */
     public static int in(String failure, int otherwise) {

@@ -149,7 +149,9 @@ public final class RunPlanner {
         if (asked != null) {
             return Math.max(RETRIES.firstMillis(), asked.toMillis());
         }
-        return run.awaitsRetry() ? RETRIES.longestMillis() : RETRIES.millis(failures);
+        PastRun last = run.last();
+        boolean hasSlept = last != null && run.awaitsRetry() && last.endedAt() > last.firedAt();
+        return hasSlept ? RETRIES.longestMillis() : RETRIES.millis(failures);
     }
 
     private static boolean isLate(PlannedRun run, long now) {

@@ -70,6 +70,23 @@ class ReminderLimitTest {
     }
 
     @Test
+    void neitherAMoveNorASleepStartsItsCountAgain() {
+        Plant.STEPS.put("report", () -> {
+            attempts.incrementAndGet();
+            throw limit;
+        });
+        supervisor.entity(Plant.Machine.class, "lathe").remind("report");
+
+        for (int hour = 0; hour < 9; hour++) {
+            test.advance(Duration.ofHours(1));
+            supervisor.entity(Plant.Machine.class, "lathe").count();
+            supervisor.operations().restart("machine:lathe");
+        }
+
+        assertThat(attempts).hasValue(400);
+    }
+
+    @Test
     void theApplicationMayAskForFurtherAttempts() {
         remindAndFail(new RetryLaterException("the limit is raised tomorrow", limit));
 
