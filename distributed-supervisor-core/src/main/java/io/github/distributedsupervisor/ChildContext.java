@@ -81,7 +81,7 @@ public interface ChildContext {
     /**
      * Runs an action once, as if it were a message. An unchecked exception from the action is a crash.
      *
-     * @param delay the time from now
+     * @param delay the time from now; a negative one counts as zero
      * @param action what to run
      * @return the timer
      * @throws IllegalArgumentException if an entity asks for ten seconds or more. A timer is not saved, so use a reminder
@@ -92,7 +92,7 @@ public interface ChildContext {
      * Runs an action repeatedly, as if each run were a message. When the child is busy for longer than a period, the
      * missed runs are skipped.
      *
-     * @param initialDelay the time from now to the first run
+     * @param initialDelay the time from now to the first run; a negative one counts as zero
      * @param period the time between two runs, positive
      * @param action what to run
      * @return the timer
@@ -148,7 +148,7 @@ public interface ChildContext {
      * 1,000 reminders. For more, send {@linkplain DurableMessages#after delayed messages}.
      *
      * @param name replaces the reminder of that name
-     * @param delay the time from now
+     * @param delay the time from now; a negative one counts as zero
      * @throws SupervisorException when the cluster did not confirm in time; the reminder may or may not be set
      * @throws TooManyRemindersException when the child has 10,000 other reminders
      * @throws IllegalStateException when this is not called on the child's own thread

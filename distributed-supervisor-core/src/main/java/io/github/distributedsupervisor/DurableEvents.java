@@ -43,7 +43,7 @@ public interface DurableEvents {
     /**
      * Lets events wait. They arrive up to a sweep late, and in no order with other events.
      *
-     * @param delay the time from {@link #publish} on; not negative
+     * @param delay the time from {@link #publish} on, at most 100 years. A negative one counts as zero
      * @return a publisher with this delay
      */
     DurableEvents after(Duration delay);

@@ -146,7 +146,7 @@ public interface DurableMessages {
      * Lets messages wait. They arrive up to a sweep late, and in no order with other messages. A failing message that was
      * sent earlier to the same receiver still holds them back.
      *
-     * @param delay the time from the send on; not negative
+     * @param delay the time from the send on, at most 100 years. A negative one counts as zero
      * @return a sender with this delay
      */
     DurableMessages after(Duration delay);

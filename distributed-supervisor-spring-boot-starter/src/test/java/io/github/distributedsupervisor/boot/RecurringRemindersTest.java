@@ -58,6 +58,8 @@ class RecurringRemindersTest {
                     case "hourly" -> context().remind("bill", Schedule.every(Duration.ofHours(1)));
                     case "never" -> context().remind("bill", Schedule.cron("0 0 0 30 2 *", BERLIN));
                     case "once" -> context().remind("bill", Duration.ofMinutes(1));
+                    case "overdue" -> context().remind("bill", Duration.ofSeconds(Long.MIN_VALUE));
+                    case "timer" -> context().schedule(Duration.ofMillis(-1), () -> test.attempts.add("timer"));
                     case "cancel" -> context().cancelReminder("bill");
                     case "attempt" -> context().attempt();
                     case "nudge" -> context().supervisor().events().named("n").publish("hello");
@@ -301,6 +303,14 @@ class RecurringRemindersTest {
         assertThat(attempts).startsWith("1", "2").endsWith("399", "400 last");
         assertThat(attempts).filteredOn(each -> each.endsWith("last")).hasSize(1);
         assertThatThrownBy(() -> plan.run("attempt")).hasMessageContaining("has no attempt");
+    }
+
+    @Test
+    void aNegativeDelayIsDueAtOnce() {
+        plan.run("overdue timer");
+        probe.advance(Duration.ZERO);
+
+        assertThat(attempts).containsExactlyInAnyOrder("1", "timer");
     }
 
     @Test

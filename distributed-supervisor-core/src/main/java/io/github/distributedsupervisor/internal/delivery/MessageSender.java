@@ -116,11 +116,10 @@ public record MessageSender(
 
     @Override
     public MessageSender after(Duration newDelay) {
-        if (newDelay.isNegative() || newDelay.compareTo(LONGEST_DELAY) > 0) {
-            throw new IllegalArgumentException(
-                    "the delay of a message must be from zero to 100 years, but is " + newDelay);
+        if (newDelay.compareTo(LONGEST_DELAY) > 0) {
+            throw new IllegalArgumentException("the delay of a message must be at most 100 years, but is " + newDelay);
         }
-        return new MessageSender(parts, newDelay, name);
+        return new MessageSender(parts, newDelay.isNegative() ? Duration.ZERO : newDelay, name);
     }
 
     @Override

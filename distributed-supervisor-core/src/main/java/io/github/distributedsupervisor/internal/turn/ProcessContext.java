@@ -355,11 +355,8 @@ final class ProcessContext implements ChildContext, JobContext {
         parts.thread().order(() -> {}); // the request may come from another thread
     }
 
+    /** The time until a deadline is negative once that has passed. */
     private static Duration notNegative(Duration delay) {
-        if (delay.isNegative()) {
-            throw new IllegalArgumentException(
-                    "delay must not be negative, but is " + delay + ". For a time that has passed, use Duration.ZERO");
-        }
-        return delay;
+        return delay.isNegative() ? Duration.ZERO : delay;
     }
 }

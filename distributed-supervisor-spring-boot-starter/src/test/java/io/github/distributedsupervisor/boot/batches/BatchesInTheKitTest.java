@@ -156,6 +156,17 @@ class BatchesInTheKitTest {
     }
 
     @Test
+    void aNegativeDelayIsDueAtOnce() {
+        Duration late = Duration.ofMillis(-1);
+        supervisor.events().after(late).publish(new OrderPlaced("a"));
+        supervisor.messages().after(late).to(Shelf.class, "late").put("b");
+
+        test.deliver();
+
+        assertThat(Warehouse.CALLS).containsExactlyInAnyOrder(List.of("a"), List.of("b"));
+    }
+
+    @Test
     void aDirectCallGetsItsIdsFromTheTest() {
         DurableEvent.withIds(IDS, () -> assertThat(DurableEvent.ids()).isEqualTo(IDS));
         DurableEvent.withId("a", () -> assertThat(DurableEvent.ids()).containsExactly("a"));

@@ -419,7 +419,7 @@ abstract class DurableMessagesContract {
         assertThatThrownBy(() -> messages().to("durable", id, Log.class)).hasMessageContaining("is not transactional");
         assertThatThrownBy(() -> messages().to("lgo", id, Log.class)).isInstanceOf(UnknownChildTypeException.class);
         assertThatThrownBy(() -> messages().to("log", id, Runnable.class)).hasMessageContaining("does not implement");
-        assertThatThrownBy(() -> messages().after(Duration.ofSeconds(-1))).isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> messages().after(Duration.ofDays(40_000))).hasMessageContaining("at most 100 years");
         assertThatThrownBy(() -> receiver.take(new byte[2_000_000])).isInstanceOf(MessageTooLargeException.class);
         assertThatThrownBy(() -> receiver.take(new Thread()))
                 .isInstanceOf(InvalidMessageException.class)
