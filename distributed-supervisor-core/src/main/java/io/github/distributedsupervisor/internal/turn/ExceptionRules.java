@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.internal.turn;
 
 import io.github.distributedsupervisor.exception.ChildReplyException;
+import io.github.distributedsupervisor.exception.LostTenantException;
 import io.github.distributedsupervisor.exception.RetryLaterException;
 import io.github.distributedsupervisor.exception.SupervisorException;
 import io.github.distributedsupervisor.exception.TooManyRemindersException;
@@ -75,7 +76,7 @@ public record ExceptionRules(Subject subject, ChildClass traits, Set<String> ofS
         if (FatalError.of(failure) != null && (!expected || subject == Subject.LISTENER)) {
             return End.FATAL_ERROR;
         }
-        if (!attempt.begun()) {
+        if (!attempt.begun() && !(failure instanceof LostTenantException)) {
             return End.NO_TRANSACTION;
         }
         if (failure instanceof BrokenTransactionException) {
@@ -177,6 +178,6 @@ public record ExceptionRules(Subject subject, ChildClass traits, Set<String> ofS
     /** Recognizes the failure of a nested call. A caller would take it for that of its own call, which has run. */
     private static boolean isOfLibrary(Throwable failure) {
         return failure.getClass().getPackageName().equals(SupervisorException.class.getPackageName())
-                && !(failure instanceof TooManyRemindersException);
+                && !(failure instanceof TooManyRemindersException || failure instanceof LostTenantException);
     }
 }

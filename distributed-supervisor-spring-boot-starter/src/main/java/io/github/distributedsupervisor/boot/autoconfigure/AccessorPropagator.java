@@ -22,7 +22,16 @@ import org.springframework.util.function.SingletonSupplier;
 final class AccessorPropagator implements ContextPropagator {
 
     /** The accessors of these libraries hold the user, the MDC, the locale, the trace and the request. */
-    private static final Pattern OF_LIBRARY = Pattern.compile("(io\\.micrometer|org\\.springframework)\\..*Accessor");
+    private static final Pattern OF_LIBRARY =
+            Pattern.compile("(io\\.(micrometer|opentelemetry|sentry)|org\\.springframework|reactor)\\..*Accessor");
+
+    /** Whether an accessor is the application's own, and can remove its value from a thread. */
+    private static final ClassValue<Boolean> TRAVELS = new ClassValue<>() {
+        @Override
+        protected Boolean computeValue(Class<?> type) {
+            return !OF_LIBRARY.matcher(type.getName()).matches() && canClear(type);
+        }
+    };
 
     private final String key;
     private final boolean named;
@@ -47,7 +56,7 @@ final class AccessorPropagator implements ContextPropagator {
             Supplier<ThreadLocalAccessor<?>> accessor = () -> beanFactory.getBean(bean, ThreadLocalAccessor.class);
             try {
                 ThreadLocalAccessor<?> local = accessor.get();
-                if (!OF_LIBRARY.matcher(local.getClass().getName()).matches() && canClear(local)) {
+                if (TRAVELS.get(local.getClass())) {
                     found.add(new AccessorPropagator(local.key().toString(), false, () -> local));
                 }
             } catch (BeanCreationException e) {
@@ -61,8 +70,36 @@ final class AccessorPropagator implements ContextPropagator {
         return found;
     }
 
-    private static boolean canClear(ThreadLocalAccessor<?> local) {
-        return Stream.of(local.getClass().getMethods())
+    /**
+     * One for each accessor of the application that is in the registry. That is shared by the JVM, so the accessor may be one
+     * of an earlier application context, which this one replaces before its {@link #check}.
+     */
+    static List<AccessorPropagator> ofRegistry() {
+        return registered().stream()
+                .map(local -> new AccessorPropagator(local.key().toString(), false, () -> successorOf(local)))
+                .toList();
+    }
+
+    private static ThreadLocalAccessor<?> successorOf(ThreadLocalAccessor<?> local) {
+        return registered().stream()
+                .filter(each -> each.key().equals(local.key()))
+                .findFirst()
+                .orElse(local);
+    }
+
+    /** The application's accessors in the registry, except one for the whole MDC, which the library carries itself. */
+    static List<ThreadLocalAccessor<?>> registered() {
+        List<ThreadLocalAccessor<?>> own = new ArrayList<>();
+        for (ThreadLocalAccessor<?> local : ContextRegistry.getInstance().getThreadLocalAccessors()) {
+            if (TRAVELS.get(local.getClass()) && !local.key().toString().equalsIgnoreCase(MdcPropagator.NAME)) {
+                own.add(local);
+            }
+        }
+        return own;
+    }
+
+    private static boolean canClear(Class<?> type) {
+        return Stream.of(type.getMethods())
                 .filter(method -> method.getParameterCount() == 0)
                 .filter(method -> List.of("setValue", "reset").contains(method.getName()))
                 .anyMatch(method -> method.getDeclaringClass() != ThreadLocalAccessor.class);
@@ -92,9 +129,14 @@ final class AccessorPropagator implements ContextPropagator {
                                 + " ContextRegistry before the application has started."));
     }
 
-    /** Throws an exception when there is no such accessor. */
+    /** Chooses the accessor for good, and throws an exception when there is none. */
     void check() {
         accessor.obtain();
+    }
+
+    /** Differs from the name for a bean that needs the supervisor. */
+    String keyOfAccessor() {
+        return accessor.obtain().key().toString();
     }
 
     @Override
@@ -116,7 +158,7 @@ final class AccessorPropagator implements ContextPropagator {
     }
 
     /** Some holders throw an exception on a thread that has no value. */
-    private static @Nullable Object valueOf(ThreadLocalAccessor<Object> local) {
+    static @Nullable Object valueOf(ThreadLocalAccessor<?> local) {
         try {
             return local.getValue();
         } catch (RuntimeException e) {

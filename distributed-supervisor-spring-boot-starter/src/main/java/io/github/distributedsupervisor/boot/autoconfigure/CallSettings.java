@@ -3,6 +3,8 @@ package io.github.distributedsupervisor.boot.autoconfigure;
 import io.github.distributedsupervisor.DistributedSupervisorBuilder;
 import io.github.distributedsupervisor.boot.internal.context.PrincipalPropagator;
 import io.github.distributedsupervisor.boot.internal.context.SecurityPropagator;
+import io.github.distributedsupervisor.boot.internal.context.TenantCheck;
+import io.github.distributedsupervisor.boot.internal.context.TenantResolvers;
 import io.github.distributedsupervisor.boot.internal.setup.InvalidSupervisorSetupException;
 import io.github.distributedsupervisor.boot.internal.setup.SupervisorProperties;
 import io.github.distributedsupervisor.internal.turn.transactions.CarriedContext;
@@ -10,6 +12,7 @@ import io.github.distributedsupervisor.internal.turn.transactions.CarriedContext
 import io.github.distributedsupervisor.internal.turn.transactions.CarriedContext.Travel;
 import io.github.distributedsupervisor.spi.ContextPropagator;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -35,6 +38,7 @@ final class CallSettings {
 
     private static final String AUTHENTICATION = "org.springframework.security.core.Authentication";
     private static final String REGISTRY = "io.micrometer.context.ContextRegistry";
+    private static final String HIBERNATE = "org.hibernate.SessionFactory";
     private static final String ALL = "all";
 
     /** Matches keys such as tenant, tenantId, TENANT_ID and com.example.TenantContext. */
@@ -55,16 +59,7 @@ final class CallSettings {
         Set<String> listed = contextsIn(properties.propagate());
         Set<String> excepted = contextsIn(properties.propagateExcept());
         Map<String, ContextPropagator> found = findPropagators(listed, properties.tenantKey());
-        for (String name : excepted) {
-            if (listed.contains(name) || !(found.containsKey(name) || name.equals(ALL))) {
-                throw new InvalidSupervisorSetupException(
-                        "distributed-supervisor.propagate-except contains '" + name + "', which "
-                                + (listed.contains(name)
-                                        ? "distributed-supervisor.propagate contains too."
-                                        : "is not 'all' or one of " + found.keySet() + "."),
-                        "Correct or remove the name.");
-            }
-        }
+        List.copyOf(excepted).forEach(name -> checks.add(() -> checkExcepted(name, listed, found.keySet())));
         if (excepted.contains(SecurityPropagator.NAME)) {
             excepted.add(PrincipalPropagator.NAME);
         }
@@ -79,6 +74,41 @@ final class CallSettings {
                 builder.propagate(new CarriedContext(propagator, needed ? Travel.ALWAYS : Travel.IF_POSSIBLE, role));
             }
         });
+        if (!excepted.contains(ALL)) {
+            refuseLosses(builder, found.values(), excepted, tenant);
+        }
+    }
+
+    private void checkExcepted(String name, Set<String> listed, Set<String> found) {
+        boolean exists = found.contains(name)
+                || List.of(ALL, TenantCheck.NAME).contains(name)
+                || (isPresent(REGISTRY) && AccessorPropagator.exists(name, beanFactory));
+        if (listed.contains(name) || !exists) {
+            throw new InvalidSupervisorSetupException(
+                    "distributed-supervisor.propagate-except contains '" + name + "', which "
+                            + (listed.contains(name)
+                                    ? "distributed-supervisor.propagate contains too."
+                                    : "is not 'all' or one of " + found + "."),
+                    "Correct or remove the name.");
+        }
+    }
+
+    /** Refuses the accessors that come too late, and the sessions of Hibernate whose tenant has stayed behind. */
+    private void refuseLosses(
+            DistributedSupervisorBuilder builder,
+            Collection<ContextPropagator> found,
+            Set<String> excepted,
+            @Nullable String tenant) {
+        if (isPresent(REGISTRY)) {
+            LateAccessors late = new LateAccessors(found, excepted);
+            checks.add(late::check);
+            builder.propagate(new CarriedContext(late, Travel.ALWAYS, Role.NONE));
+        }
+        if (isPresent(HIBERNATE) && !excepted.contains(TenantCheck.NAME) && !excepted.contains(tenant)) {
+            TenantResolvers resolvers = new TenantResolvers(beanFactory);
+            checks.add(resolvers::findFactories);
+            builder.propagate(new CarriedContext(resolvers.check(), Travel.AS_CHECK, Role.NONE));
+        }
     }
 
     private List<String> applicationPackages() {
@@ -98,7 +128,10 @@ final class CallSettings {
         return packages;
     }
 
-    /** Those that the application has, and those that it names. An accessor with the key 'locale' replaces the library's. */
+    /**
+     * Those that the application has, and those that it names. An accessor with the key 'locale' replaces the library's. The
+     * accessors of the registry come before the user and the MDC, because some hold the same values and would clear them.
+     */
     private Map<String, ContextPropagator> findPropagators(Set<String> listed, @Nullable String tenantKey) {
         Map<String, ContextPropagator> found = new LinkedHashMap<>();
         List<String> named = new ArrayList<>(listed);
@@ -106,14 +139,22 @@ final class CallSettings {
             named.add(tenantKey);
         }
         named.forEach(name -> found.put(name, propagatorOf(name)));
+        List<AccessorPropagator> beans = isPresent(REGISTRY) ? AccessorPropagator.ofBeans(beanFactory) : List.of();
+        if (isPresent(REGISTRY)) {
+            for (AccessorPropagator each : AccessorPropagator.ofRegistry()) {
+                boolean taken = each.name().equals(SecurityPropagator.NAME)
+                        || beans.stream().anyMatch(bean -> bean.name().equals(each.name()));
+                if (!taken && found.putIfAbsent(each.name(), each) == null) {
+                    checks.add(each::check);
+                }
+            }
+        }
         if (isPresent(AUTHENTICATION)) {
             found.putIfAbsent(SecurityPropagator.NAME, Security.of(beanFactory));
             found.put(PrincipalPropagator.NAME, Security.principalsOf(beanFactory));
         }
         found.putIfAbsent(MdcPropagator.NAME, new MdcPropagator(false));
-        if (isPresent(REGISTRY)) {
-            AccessorPropagator.ofBeans(beanFactory).forEach(each -> found.putIfAbsent(each.name(), each));
-        }
+        beans.forEach(each -> found.putIfAbsent(each.name(), each));
         found.putIfAbsent(LocalePropagator.NAME, new LocalePropagator());
         return found;
     }

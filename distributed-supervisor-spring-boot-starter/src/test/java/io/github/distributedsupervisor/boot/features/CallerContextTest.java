@@ -326,13 +326,13 @@ class CallerContextTest {
     }
 
     @Test
-    void neitherAnExceptedValueNorAnUnlistedOneOfTheRegistryArrives() {
+    void anUnlistedValueOfTheRegistryArrivesAndAnExceptedOneDoesNot() {
         try (Applications onlyMdc = new Applications(
                 1, Office.class, ReentrantDeskChild.class, "distributed-supervisor.propagate-except=security")) {
             Desk desk = onlyMdc.create(Where.LOCAL_CHILD, Desk.class);
             enter(user("ADMIN"));
 
-            assertThat(desk.seen()).isEqualTo("null r1 null");
+            assertThat(desk.seen()).isEqualTo("null r1 Tenant[id=acme]");
         }
     }
 

@@ -10,6 +10,7 @@ import io.github.distributedsupervisor.spi.ContextPropagator;
 import io.github.distributedsupervisor.spi.MessageCodec;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -48,6 +49,7 @@ public final class CallerContexts {
     public CallerContexts(List<ContextPropagator> all, MessageCodec codec, SizeLimits limits) {
         this.propagators = all.stream()
                 .map(each -> CarriedContext.of(each instanceof DerivedContext context ? context.carrier() : each))
+                .sorted(Comparator.comparing(each -> each.travel() == Travel.AS_CHECK))
                 .toList();
         this.derivations = all.stream()
                 .filter(DerivedContext.class::isInstance)
@@ -246,7 +248,16 @@ public final class CallerContexts {
 
     private @Nullable Object valueIn(Map<String, String> headers, CarriedContext propagator) {
         String text = propagator.travel() == Travel.NEVER ? null : headers.get(HEADER + propagator.name());
-        return text == null ? null : codec.decode(Base64.getDecoder().decode(text));
+        return text == null || (propagator.travel() == Travel.AS_CHECK && replacesValueIn(headers))
+                ? null
+                : codec.decode(Base64.getDecoder().decode(text));
+    }
+
+    /** Whether a value that the child has of its own differs from that of the sender. */
+    private boolean replacesValueIn(Map<String, String> headers) {
+        return propagators.stream()
+                .filter(each -> each.travel() != Travel.AS_CHECK && derived.containsKey(each.name()))
+                .anyMatch(each -> !Objects.equals(derived.get(each.name()), valueIn(headers, each)));
     }
 
     private static void reset(List<Runnable> resets) {

@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.calls.content;
 
+import io.github.distributedsupervisor.exception.LostTenantException;
 import io.github.distributedsupervisor.spi.ExceptionForm;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
@@ -69,6 +70,9 @@ public final class ExceptionClasses {
     }
 
     private @Nullable Class<?> load(String name) {
+        if (name.equals(LostTenantException.class.getName())) {
+            return LostTenantException.class;
+        }
         boolean allowed = LIBRARIES.stream().anyMatch(name::startsWith) || isOfApplication(name);
         try {
             return allowed ? Class.forName(name, false, loader) : null;

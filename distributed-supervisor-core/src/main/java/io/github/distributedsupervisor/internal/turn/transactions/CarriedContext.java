@@ -12,6 +12,11 @@ public record CarriedContext(ContextPropagator carrier, Travel travel, Role role
         ALWAYS,
         /** The application has not asked for it, so a value that cannot be sent or is large stays behind. */
         IF_POSSIBLE,
+        /**
+         * The propagator compares what the others have restored with what the sender had. So it comes after them, and gets no value
+         * if a child has other values than the sender on purpose.
+         */
+        AS_CHECK,
         /** The propagator only removes the values that children leave on their threads. */
         NEVER
     }

@@ -1,9 +1,11 @@
 package io.github.distributedsupervisor.boot.internal.jdbc.transactions;
 
 import io.github.distributedsupervisor.Child;
+import io.github.distributedsupervisor.boot.internal.context.TenantCheck;
 import io.github.distributedsupervisor.boot.internal.jdbc.JdbcMessageTable;
 import io.github.distributedsupervisor.boot.internal.jdbc.SqlFailure;
 import io.github.distributedsupervisor.boot.internal.jdbc.TurnStatements;
+import io.github.distributedsupervisor.exception.LostTenantException;
 import io.github.distributedsupervisor.internal.turn.transactions.DurableListener;
 import io.github.distributedsupervisor.internal.turn.transactions.Gate;
 import io.github.distributedsupervisor.internal.turn.transactions.MessageTable;
@@ -95,9 +97,13 @@ public record SpringTransactions(
         @Override
         public Transaction begin(String child) {
             long began = System.nanoTime();
+            Runnable resumeCheck = found == null ? TenantCheck.suspend() : () -> {};
             try {
                 return TurnTransaction.begin(child, definition, owner, rows, outside);
+            } catch (CannotCreateTransactionException e) {
+                throw e.getCause() instanceof LostTenantException lost ? lost : e;
             } finally {
+                resumeCheck.run();
                 definition.manager().noteWait(child, Duration.ofNanos(System.nanoTime() - began));
             }
         }
@@ -171,6 +177,7 @@ public record SpringTransactions(
     static boolean isOfDatabase(Throwable failure) {
         return failure instanceof CannotGetJdbcConnectionException
                 || (failure instanceof CannotCreateTransactionException
+                        && !(failure.getCause() instanceof LostTenantException)
                         && !(failure instanceof NestedTransactionNotSupportedException))
                 || SqlFailure.of(failure).isPassing();
     }
