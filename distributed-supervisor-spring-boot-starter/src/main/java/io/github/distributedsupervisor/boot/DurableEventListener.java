@@ -141,7 +141,8 @@ public @interface DurableEventListener {
      * number of the batch.
      *
      * <p>The publishers of a batch have the same tenant, user and locale, so that the method runs in their context. It has
-     * their MDC only if that is the same too. An event of more than 16 KB comes alone.
+     * the entries that their MDCs share. Events share no batch if they differ in an entry whose key contains {@code tenant}. An
+     * event of more than 16 KB comes alone.
      *
      * <p>The {@link #concurrency}, {@link #rate} and {@link #timeout} count calls, and all calls together have at most 4,000
      * events. The {@link #condition} and the {@link #key} see one event, and a list has only one event of an ordered key.

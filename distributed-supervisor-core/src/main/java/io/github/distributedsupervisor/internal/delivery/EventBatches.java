@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.internal.delivery;
 
 import io.github.distributedsupervisor.internal.calls.content.CallerContexts;
 import io.github.distributedsupervisor.internal.calls.content.HandledNames;
+import io.github.distributedsupervisor.internal.calls.content.MdcHeader;
 import io.github.distributedsupervisor.internal.calls.content.MessageContent;
 import io.github.distributedsupervisor.internal.turn.transactions.MessageFailure;
 import io.github.distributedsupervisor.internal.turn.transactions.RetryRules;
@@ -31,8 +32,8 @@ final class EventBatches {
     /** A larger event is handled alone, which limits the memory of a batch. */
     private static final int MOST_BYTES = 16_000;
 
-    /** These headers differ for each request, and do not say for whom the method runs. */
-    private static final Set<String> OF_REQUEST = Set.of(CallerContexts.HEADER + "mdc", HandledNames.HEADER);
+    /** These headers differ for each request, so events share a call although they differ. */
+    private static final Set<String> OF_REQUEST = Set.of(MdcHeader.NAME, HandledNames.HEADER);
 
     /** Stands for the scout of a batch that has none. */
     private static final long NOBODY = -1;
@@ -42,6 +43,8 @@ final class EventBatches {
 
     /** The most events of one call. */
     final int size;
+
+    private final MdcHeader mdc;
 
     /** The ids of the events whose batch has failed. */
     private final Set<Long> alone = new LinkedHashSet<>();
@@ -56,11 +59,13 @@ final class EventBatches {
      * What the events of a batch have in common.
      *
      * @param context the method runs in the context of its publishers, so they must have the same tenant, user and locale
+     * @param tenants the entries of their MDC that may name a tenant
      * @param most how many may share the call
      */
-    record Group(Map<String, String> context, boolean wasPutOff, int most) {}
+    record Group(Map<String, String> context, Map<String, String> tenants, boolean wasPutOff, int most) {}
 
-    EventBatches(int batchSize, int concurrency) {
+    EventBatches(int batchSize, int concurrency, MdcHeader mdc) {
+        this.mdc = mdc;
         this.size = Math.max(1, Math.min(batchSize, MOST_IN_CALLS / concurrency));
     }
 
@@ -78,7 +83,11 @@ final class EventBatches {
         }
         Map<String, String> context = new TreeMap<>(headers);
         context.keySet().removeIf(name -> !name.startsWith(CallerContexts.HEADER) || OF_REQUEST.contains(name));
-        return new Group(context, failure != null, limits.getOrDefault(event.id(), size));
+        try {
+            return new Group(context, mdc.tenantsIn(headers), failure != null, limits.getOrDefault(event.id(), size));
+        } catch (RuntimeException | LinkageError e) {
+            return null; // its tenant is unknown
+        }
     }
 
     /**

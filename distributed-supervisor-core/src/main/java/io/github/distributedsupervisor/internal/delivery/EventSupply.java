@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.delivery;
 
+import io.github.distributedsupervisor.internal.calls.content.MdcHeader;
 import io.github.distributedsupervisor.internal.calls.content.MessageContent;
 import io.github.distributedsupervisor.internal.delivery.EventReads.Event;
 import io.github.distributedsupervisor.internal.turn.transactions.EventRows;
@@ -60,8 +61,10 @@ final class EventSupply implements Lending.Reader {
         this.source = parts.listener().concurrencyPerKey() == 0
                 ? new OldestFirst(rows, parts.name())
                 : new KeysInTurn(rows.keys(), KeyRows.Scope.of(parts.listener()), parts.time()::nanos);
-        this.batches =
-                new EventBatches(parts.listener().batchSize(), parts.type().concurrency());
+        this.batches = new EventBatches(
+                parts.listener().batchSize(),
+                parts.type().concurrency(),
+                new MdcHeader(parts.services().codec()));
         this.batch = BATCH + parts.type().concurrency() * batches.size;
         this.readAhead =
                 new ReadAhead(batch, parts.type().interval(), parts.time().nanos());

@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.internal.turn;
 import io.github.distributedsupervisor.exception.RetryLaterException;
 import io.github.distributedsupervisor.internal.calls.content.CallerContexts;
 import io.github.distributedsupervisor.internal.calls.content.HandledNames;
+import io.github.distributedsupervisor.internal.calls.content.MdcHeader;
 import io.github.distributedsupervisor.internal.calls.content.MessageContent;
 import io.github.distributedsupervisor.internal.calls.content.UncallableException;
 import io.github.distributedsupervisor.internal.support.LogText;
@@ -23,7 +24,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -152,9 +152,8 @@ public final class Attempt implements Numbered {
      * @param call the attempts that share the call of the method, including this one
      */
     public void enter(CallerContexts contexts, List<Attempt> call) {
-        Map<String, String> common = new HashMap<>(content().headers());
-        call.forEach(
-                each -> common.entrySet().retainAll(each.content().headers().entrySet()));
+        Map<String, String> common = new MdcHeader(services.codec())
+                .sharedBy(call.stream().map(each -> each.content().headers()).toList());
         HandledNames.together(call.stream().map(Attempt::names).toList()).addTo(common);
         leaveContext = contexts.restore(common);
     }

@@ -1,6 +1,9 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.github.distributedsupervisor.boot.internal.context.Credentials;
+import io.github.distributedsupervisor.internal.turn.transactions.CarriedContext;
 import io.github.distributedsupervisor.spi.ContextPropagator;
 import java.util.HashMap;
 import java.util.Map;
@@ -16,6 +19,9 @@ final class MdcPropagator implements ContextPropagator {
 
     private static final Set<String> OF_CHILD = Set.of("supervisor", "child", "incarnation");
     private static final int LONGEST_UNASKED = 1024;
+
+    /** Of a larger MDC only the tenant travels, because the whole value would stay behind at 8 KB. */
+    private static final int MOST_BYTES_UNASKED = 8_000;
 
     private final boolean named;
 
@@ -37,7 +43,19 @@ final class MdcPropagator implements ContextPropagator {
                 entries.put(key, text);
             }
         });
+        if (!named && bytesOf(entries) > MOST_BYTES_UNASKED) {
+            entries.keySet().removeIf(key -> !CarriedContext.mayNameTenant(key));
+        }
         return entries.isEmpty() ? null : entries;
+    }
+
+    /** Estimates the encoded size, with some bytes for the type and the length of each text. */
+    private static int bytesOf(Map<String, String> entries) {
+        return entries.entrySet().stream()
+                .mapToInt(entry -> 8
+                        + entry.getKey().getBytes(UTF_8).length
+                        + entry.getValue().getBytes(UTF_8).length)
+                .sum();
     }
 
     private static boolean isHarmless(String key, String text) {

@@ -311,6 +311,25 @@ class H2BatchesTest {
     }
 
     @Test
+    void aBatchHasOneTenantInItsMdcAndTheEntriesThatItsEventsShare() {
+        List<String> seen = new CopyOnWriteArrayList<>();
+        Warehouse.duringCall = texts ->
+                seen.add(texts + " " + MDC.get("X-Tenant-ID") + " " + MDC.get("zone") + " " + MDC.get("trace"));
+
+        try {
+            publish(List.of("a1", "b1", "a2", "b2"), id -> {
+                MDC.setContextMap(Map.of("X-Tenant-ID", id.substring(0, 1), "zone", "north", "trace", id));
+                return new Shipped(id);
+            });
+        } finally {
+            MDC.clear();
+        }
+        awaitDelivery();
+
+        assertThat(seen).containsExactly("[a1, a2] a north null", "[b1, b2] b north null");
+    }
+
+    @Test
     void aBulkFollowsSavepointsInnerTransactionsAndCaughtExceptions() {
         TransactionTemplate nested = new TransactionTemplate(transaction.getTransactionManager());
         nested.setPropagationBehavior(TransactionDefinition.PROPAGATION_NESTED);

@@ -292,6 +292,9 @@ class DefaultContextTest {
 
         IntStream.range(0, 5_000).forEach(i -> MDC.put("entry" + i, "value"));
         assertThat(counter.mdc()).isEmpty();
+
+        MDC.put("tenantId", "acme");
+        assertThat(counter.mdc()).isEqualTo(Map.of("tenantId", "acme"));
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.internal.turn.transactions;
 
 import io.github.distributedsupervisor.spi.ContextPropagator;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** A propagator with the rules that the starter has chosen for it. */
@@ -36,6 +37,11 @@ public record CarriedContext(ContextPropagator carrier, Travel travel, Role role
                 ? carried
                 : new CarriedContext(
                         propagator, Travel.ALWAYS, propagator.name().equals("tenant") ? Role.TENANT : Role.CALLER);
+    }
+
+    /** Whether an entry of the MDC may hold the tenant. A wrong guess only makes batches smaller, so it is generous. */
+    public static boolean mayNameTenant(String key) {
+        return key.toLowerCase(Locale.ROOT).contains("tenant");
     }
 
     @Override

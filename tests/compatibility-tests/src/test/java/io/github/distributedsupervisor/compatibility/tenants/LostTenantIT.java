@@ -254,7 +254,8 @@ class LostTenantIT {
         PLAIN.set(tenant);
         send.run();
 
-        await().atMost(Duration.ofMinutes(1)).until(() -> !tenantsOf(tenant, context).isEmpty() || hasFailed(tenant));
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> !tenantsOf(tenant, context).isEmpty() || hasFailed(tenant));
         assertThat(tenantsOf(tenant, context)).isEmpty();
     }
 
