@@ -53,7 +53,6 @@ final class DatabaseMode implements CompatibleMembers, AutoCloseable {
     private final SupervisorProperties properties;
     private final Environment environment;
     private final ConfigurableListableBeanFactory beans;
-    private final Tables tables;
     private final DatabaseDiscovery discovery;
     private final StoreDatabase database;
     private final DatabaseInMemory inMemory;
@@ -77,7 +76,6 @@ final class DatabaseMode implements CompatibleMembers, AutoCloseable {
         this.properties = properties;
         this.environment = environment;
         this.beans = beans;
-        this.tables = new Tables(properties.store().table());
         this.locks = SingletonSupplier.of(
                 () -> LockDirectory.prepare(properties.cluster().lockDirectory()));
         this.peers = SingletonSupplier.of(() -> properties.cluster().ssl().generatesKeys() ? new KnownPeers() : null);
@@ -89,7 +87,7 @@ final class DatabaseMode implements CompatibleMembers, AutoCloseable {
         KnownPeers known = peers.get();
         return new MemberTable(
                 database.statements(),
-                tables,
+                database.tables(),
                 clusterName(),
                 hazelcastName,
                 properties.role(),
@@ -122,7 +120,7 @@ final class DatabaseMode implements CompatibleMembers, AutoCloseable {
         schema().prepare();
         database.requireVisibleCommits();
         if (properties.cluster().name() == null) {
-            new HiddenChildren(database.statements(), tables).refuse(clusterName());
+            new HiddenChildren(database.statements(), database.tables()).refuse(clusterName());
         }
         openOldData();
         prepared = true;
@@ -132,7 +130,7 @@ final class DatabaseMode implements CompatibleMembers, AutoCloseable {
         List<Owner> owners = Stream.concat(Stream.of(properties.name()), properties.supervisors().keySet().stream())
                 .map(supervisor -> new Owner(clusterName(), supervisor))
                 .toList();
-        OldData oldData = new OldData(database.statements(), tables, OldData.Time.REAL);
+        OldData oldData = new OldData(database.statements(), database.tables(), OldData.Time.REAL);
         if (properties.role() == ProcessRole.CLIENT) {
             oldData.requireOpened(owners);
             return;
@@ -153,7 +151,8 @@ final class DatabaseMode implements CompatibleMembers, AutoCloseable {
 
     synchronized StoreSchema schema() {
         if (schema == null) {
-            schema = new StoreSchema(dataSource, tables, properties.store().initializeSchema(), beans);
+            schema = new StoreSchema(
+                    dataSource, database.tables(), properties.store().initializeSchema(), beans);
         }
         return schema;
     }
@@ -168,7 +167,7 @@ final class DatabaseMode implements CompatibleMembers, AutoCloseable {
     ChildStores stores(TransactionalMethods methods) {
         prepare();
         Path folder = locks.get();
-        TablePlace ofTables = new TablePlace(database.statements(), tables);
+        TablePlace ofTables = new TablePlace(database.statements(), database.tables());
         return supervisor -> {
             Owner owner = new Owner(clusterName(), supervisor);
             SupervisorProperties own = properties.supervisors().containsKey(supervisor)
@@ -176,14 +175,14 @@ final class DatabaseMode implements CompatibleMembers, AutoCloseable {
                     : properties;
             MessageTable messages = new JdbcMessageTable(
                     database.statements(),
-                    tables,
+                    database.tables(),
                     ofTables,
                     owner,
                     own.messages().policies(),
                     methods.sender());
             return new JdbcClusterDatabase(
                     database.statements(),
-                    tables,
+                    database.tables(),
                     ofTables,
                     owner,
                     own.lease(),
@@ -204,6 +203,7 @@ final class DatabaseMode implements CompatibleMembers, AutoCloseable {
             return discovery.join(
                     config, peers.get(), () -> member.create(config, peers.get()), () -> JoinRefusal.last() != null);
         } catch (DataAccessException | StoreBusyException e) {
+            Tables tables = database.tables();
             throw new InvalidSupervisorSetupException(
                     "This node cannot write its address into the table '" + tables.member() + "': "
                             + NestedExceptionUtils.getMostSpecificCause(e).getMessage(),

@@ -6,7 +6,6 @@ import io.github.distributedsupervisor.boot.internal.jdbc.ListenerClasses;
 import io.github.distributedsupervisor.boot.internal.jdbc.Owner;
 import io.github.distributedsupervisor.boot.internal.jdbc.Sessions;
 import io.github.distributedsupervisor.boot.internal.jdbc.StoreDatabase;
-import io.github.distributedsupervisor.boot.internal.jdbc.Tables;
 import io.github.distributedsupervisor.boot.internal.jdbc.pool.PoolProblem;
 import io.github.distributedsupervisor.boot.internal.jdbc.pool.SilentConnections;
 import io.github.distributedsupervisor.boot.internal.jdbc.transactions.TransactionManagers;
@@ -129,7 +128,7 @@ class SupervisorStoreAutoConfiguration {
             exchange.begin(
                     new ListenerClasses(
                             database.statements(),
-                            new Tables(properties.store().table()),
+                            database.tables(),
                             new Owner(databaseMode.clusterName(), properties.name())),
                     listeners,
                     properties.role() != ProcessRole.CLIENT);

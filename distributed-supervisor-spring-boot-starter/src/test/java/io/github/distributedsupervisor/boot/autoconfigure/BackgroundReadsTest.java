@@ -23,7 +23,7 @@ import org.springframework.jdbc.datasource.DelegatingDataSource;
 class BackgroundReadsTest {
 
     private static final String BACKGROUND_QUERY =
-            ".* FROM supervised_message .*cluster_name.*|.SELECT child_name, incarnation, revision, due_at.*"
+            ".* FROM \\S+supervised_message .*cluster_name.*|.SELECT child_name, incarnation, revision, due_at.*"
                     + "|.* child_name IN .[?], [?].*";
 
     private final CompletableFuture<Boolean> end = new CompletableFuture<>();

@@ -29,7 +29,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 class PostgresCostsIT {
 
     private static final String LOADS = "query SIMILAR TO '%child_name, (content|CASE WHEN % THEN content END) FROM%'";
-    private static final String UPDATES = "query LIKE '%UPDATE supervised_child SET%'";
+    private static final String UPDATES = "query LIKE '%UPDATE %.supervised_child SET%'";
     private static final String ANY = "query LIKE '%supervis%'";
     private static final int WATCHED_SECONDS = 35;
 

@@ -146,7 +146,7 @@ class PostgresSetUpIT extends ServerSetUpContract {
         sql.execute("DROP INDEX supervised_child_sleeping; CREATE INDEX ours ON supervised_child " + definition);
 
         assertThat(logOfStart(mode(admin).withPropertyValues(NEVER)))
-                .contains("supervised_child_sleeping of the table 'supervised_child' is missing");
+                .containsPattern("supervised_child_sleeping of the table '.*supervised_child' is missing");
     }
 
     /** The tables then seem to be missing. */

@@ -141,7 +141,8 @@ abstract class ServerSetUpContract extends SetUpContract {
             lock.execute(lockAgainstWrites());
 
             assertThat(logOfStart(mode(admin).withPropertyValues(NEVER)))
-                    .contains(UNCHECKED, "supervised_child_due of the table 'supervised_child' is missing");
+                    .contains(UNCHECKED)
+                    .containsPattern("supervised_child_due of the table '.*supervised_child' is missing");
         }
     }
 

@@ -248,7 +248,7 @@ abstract class SetUpContract {
         String log = logOfStart(tries ? mode(createUser()) : mode(admin).withPropertyValues(NEVER));
 
         assertThat(log)
-                .containsPattern("WARN.*The index supervised_child_due of the table 'supervised_child' is missing");
+                .containsPattern("WARN.*The index supervised_child_due of the table '.*supervised_child' is missing");
         assertThat(log.contains("could not create it")).isEqualTo(tries);
         followAdvice(log);
         assertThat(logOfStart(mode(admin))).doesNotContain("index");

@@ -66,7 +66,7 @@ class SetUpTest {
 
         inFile.withPropertyValues(properties("store.initialize-schema=embedded"))
                 .run(context -> assertThat(explanation(context.getStartupFailure()))
-                        .contains("needs the table 'supervised_child'"));
+                        .containsPattern("needs the table '.*supervised_child'"));
         inFile.run(context ->
                 assertThat(context.getBean(DatabaseMode.class).kind()).isEqualTo(DatabaseKind.H2));
     }

@@ -197,7 +197,7 @@ class MarketSetUpTest {
     void aListenerWithoutItsTableStopsTheStartUntilTheNamedScriptHasRun() {
         assertThatThrownBy(() -> startAfterScripts(SchemaScript.FOLDER + "schema", "without-messages")
                         .close())
-                .hasStackTraceContaining("needs the table 'supervised_message'")
+                .hasStackTraceContaining("needs the table '\"PUBLIC\".supervised_message'")
                 .satisfies(failure -> assertThat(actionOf(failure))
                         .contains(SchemaScript.of(Dialect.H2).path()));
 

@@ -65,7 +65,7 @@ class PostgresTablesIT extends TablesTest {
                 INSERT INTO supervised_message (cluster_name, supervisor_name, receiver, due_at, due_since, content)
                   SELECT 'shop', 'default', 'ann', 0, 0, '' FROM generate_series(1, 10000);
                 CREATE FUNCTION slowly() RETURNS event_trigger LANGUAGE plpgsql AS $$ BEGIN
-                  PERFORM pg_sleep(3) WHERE current_schema() = '#' AND current_query() LIKE '%ON supervised_message%';
+                  PERFORM pg_sleep(3) WHERE current_schema() = '#' AND current_query() LIKE '%ON %supervised_message%';
                 END $$;
                 CREATE EVENT TRIGGER # ON ddl_command_end WHEN TAG IN ('CREATE INDEX') EXECUTE FUNCTION slowly()
                 """.replace("#", own));

@@ -37,7 +37,11 @@ public final class Borrower extends DelegatingDataSource implements Infrastructu
 
     /** A plain pool needs no other thread. */
     public static DataSource of(DataSource given) {
-        return given.getClass().getName().equals("com.zaxxer.hikari.HikariDataSource") ? given : new Borrower(given);
+        return isPlainPool(given) ? given : new Borrower(given);
+    }
+
+    static boolean isPlainPool(DataSource given) {
+        return given.getClass().getName().equals("com.zaxxer.hikari.HikariDataSource");
     }
 
     @Override

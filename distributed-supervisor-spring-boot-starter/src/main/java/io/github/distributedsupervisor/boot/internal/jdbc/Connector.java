@@ -9,10 +9,15 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.springframework.core.NestedExceptionUtils;
+import org.springframework.jdbc.CannotGetJdbcConnectionException;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.AbstractDriverBasedDataSource;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
 /** Opens connections like the application's data source does, or borrows them from it where that is not possible. */
 final class Connector {
@@ -27,6 +32,9 @@ final class Connector {
     private final Dialect dialect;
     private @Nullable Login login;
     private @Nullable Link first;
+
+    /** Whether a borrowed connection is new at the start. */
+    private boolean renewed;
 
     /** Tries a login, and warns if the connections of the application must be used. */
     Connector(DataSource given, boolean onlyForStore, Dialect dialect) {
@@ -55,20 +63,33 @@ final class Connector {
         try {
             login = Login.like(given);
             if (login == null) {
+                renewed = dialect != Dialect.H2 && Pools.renew(given); // H2 may vanish with its last connection
                 return "its DataSource is not a single HikariCP pool";
             }
             DataSource inner = login.source();
-            List<@Nullable String> usual;
-            try (Connection connection = given.getConnection()) {
-                usual = placeOf(connection);
+            List<@Nullable String> ofLogin = placeOfLogin(inner);
+            if (leadsTo(inner, ofLogin)) {
+                return null;
             }
-            boolean same =
-                    FirstConnection.to(inner).equals(FirstConnection.to(given)) && usual.equals(placeOfLogin(inner));
-            return same
+            // only a new connection tells what a wrapper chooses from what an earlier user has left behind
+            renewed = inner instanceof AbstractDriverBasedDataSource || (first != null && Pools.renew(given));
+            return leadsTo(inner, ofLogin)
                     ? null
                     : "its DataSource changes the database, user, role or schema of the connections of its pool";
         } catch (SQLException | RuntimeException e) {
             return "a direct connection has failed: " + NestedExceptionUtils.getMostSpecificCause(e);
+        }
+    }
+
+    private boolean leadsTo(DataSource inner, List<@Nullable String> place) throws SQLException {
+        if (!FirstConnection.to(inner).equals(FirstConnection.to(given))) {
+            return false;
+        }
+        if (Borrower.isPlainPool(given)) {
+            return true;
+        }
+        try (Connection connection = Pools.borrow(withoutContext)) {
+            return place.equals(placeOf(connection));
         }
     }
 
@@ -84,7 +105,7 @@ final class Connector {
                     "The database accepts no further connection, so the supervisor uses those of the application until it does: {}. {}",
                     e.getMessage(),
                     FirstConnection.WHEN_FULL);
-            try (Connection pooled = inner.getConnection()) {
+            try (Connection pooled = Pools.borrow(inner)) {
                 return placeOf(pooled);
             }
         }
@@ -120,6 +141,22 @@ final class Connector {
                 ResultSet answer = statement.executeQuery("SELECT " + expression)) {
             return answer.next() ? answer.getString(1) : null;
         }
+    }
+
+    /** Lets the search use a connection as the application has configured it. Must come before {@link #takeFirst}. */
+    <T> T search(Function<TableSearch, T> search) {
+        if (first != null) {
+            return search.apply(searchOn(first.connection, true));
+        }
+        try (Connection connection = Pools.borrow(withoutContext)) {
+            return search.apply(searchOn(connection, renewed));
+        } catch (SQLException e) {
+            throw new CannotGetJdbcConnectionException("The supervisor cannot look for its tables", e);
+        }
+    }
+
+    private TableSearch searchOn(Connection connection, boolean unused) {
+        return new TableSearch(new JdbcTemplate(new SingleConnectionDataSource(connection, true)), dialect, unused);
     }
 
     /** The connection of the first login, so that the start needs no second one. */

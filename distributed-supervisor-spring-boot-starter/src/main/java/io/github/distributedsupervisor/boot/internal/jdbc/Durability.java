@@ -4,6 +4,7 @@ import io.github.distributedsupervisor.internal.support.LogText;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -24,7 +25,7 @@ final class Durability {
      * @return the statement that must follow a commit; null when the commit is enough
      */
     static @Nullable String prepare(DataSource dataSource, Dialect dialect, String table) {
-        JdbcTemplate jdbc = new JdbcTemplate(dataSource);
+        JdbcTemplate jdbc = Pools.queries(dataSource);
         if (dialect == Dialect.POSTGRESQL) {
             checkPostgres(jdbc, table);
         } else if (dialect == Dialect.MYSQL) {
@@ -67,13 +68,12 @@ final class Durability {
         if (holds(jdbc, "@@log_bin AND @@sync_binlog <> 1")) {
             warn("the binary log is not written to the disk at each commit", "Set sync_binlog=1");
         }
-        int dot = table.lastIndexOf('.');
         if (holds(
                 jdbc,
                 "engine IN ('MyISAM', 'MEMORY') FROM information_schema.tables"
                         + " WHERE table_schema = COALESCE(NULLIF(?, ''), DATABASE()) AND table_name = ?",
-                table.substring(0, Math.max(0, dot)),
-                table.substring(dot + 1))) {
+                Objects.requireNonNullElse(Tables.schemaOf(table), ""),
+                Tables.withoutSchema(table))) {
             warn("the engine of their table has no transactions", "Run ALTER TABLE " + table + " ENGINE=InnoDB");
         }
         if (fallsBackToAsynchronous(jdbc)) {

@@ -31,7 +31,7 @@ public final class FirstConnection {
 
     public static Database to(DataSource dataSource) {
         for (int attempt = 1; ; attempt++) {
-            try (Connection connection = dataSource.getConnection()) {
+            try (Connection connection = Pools.borrow(dataSource)) {
                 return new Database(
                         Objects.requireNonNullElse(connection.getMetaData().getDatabaseProductName(), ""),
                         Objects.requireNonNullElse(connection.getMetaData().getURL(), ""));

@@ -3,7 +3,6 @@ package io.github.distributedsupervisor.boot.internal.jdbc;
 import java.sql.Connection;
 import java.sql.SQLException;
 import javax.sql.DataSource;
-import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
  * Adds a column on H2. It copies the table, drops the original and renames the copy, and holds no lock across these
@@ -34,7 +33,7 @@ final class H2Upgrade {
     /** Whether a table that seems to be missing exists as such a copy. */
     static boolean isUnderWay(DataSource dataSource, String table) {
         String sql = "SELECT 1 FROM INFORMATION_SCHEMA.TABLES WHERE POSITION(UPPER(?) IN UPPER(TABLE_NAME)) = 1";
-        return !new JdbcTemplate(dataSource)
+        return !Pools.queries(dataSource)
                 .queryForList(sql, table.substring(table.lastIndexOf('.') + 1) + "_COPY_")
                 .isEmpty();
     }

@@ -42,7 +42,6 @@ record Index(String name, List<String> columns, String condition, boolean unique
 
     /** Asks the catalog, which needs no special right. */
     static List<Index> allOf(JdbcTemplate jdbc, Dialect dialect, String table) {
-        int dot = table.lastIndexOf('.');
         List<Index> parts = switch (dialect) {
             case POSTGRESQL -> jdbc.query(OF_POSTGRES, (row, number) -> ofPostgres(row), table);
             case MYSQL ->
@@ -54,8 +53,8 @@ record Index(String name, List<String> columns, String condition, boolean unique
                         OF_H2,
                         (row, number) ->
                                 new Index(row.getString(1), List.of(row.getString(2)), "", row.getBoolean(3), true),
-                        table.substring(dot + 1),
-                        dot < 0 ? null : table.substring(0, dot));
+                        Tables.withoutSchema(table),
+                        Tables.schemaOf(table));
         };
         return merged(parts);
     }

@@ -17,7 +17,6 @@ import javax.sql.DataSource;
 import org.slf4j.Logger;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.dao.DataAccessException;
-import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
  * Checks the indexes at each start, because a script or a restore can fail after it has made the columns. Creates the
@@ -108,7 +107,7 @@ final class Indexes {
 
     private boolean hasFewRows(String table) {
         String sql = "SELECT 1 FROM " + table + dialect.limit(FEW_ROWS);
-        return new JdbcTemplate(dataSource).queryForList(sql, Integer.class).size() < FEW_ROWS;
+        return Pools.queries(dataSource).queryForList(sql, Integer.class).size() < FEW_ROWS;
     }
 
     /** Whether any cluster has a list that names a node, and a member that has renewed its row lately. */
@@ -116,7 +115,7 @@ final class Indexes {
         String sql = "SELECT 1 FROM " + tables.group() + " g JOIN " + tables.member()
                 + " m ON m.cluster_name = g.cluster_name WHERE g.nodes LIKE '%@%' AND m.seen_at > " + dialect.now()
                 + " - INTERVAL '30' SECOND" + dialect.limit(1);
-        return !new JdbcTemplate(dataSource).queryForList(sql).isEmpty();
+        return !Pools.queries(dataSource).queryForList(sql).isEmpty();
     }
 
     /** Those that the scripts create apart from the table, or that the table of an earlier release lacks. */
@@ -164,7 +163,7 @@ final class Indexes {
     }
 
     private List<Index> indexesOf(String table) {
-        return Index.allOf(new JdbcTemplate(dataSource), dialect, table);
+        return Index.allOf(Pools.queries(dataSource), dialect, table);
     }
 
     /** Never adds one, because a dump that is being loaded does that last, and would fail. */

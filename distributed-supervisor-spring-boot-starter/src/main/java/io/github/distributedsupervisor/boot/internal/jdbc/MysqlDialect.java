@@ -117,14 +117,11 @@ final class MysqlDialect extends TransactionDialect {
 
     /** Selects what a view of the catalog has about a table. */
     static Sql inCatalog(String columns, String view, String table) {
-        int dot = table.lastIndexOf('.');
+        String schema = Tables.schemaOf(table);
         return Sql.of(
                         "SELECT " + columns + " FROM information_schema." + view + " WHERE table_name = ?",
-                        table.substring(dot + 1))
-                .and(
-                        dot < 0
-                                ? Sql.of("table_schema = DATABASE()")
-                                : Sql.of("table_schema = ?", table.substring(0, dot)));
+                        Tables.withoutSchema(table))
+                .and(schema == null ? Sql.of("table_schema = DATABASE()") : Sql.of("table_schema = ?", schema));
     }
 
     @Override

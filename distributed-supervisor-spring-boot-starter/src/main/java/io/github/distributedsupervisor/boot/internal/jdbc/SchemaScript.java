@@ -56,7 +56,10 @@ public record SchemaScript(String path) {
         if (inScript.endsWith("_")) {
             return tables.childWithoutSchema() + "_";
         }
-        return inScript.equals(DEFAULT.child()) ? tables.child() : tables.prefix() + inScript;
+        return Stream.of(tables.group(), tables.member(), tables.message(), tables.receipt())
+                .filter(table -> Tables.withoutSchema(table).equals(inScript))
+                .findAny()
+                .orElse(tables.child());
     }
 
     private String text() {
@@ -74,7 +77,8 @@ public record SchemaScript(String path) {
     }
 
     /** The same, with the names that the user has to change in it. */
-    String howToRun(Tables tables) {
+    String howToRun(String property) {
+        Tables tables = new Tables(property);
         if (tables.equals(DEFAULT)) {
             return howToRun();
         }

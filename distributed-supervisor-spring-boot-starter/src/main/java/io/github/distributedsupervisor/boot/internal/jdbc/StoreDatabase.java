@@ -5,7 +5,6 @@ import io.github.distributedsupervisor.internal.support.LogText;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.springframework.jdbc.core.JdbcTemplate;
 
 /** The database of the store. Does not connect until its statements are asked for. */
 public final class StoreDatabase implements AutoCloseable {
@@ -20,7 +19,7 @@ public final class StoreDatabase implements AutoCloseable {
     private final SupervisorProperties.Store settings;
     private @Nullable Parts parts;
 
-    private record Parts(Connector connector, StoreConnections connections, Statements statements) {}
+    private record Parts(Connector connector, StoreConnections connections, Statements statements, Tables tables) {}
 
     public StoreDatabase(DataSource dataSource, boolean onlyForStore, SupervisorProperties.Store settings) {
         this.dataSource = dataSource;
@@ -32,17 +31,31 @@ public final class StoreDatabase implements AutoCloseable {
         return parts().statements();
     }
 
+    /** The names with their schemas. The first call must come after the migrations. */
+    public Tables tables() {
+        return parts().tables();
+    }
+
     private synchronized Parts parts() {
         if (parts == null) {
             Dialect dialect = SupportedDatabases.requireForMode(dataSource);
-            String flush = Durability.prepare(dataSource, dialect, settings.table());
-            String emptyText = dialect == Dialect.H2 && takesEmptyTextForNull() ? " " : "";
             Connector connector = new Connector(dataSource, onlyForStore, dialect);
-            warnOfSharedConnection();
-            StoreConnections connections = new StoreConnections(connector, settings.maxConnections());
-            parts = new Parts(connector, connections, new Statements(connections, dialect, flush, emptyText));
+            try {
+                parts = partsOn(connector, dialect);
+            } finally {
+                connector.takeFirst().ifPresent(Link::close); // still there only after a failure
+            }
         }
         return parts;
+    }
+
+    private Parts partsOn(Connector connector, Dialect dialect) {
+        Tables tables = connector.search(search -> search.locate(new Tables(settings.table())));
+        String flush = Durability.prepare(dataSource, dialect, tables.child());
+        String emptyText = dialect == Dialect.H2 && takesEmptyTextForNull() ? " " : "";
+        warnOfSharedConnection();
+        StoreConnections connections = new StoreConnections(connector, settings.maxConnections());
+        return new Parts(connector, connections, new Statements(connections, dialect, flush, emptyText), tables);
     }
 
     private void warnOfSharedConnection() {
@@ -57,12 +70,12 @@ public final class StoreDatabase implements AutoCloseable {
 
     /** H2 does so in its mode for Oracle. A space can stand in, because it too comes before all names. */
     private boolean takesEmptyTextForNull() {
-        return new JdbcTemplate(dataSource).queryForObject("SELECT ''", String.class) == null;
+        return Pools.queries(dataSource).queryForObject("SELECT ''", String.class) == null;
     }
 
     /** Refuses a database in which other connections do not see what this node commits. The table must exist. */
     public void requireVisibleCommits() {
-        new CommitCheck(statements(), parts().connector(), settings.table()).run();
+        new CommitCheck(statements(), parts().connector(), tables().child()).run();
     }
 
     @Override

@@ -18,7 +18,6 @@ import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.boot.jdbc.EmbeddedDatabaseConnection;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.dao.DataAccessException;
-import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
@@ -221,7 +220,7 @@ public final class StoreSchema {
     }
 
     private InvalidSupervisorSetupException refusal(String need, SQLException why) {
-        String run = neededScript().howToRun(tables);
+        String run = neededScript().howToRun(tables.property());
         String reason = NestedExceptionUtils.getMostSpecificCause(why).getMessage();
         if (isMissing(why) && !mayCreate()) {
             return new InvalidSupervisorSetupException(
@@ -247,7 +246,7 @@ public final class StoreSchema {
 
     private @Nullable SQLException whyUnreadable(String table, String columns) {
         try {
-            new JdbcTemplate(dataSource).execute("SELECT " + columns + " FROM " + table + " WHERE 1 = 0");
+            Pools.queries(dataSource).execute("SELECT " + columns + " FROM " + table + " WHERE 1 = 0");
             return null;
         } catch (DataAccessException e) {
             if (e.getCause() instanceof SQLException cause) {
@@ -271,7 +270,7 @@ public final class StoreSchema {
         String sql = "SELECT CASE WHEN COALESCE(MAX(child_name), 'a') = 'A' THEN 1 ELSE 0 END FROM " + tables.child()
                 + " WHERE 1 = 0";
         try {
-            return new JdbcTemplate(dataSource).queryForList(sql, Integer.class).contains(1);
+            return Pools.queries(dataSource).queryForList(sql, Integer.class).contains(1);
         } catch (DataAccessException e) {
             LOGGER.debug("The database does not tell whether names are case-sensitive", e);
             return false;

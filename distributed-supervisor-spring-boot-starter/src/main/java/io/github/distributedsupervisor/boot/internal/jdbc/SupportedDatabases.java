@@ -32,7 +32,7 @@ public final class SupportedDatabases {
      * @param need who needs them, as the beginning of a sentence
      */
     public static void requireForTurns(String need, DataSource dataSource, Tables tables) {
-        JdbcTemplate jdbc = new JdbcTemplate(dataSource);
+        JdbcTemplate jdbc = Pools.queries(dataSource);
         TransactionDialect dialect = requireForMode(dataSource).transactions().fittedTo(jdbc::query);
         dialect.requireSafeServer(need, jdbc::query, tables);
         jdbc.execute((ConnectionCallback<Boolean>) connection -> {
@@ -46,7 +46,7 @@ public final class SupportedDatabases {
         if (Dialect.ofProduct(product).orElse(null) != Dialect.POSTGRESQL) {
             return product;
         }
-        String version = new JdbcTemplate(dataSource).queryForObject("SELECT version()", String.class);
+        String version = Pools.queries(dataSource).queryForObject("SELECT version()", String.class);
         return String.valueOf(version).startsWith(COCKROACH) ? COCKROACH : product;
     }
 }

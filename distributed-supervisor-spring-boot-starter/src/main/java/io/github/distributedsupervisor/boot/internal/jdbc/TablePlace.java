@@ -6,14 +6,12 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
-import java.util.Optional;
 import java.util.regex.Pattern;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.UncategorizedSQLException;
 import org.springframework.jdbc.core.ConnectionCallback;
-import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.core.RowMapperResultSetExtractor;
 
 /**
@@ -43,18 +41,15 @@ public final class TablePlace {
     public TablePlace(Statements statements, Tables tables) {
         this.statements = statements;
         this.dialect = statements.transactions();
-        boolean lacksSchema = tables.prefix().isEmpty();
-        String schema = lacksSchema ? prefixOf(tables.child()).orElse("") : "";
-        this.child = schema + tables.child();
-        this.message = (lacksSchema ? prefixOf(tables.message()).orElse(schema) : "") + tables.message();
-        this.receipt = (lacksSchema ? prefixOf(tables.receipt()).orElse(schema) : "") + tables.receipt();
+        this.child = tables.child();
+        this.message = tables.message();
+        this.receipt = tables.receipt();
         readDatabase();
     }
 
     /** A text that is equal for data sources that lead to the same database now. */
     public static String databaseOf(DataSource dataSource) {
-        return String.valueOf(
-                new JdbcTemplate(dataSource).execute((ConnectionCallback<String>) TablePlace::databaseOf));
+        return String.valueOf(Pools.queries(dataSource).execute((ConnectionCallback<String>) TablePlace::databaseOf));
     }
 
     private static String databaseOf(Connection connection) throws SQLException {
@@ -83,11 +78,6 @@ public final class TablePlace {
     public static boolean isReplica(Connection connection) throws SQLException {
         Dialect dialect = Dialect.of(connection).orElse(null);
         return dialect != null && dialect.transactions().isReplica(connection);
-    }
-
-    private Optional<String> prefixOf(String table) {
-        Sql schema = dialect.schemaOf(table);
-        return ask(schema.text(), schema.values()).stream().findFirst().map(name -> dialect.quoted(name) + ".");
     }
 
     private List<String> ask(String sql, Object... values) {

@@ -17,7 +17,7 @@ public record WriteProbe(@Nullable Long writesBefore) {
 
     /** Whether {@link #LATE} would take each transaction for one that has written. Borrows a connection. */
     public static boolean mustComeFirst(DataSource source) throws SQLException {
-        try (Connection connection = source.getConnection()) {
+        try (Connection connection = Pools.borrow(source)) {
             return atBeginning(connection).writesBefore() != null;
         }
     }

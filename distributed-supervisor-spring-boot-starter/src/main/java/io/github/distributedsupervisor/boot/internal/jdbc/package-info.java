@@ -15,6 +15,11 @@
  * tables, {@code HiddenChildren} checks a name that nobody has chosen, and {@code OldData} opens what nodes with their
  * records in memory have left.
  *
+ * <p>Before them, {@code TableSearch} chooses the schemas of the tables, and all statements name these. It asks a new
+ * connection, because a pooled one may still have the schema of a tenant. Behind a router, or a wrapper that seems to
+ * change the schema, the connections of HikariCP are replaced for that. With another pool, a node on PostgreSQL creates
+ * no tables in a search path that a session has set, unless {@code store.table} names the schema.
+ *
  * <h2>Connections</h2>
  *
  * <p>Beside the application's pool, <b>a node has at most {@code store.max-connections} connections on the server</b>,

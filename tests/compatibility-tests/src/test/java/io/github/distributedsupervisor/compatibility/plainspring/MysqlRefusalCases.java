@@ -27,7 +27,7 @@ abstract class MysqlRefusalCases {
     void anotherEngine() {
         database.sql.execute("create table supervised_message (id bigint, " + KEYS + ") engine = MyISAM");
 
-        assertRefused(pool("do 1"), "'supervised_message' has the engine MyISAM");
+        assertRefused(pool("do 1"), "supervised_message' has the engine MyISAM");
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.boot.internal.jdbc.pool;
 
 import io.github.distributedsupervisor.boot.internal.DaemonThread;
 import io.github.distributedsupervisor.boot.internal.jdbc.DriverSession;
+import io.github.distributedsupervisor.boot.internal.jdbc.Hikari;
 import io.github.distributedsupervisor.boot.internal.jdbc.Sessions;
 import io.github.distributedsupervisor.internal.support.LogText;
 import java.io.IOException;

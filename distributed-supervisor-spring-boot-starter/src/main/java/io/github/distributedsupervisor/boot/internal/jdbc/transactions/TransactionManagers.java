@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.boot.internal.jdbc.transactions;
 
 import io.github.distributedsupervisor.boot.internal.jdbc.Borrower;
+import io.github.distributedsupervisor.boot.internal.jdbc.Pools;
 import io.github.distributedsupervisor.boot.internal.jdbc.SupportedDatabases;
 import io.github.distributedsupervisor.boot.internal.jdbc.TablePlace;
 import io.github.distributedsupervisor.boot.internal.jdbc.Tables;
@@ -12,8 +13,10 @@ import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.turn.transactions.CurrentEvent;
 import io.github.distributedsupervisor.internal.turn.transactions.Gate;
 import io.github.distributedsupervisor.internal.turn.transactions.PoolGate;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -28,6 +31,7 @@ import org.springframework.beans.BeansException;
 import org.springframework.beans.factory.NoSuchBeanDefinitionException;
 import org.springframework.beans.factory.annotation.BeanFactoryAnnotationUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.jdbc.CannotGetJdbcConnectionException;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.TransactionManager;
@@ -123,7 +127,6 @@ public final class TransactionManagers {
         }
         requireHeldConnection(who, manager);
         requireSameTable(who, dataSource);
-        requireSafe(who, dataSource);
         return new Manager(manager, dataSource, gates.of(dataSource).transactions(), warned, new AtomicBoolean());
     }
 
@@ -205,12 +208,33 @@ public final class TransactionManagers {
 
     /** The store may have a pool of its own for the same database. */
     private void requireSameTable(String who, DataSource dataSource) {
-        if (!mayHaveTables(dataSource)) {
+        DataSource usable = withoutTenant(dataSource);
+        if (!mayHaveTables(usable)) {
             throw new InvalidSupervisorSetupException(
                     who
                             + " must commit together with the supervisor's tables, but its transaction manager has another DataSource than the"
                             + " table '" + table + "' of the supervisor, which leads to another database.",
                     "Keep the supervisor's tables in the database of that transaction manager, or remove transactional = true.");
+        }
+        requireSafe(who, usable);
+        withTables.add(dataSource);
+        safe.add(dataSource);
+    }
+
+    /** A router without a default gives no connection at the start, so one of its targets stands in for it. */
+    private DataSource withoutTenant(DataSource dataSource) {
+        try {
+            mayHaveTables(dataSource);
+            return dataSource;
+        } catch (IllegalStateException | CannotGetJdbcConnectionException e) {
+            if (e.getCause() instanceof SQLException) {
+                throw e;
+            }
+            List<DataSource> targets = Pools.targetsOf(dataSource);
+            if (targets.isEmpty() || targets.contains(dataSource)) {
+                return ofStore; // its targets are unknown, so only its statements can be checked
+            }
+            return targets.stream().filter(this::mayHaveTables).findFirst().orElse(targets.get(0));
         }
     }
 

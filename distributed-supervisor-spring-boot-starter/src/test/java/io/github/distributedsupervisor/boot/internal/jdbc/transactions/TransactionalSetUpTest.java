@@ -8,6 +8,7 @@ import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.Durable;
 import io.github.distributedsupervisor.SupervisedChild;
 import io.github.distributedsupervisor.boot.internal.setup.InvalidSupervisorSetupException;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -21,6 +22,7 @@ import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.resilience.annotation.Retryable;
 import org.springframework.scheduling.annotation.Async;
@@ -79,6 +81,11 @@ class TransactionalSetUpTest {
         public void pay() {}
     }
 
+    static class OfRoutedDatabase extends Plain {
+        @Transactional("router to other")
+        public void pay() {}
+    }
+
     static class OfMissingManager extends Plain {
         @Transactional("typo")
         public void pay() {}
@@ -91,6 +98,12 @@ class TransactionalSetUpTest {
 
         @Transactional("second pool")
         public void pay() {}
+
+        @Transactional("router")
+        public void ship() {}
+
+        @Transactional("router")
+        public void track() {}
 
         @Transactional(readOnly = true, propagation = Propagation.SUPPORTS)
         public Mono<String> read() {
@@ -119,7 +132,21 @@ class TransactionalSetUpTest {
         beans.registerSingleton("second pool", new JdbcTransactionManager(new DriverManagerDataSource(url)));
         beans.registerSingleton("other", new JdbcTransactionManager(new DriverManagerDataSource(database(false))));
         beans.registerSingleton("copy", new JdbcTransactionManager(new DriverManagerDataSource(database(true))));
+        beans.registerSingleton("router", routingWithoutDefault(url));
+        beans.registerSingleton("router to other", routingWithoutDefault(database(true)));
         return new TransactionalMethods(beans, new TransactionManagers(beans, own, "supervised_child"));
+    }
+
+    private static JdbcTransactionManager routingWithoutDefault(String url) {
+        AbstractRoutingDataSource router = new AbstractRoutingDataSource() {
+            @Override
+            protected Object determineCurrentLookupKey() {
+                return "no tenant";
+            }
+        };
+        router.setTargetDataSources(Map.of("acme", new DriverManagerDataSource(url)));
+        router.afterPropertiesSet();
+        return new JdbcTransactionManager(router);
     }
 
     private static String database(boolean withTable) {
@@ -140,6 +167,7 @@ class TransactionalSetUpTest {
                 arguments(OfOtherDatabase.class, "another DataSource"),
                 arguments(OfCopiedDatabase.class, "another DataSource"),
                 arguments(OfOtherDatabaseByClass.class, "another DataSource"),
+                arguments(OfRoutedDatabase.class, "another DataSource"),
                 arguments(OfMissingManager.class, "typo"));
     }
 

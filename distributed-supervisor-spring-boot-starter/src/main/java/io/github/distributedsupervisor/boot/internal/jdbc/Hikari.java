@@ -1,4 +1,4 @@
-package io.github.distributedsupervisor.boot.internal.jdbc.pool;
+package io.github.distributedsupervisor.boot.internal.jdbc;
 
 import java.sql.Connection;
 import java.util.List;
@@ -13,12 +13,12 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /** Calls a HikariCP pool by reflection, because the library does not depend on it. Any thread. */
-record Hikari(DataSource source) {
+public record Hikari(DataSource source) {
 
     private static final String TYPE = "com.zaxxer.hikari.HikariDataSource";
     private static final String INTERFACE = "com.zaxxer.hikari.HikariConfigMXBean";
 
-    static Optional<Hikari> behind(DataSource given) {
+    public static Optional<Hikari> behind(DataSource given) {
         ClassLoader loader = Hikari.class.getClassLoader();
         return ClassUtils.isPresent(TYPE, loader)
                         && unwrap(given, ClassUtils.resolveClassName(INTERFACE, loader), loader)
@@ -34,16 +34,16 @@ record Hikari(DataSource source) {
     }
 
     /** Replaces the idle connections now, and the others when they return. */
-    void renew() {
+    public void renew() {
         callPool("softEvictConnections");
     }
 
-    boolean isExhausted() {
+    public boolean isExhausted() {
         return callPool("getActiveConnections") instanceof Integer active && active >= size();
     }
 
     /** The physical connections, also the borrowed ones. The pool has no method for that. Empty if it cannot be read. */
-    List<Connection> connections() {
+    public List<Connection> connections() {
         try {
             Object pool = call(source, "getHikariPoolMXBean");
             if (pool == null) {

@@ -1,4 +1,4 @@
-package io.github.distributedsupervisor.boot.internal.jdbc.pool;
+package io.github.distributedsupervisor.boot.internal.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,0 +1,88 @@
+package io.github.distributedsupervisor.boot.internal.jdbc;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
+import org.springframework.core.InfrastructureProxy;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
+import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
+import org.springframework.jdbc.support.JdbcUtils;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+/** Deals with the pools of the application, whose connections keep the schema that their last user has chosen. */
+public final class Pools {
+
+    private Pools() {}
+
+    /** Returns the data sources to which this one routes, or itself. */
+    public static List<DataSource> targetsOf(DataSource given) {
+        AbstractRoutingDataSource router;
+        try {
+            if (!given.isWrapperFor(AbstractRoutingDataSource.class)) {
+                return List.of(given);
+            }
+            router = given.unwrap(AbstractRoutingDataSource.class);
+        } catch (SQLException e) {
+            return List.of(given);
+        }
+        return Stream.concat(
+                        Stream.ofNullable(router.getResolvedDefaultDataSource()),
+                        router.getResolvedDataSources().values().stream())
+                .flatMap(target -> targetsOf(target).stream())
+                .distinct()
+                .toList();
+    }
+
+    /** Replaces the connections of the HikariCP pools. Returns whether there are no other sources. */
+    static boolean renew(DataSource given) {
+        List<Optional<Hikari>> pools =
+                targetsOf(given).stream().map(Hikari::behind).toList();
+        pools.forEach(pool -> pool.ifPresent(Hikari::renew));
+        return !pools.isEmpty() && pools.stream().allMatch(Optional::isPresent);
+    }
+
+    /** For the library's checks. They use the transaction of the thread, or a connection from {@link #borrow}. */
+    static JdbcTemplate queries(DataSource source) {
+        return new JdbcTemplate(new Lender(source));
+    }
+
+    /**
+     * Without auto-commit, HikariCP sets its schema in a transaction that it leaves open. The rollback after a mere
+     * query would undo that for all later users of the connection, so this commits first.
+     */
+    static Connection borrow(DataSource source) throws SQLException {
+        Connection connection = source.getConnection();
+        try {
+            connection.getMetaData(); // makes a lazy connection real
+            if (!connection.getAutoCommit() && !TransactionSynchronizationManager.isActualTransactionActive()) {
+                connection.commit();
+            }
+            return connection;
+        } catch (SQLException | RuntimeException e) {
+            JdbcUtils.closeConnection(connection);
+            throw e;
+        }
+    }
+
+    private static final class Lender extends DelegatingDataSource implements InfrastructureProxy {
+
+        Lender(DataSource target) {
+            super(target);
+        }
+
+        @Override
+        public Object getWrappedObject() {
+            DataSource target = obtainTargetDataSource();
+            return target instanceof InfrastructureProxy proxy ? proxy.getWrappedObject() : target;
+        }
+
+        @Override
+        public Connection getConnection() throws SQLException {
+            return borrow(obtainTargetDataSource());
+        }
+    }
+}

@@ -1,0 +1,80 @@
+package io.github.distributedsupervisor.boot.autoconfigure;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.springframework.jdbc.datasource.AbstractDataSource;
+
+@EnabledIfSystemProperty(named = "postgresql.url", matches = ".+")
+class PostgresTenantSchemasIT extends TenantSchemasTest {
+
+    @Override
+    TestDatabase server() {
+        return TestDatabase.postgresql();
+    }
+
+    @Override
+    String urlOf(String schema) {
+        return server.url() + (server.url().contains("?") ? "&" : "?") + "currentSchema=" + schema;
+    }
+
+    @Override
+    void choose(Connection connection, String schema) throws SQLException {
+        connection.setSchema(schema);
+    }
+
+    @Test
+    void schemaThatWasLeftBehindARouterGetsNoTables() throws SQLException {
+        schemaThatAnEarlierBeanHasLeftGetsNoTables("router");
+    }
+
+    @Test
+    void schemaOfAPoolWithoutAutoCommitGetsTheTablesAndStaysOnItsConnections() {
+        pool.setSchema(tenant);
+        pool.setAutoCommit(false);
+
+        storeOn(pool).run(context -> {
+            StoreContexts.rowsOf(context).save(StoreContexts.ann(1));
+
+            List<Connection> held = new ArrayList<>();
+            while (held.size() < pool.getMaximumPoolSize()) {
+                held.add(pool.getConnection());
+            }
+            for (Connection connection : held) {
+                assertThat(connection.getSchema()).isEqualTo(tenant);
+            }
+        });
+
+        assertAnnIsOnlyIn(tenant);
+    }
+
+    @Test
+    void unknownPoolWithAChangedSchemaMustNameThatOfTheTables() throws SQLException {
+        leaveTenantOnIdleConnections(3);
+        DataSource unknown = new AbstractDataSource() {
+            @Override
+            public Connection getConnection() throws SQLException {
+                return pool.getConnection();
+            }
+
+            @Override
+            public Connection getConnection(String user, String password) throws SQLException {
+                return getConnection();
+            }
+        };
+
+        storeOn(unknown)
+                .run(context -> assertThat(context).getFailure().hasStackTraceContaining("cannot tell which schema"));
+        storeOn(unknown)
+                .withPropertyValues("distributed-supervisor.store.table=" + own + ".supervised_child")
+                .run(context -> StoreContexts.rowsOf(context).save(StoreContexts.ann(1)));
+
+        assertAnnIsOnlyIn(own);
+    }
+}
