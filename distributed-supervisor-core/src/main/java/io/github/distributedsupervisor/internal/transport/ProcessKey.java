@@ -40,7 +40,10 @@ public final class ProcessKey {
             generator.initialize(new ECGenParameterSpec("secp256r1"));
             return new ProcessKey(generator.generateKeyPair());
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("this JVM cannot create a P-256 key", e);
+            throw new IllegalStateException(
+                    "this JVM cannot create a P-256 key for the TLS between nodes. Add the module jdk.crypto.ec to its"
+                            + " image (jlink --add-modules), or a security provider for elliptic curves",
+                    e);
         }
     }
 

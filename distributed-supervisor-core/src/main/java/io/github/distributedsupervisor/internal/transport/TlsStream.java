@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLEngineResult;
@@ -167,8 +168,19 @@ final class TlsStream {
         created.setUseClientMode(client);
         created.setNeedClientAuth(true);
         created.setEnabledProtocols(new String[] {"TLSv1.3"});
+        if (suitesOfTls13(created.getEnabledCipherSuites()).length == 0) {
+            // the JVM or the context limits other connections to TLS 1.2
+            created.setEnabledCipherSuites(suitesOfTls13(created.getSupportedCipherSuites()));
+        }
         created.beginHandshake();
         engine = created;
+    }
+
+    /** Unlike earlier suites, they name no key exchange. */
+    private static String[] suitesOfTls13(String[] suites) {
+        return Stream.of(suites)
+                .filter(suite -> !suite.contains("_WITH_") && !suite.endsWith("_SCSV"))
+                .toArray(String[]::new);
     }
 
     /** Returns false if the next record is not complete. */

@@ -11,15 +11,19 @@ import java.io.IOException;
 import java.lang.reflect.Field;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.security.KeyStore;
+import java.security.cert.Certificate;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.Random;
 import java.util.stream.IntStream;
+import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -54,6 +58,30 @@ class TlsStreamTest {
 
         assertThat(server.received.toByteArray()).isEqualTo(client.sent.toByteArray());
         assertThat(client.received.toByteArray()).isEqualTo(server.sent.toByteArray());
+        assertThat(List.of(client.established, server.established)).containsOnly(true);
+    }
+
+    /** Its clients have the same defaults as with {@code -Djdk.tls.client.protocols=TLSv1.2}. */
+    @Test
+    void contextWithOnlySuitesOfTls12ServesToo() throws Exception {
+        TestCertificate own = AUTHORITY.issue("member");
+        KeyStore store = KeyStore.getInstance("JKS");
+        store.load(null, null);
+        store.setKeyEntry("own", own.key(), new char[0], new Certificate[] {own.certificate()});
+        store.setCertificateEntry("authority", AUTHORITY.certificate());
+        KeyManagerFactory keys = KeyManagerFactory.getInstance("SunX509");
+        keys.init(store, new char[0]);
+        TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
+        trust.init(store);
+        SSLContext limited = SSLContext.getInstance("TLSv1.2");
+        limited.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
+        End client = new End(true, limited);
+        End server = new End(false, limited);
+
+        client.send(10);
+        server.send(10);
+        exchange(client, server);
+
         assertThat(List.of(client.established, server.established)).containsOnly(true);
     }
 
