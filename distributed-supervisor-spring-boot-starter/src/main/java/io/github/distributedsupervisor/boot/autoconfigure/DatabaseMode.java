@@ -152,7 +152,11 @@ final class DatabaseMode implements CompatibleMembers, AutoCloseable {
     synchronized StoreSchema schema() {
         if (schema == null) {
             schema = new StoreSchema(
-                    dataSource, database.tables(), properties.store().initializeSchema(), beans);
+                    dataSource,
+                    database.tables(),
+                    properties.store().initializeSchema(),
+                    beans,
+                    TestContexts.isTest(environment));
         }
         return schema;
     }

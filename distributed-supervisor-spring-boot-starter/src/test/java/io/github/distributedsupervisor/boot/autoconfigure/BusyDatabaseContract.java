@@ -122,7 +122,8 @@ abstract class BusyDatabaseContract {
                                 new SingleConnectionDataSource(connection, true),
                                 new Tables(store.table()),
                                 null,
-                                context);
+                                context,
+                                false);
                         meet(connected);
                         schema.prepare();
                         rows.save(new StoredChild("room-" + node, "room", "RUNNING", false, 1, node, new byte[1]));

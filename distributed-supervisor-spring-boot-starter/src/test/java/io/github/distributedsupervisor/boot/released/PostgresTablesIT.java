@@ -4,8 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.github.distributedsupervisor.boot.internal.jdbc.SchemaScript;
+import io.github.distributedsupervisor.boot.internal.jdbc.StoreDatabase;
 import io.github.distributedsupervisor.boot.internal.jdbc.StoreSchema;
-import io.github.distributedsupervisor.boot.internal.jdbc.Tables;
+import io.github.distributedsupervisor.boot.internal.setup.SupervisorProperties.Store;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -135,8 +136,10 @@ class PostgresTablesIT extends TablesTest {
                 database.user(),
                 database.password());
 
-        new StoreSchema(both.dataSource(), new Tables("supervised_child"), null, new DefaultListableBeanFactory())
-                .prepare();
+        Store settings = new Store("supervised_child", null, 5);
+        try (StoreDatabase store = new StoreDatabase(both.dataSource(), false, settings)) {
+            new StoreSchema(both.dataSource(), store.tables(), null, new DefaultListableBeanFactory(), false).prepare();
+        }
 
         assertThat(both.sql().queryForList("SELECT due_at FROM supervised_child"))
                 .hasSize(1);

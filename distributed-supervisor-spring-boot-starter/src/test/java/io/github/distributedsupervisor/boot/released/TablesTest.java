@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.github.distributedsupervisor.boot.internal.jdbc.SchemaScript;
+import io.github.distributedsupervisor.boot.internal.jdbc.StoreDatabase;
 import io.github.distributedsupervisor.boot.internal.jdbc.StoreSchema;
 import io.github.distributedsupervisor.boot.internal.jdbc.Tables;
 import io.github.distributedsupervisor.boot.internal.setup.InvalidSupervisorSetupException;
 import io.github.distributedsupervisor.boot.internal.setup.SupervisorProperties.InitializeSchema;
+import io.github.distributedsupervisor.boot.internal.setup.SupervisorProperties.Store;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
 import java.sql.ResultSet;
@@ -28,18 +30,23 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.flywaydb.core.Flyway;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
+import org.springframework.boot.jdbc.EmbeddedDatabaseConnection;
+import org.springframework.core.SpringProperties;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.mock.env.MockEnvironment;
 
 /** The tables of a new database and of each release become complete, by the node itself or by one script. */
 class TablesTest {
 
     private static final Tables TABLES = new Tables("supervised_child");
+    private static final String UNUSED_FLYWAY = "io.github.distributedsupervisor.internal.unused-flyway";
 
     final ScratchDatabase database = newDatabase();
     private final DefaultListableBeanFactory beans = new DefaultListableBeanFactory();
@@ -94,7 +101,7 @@ class TablesTest {
         }
 
         atOnce(6, () -> {
-            StoreSchema schema = new StoreSchema(database.dataSource(), TABLES, null, beans);
+            StoreSchema schema = new StoreSchema(database.dataSource(), TABLES, null, beans, false);
             schema.prepare();
             schema.requireMessages("invoice");
         });
@@ -159,6 +166,55 @@ class TablesTest {
         assertThat(structureOf(database)).isEqualTo(ofTheScript());
     }
 
+    @Test
+    void refusalNamesTheSchemaThatHasTheTables() {
+        String table = ScratchDatabase.newName();
+        String other = ScratchDatabase.newName();
+        database.sql().execute("CREATE SCHEMA " + other);
+        new StoreSchema(database.dataSource(), new Tables(other + "." + table), null, beans, false).prepare();
+        addFlywayFor(database);
+
+        StoreSchema schema = new StoreSchema(database.dataSource(), new Tables(table), null, beans, false);
+
+        assertThat(refusalOf(schema).action()).containsIgnoringCase("store.table=" + other + "." + table);
+    }
+
+    @Test
+    void emptySchemaIsLeftToAFlywayWithoutABean() throws SQLException {
+        InvalidSupervisorSetupException failure = refusalOf(besideFlywayWithoutBean(false));
+
+        assertThat(onlyScriptIn(failure)).isEqualTo(script());
+        assertThat(failure.action()).contains("initialize-schema=always");
+        assertThat(structureOf(database)).isEmpty();
+        database.sql().execute("CREATE TABLE flyway_schema_history (version INT)");
+        assertThatCode(besideFlywayWithoutBean(false)::prepare).doesNotThrowAnyException();
+    }
+
+    /** An application that runs Flyway itself has this property too. */
+    @Test
+    void flywayThatIsSwitchedOffCountsExceptInTestsAndEmbeddedDatabases() {
+        beans.registerSingleton("environment", new MockEnvironment().withProperty("spring.flyway.enabled", "false"));
+        boolean embedded = EmbeddedDatabaseConnection.isEmbedded(database.dataSource());
+        if (!embedded) {
+            refusalOf(besideFlywayWithoutBean(false));
+        }
+
+        assertThatCode(besideFlywayWithoutBean(!embedded)::prepare).doesNotThrowAnyException();
+    }
+
+    private StoreSchema besideFlywayWithoutBean(boolean test) {
+        SpringProperties.setProperty(UNUSED_FLYWAY, "false");
+        Store settings = new Store(TABLES.child(), null, 5);
+        try (StoreDatabase store = new StoreDatabase(database.dataSource(), false, settings)) {
+            return new StoreSchema(database.dataSource(), store.tables(), null, beans, test);
+        }
+    }
+
+    @AfterEach
+    void ignoreFlywayAgain() {
+        SpringProperties.setFlag(UNUSED_FLYWAY);
+    }
+
     private void addFlywayFor(ScratchDatabase migrated) {
         beans.registerSingleton(
                 "flyway", Flyway.configure().dataSource(migrated.dataSource()).load());
@@ -166,7 +222,7 @@ class TablesTest {
 
     @Test
     void userWhoMayNotCreateTablesIsToldTheScript() {
-        StoreSchema ofGuest = new StoreSchema(asGuest().dataSource(), TABLES, null, beans);
+        StoreSchema ofGuest = new StoreSchema(asGuest().dataSource(), TABLES, null, beans, false);
 
         InvalidSupervisorSetupException failure = refusalOf(ofGuest);
 
@@ -241,10 +297,10 @@ class TablesTest {
         database.sql().execute("CREATE SCHEMA " + other);
         Tables own = new Tables(other + ".actors");
 
-        assertThat(refusalOf(new StoreSchema(database.dataSource(), own, InitializeSchema.NEVER, beans))
+        assertThat(refusalOf(new StoreSchema(database.dataSource(), own, InitializeSchema.NEVER, beans, false))
                         .action())
                 .contains("actors", other);
-        new StoreSchema(database.dataSource(), own, null, beans).prepare();
+        new StoreSchema(database.dataSource(), own, null, beans, false).prepare();
 
         assertThat(structureOf(database)).isEmpty();
         for (String table : List.of(own.child(), own.group(), own.member(), own.message(), own.receipt())) {
@@ -253,7 +309,7 @@ class TablesTest {
     }
 
     StoreSchema schema(@Nullable InitializeSchema mode) {
-        return new StoreSchema(database.dataSource(), TABLES, mode, beans);
+        return new StoreSchema(database.dataSource(), TABLES, mode, beans, false);
     }
 
     private static InvalidSupervisorSetupException refusalOf(StoreSchema schema) {

@@ -8,10 +8,16 @@ import org.slf4j.Logger;
 import org.springframework.beans.BeansException;
 import org.springframework.beans.PropertyAccessorFactory;
 import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.boot.jdbc.EmbeddedDatabaseConnection;
+import org.springframework.core.SpringProperties;
+import org.springframework.core.env.Environment;
 import org.springframework.dao.DataAccessException;
 import org.springframework.util.ClassUtils;
 
-/** Finds Flyway and Liquibase by their beans, which Spring Boot creates only while the tool is enabled. */
+/**
+ * Finds Flyway and Liquibase by their beans, which Spring Boot creates only while the tool is enabled. An application
+ * can also run Flyway without a bean, at any time.
+ */
 final class MigrationTools {
 
     private static final Logger LOGGER = LogText.logger(MigrationTools.class);
@@ -19,8 +25,13 @@ final class MigrationTools {
     /** @param dataSource the property of its bean */
     private record Tool(String name, String type, String dataSource) {}
 
+    private static final String FLYWAY = "org.flywaydb.core.Flyway";
+
+    /** A flag in {@code spring.properties}. The library's own tests set it, because few of them run Flyway. */
+    private static final String UNUSED_FLYWAY = "io.github.distributedsupervisor.internal.unused-flyway";
+
     private static final List<Tool> TOOLS = List.of(
-            new Tool("Flyway", "org.flywaydb.core.Flyway", "configuration.dataSource"),
+            new Tool("Flyway", FLYWAY, "configuration.dataSource"),
             new Tool("Liquibase", "liquibase.integration.spring.SpringLiquibase", "dataSource"));
 
     private MigrationTools() {}
@@ -38,6 +49,19 @@ final class MigrationTools {
                                 .anyMatch(bean -> migrates(tool, bean, dataSource)))
                 .map(Tool::name)
                 .findFirst();
+    }
+
+    /**
+     * Whether Flyway may run without a bean. {@code spring.flyway.enabled=false} does not rule that out, because an
+     * application that runs it must set that. So the property counts only in a test or an embedded database.
+     */
+    static boolean flywayMayRunLater(DataSource dataSource, ListableBeanFactory beans, boolean test) {
+        if (!ClassUtils.isPresent(FLYWAY, null) || SpringProperties.getFlag(UNUSED_FLYWAY)) {
+            return false;
+        }
+        Environment environment = beans.getBeanProvider(Environment.class).getIfUnique();
+        boolean off = environment != null && !environment.getProperty("spring.flyway.enabled", Boolean.class, true);
+        return !(off && (test || EmbeddedDatabaseConnection.isEmbedded(dataSource)));
     }
 
     /** A tool often logs in as another user. In doubt it counts, because a table that it does not know can fail it later. */

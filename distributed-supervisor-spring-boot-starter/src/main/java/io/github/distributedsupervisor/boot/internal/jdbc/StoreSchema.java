@@ -5,6 +5,7 @@ import io.github.distributedsupervisor.boot.internal.setup.SupervisorProperties.
 import io.github.distributedsupervisor.internal.support.LogText;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -46,39 +47,52 @@ public final class StoreSchema {
     private final DataSource dataSource;
     private final Tables tables;
     private final Dialect dialect;
+    private final Schemas schemas;
     private final boolean always;
 
     /** Why the node must not create anything. It is asked only when something is missing. */
-    private final SingletonSupplier<Optional<String>> prohibition;
+    private final SingletonSupplier<Optional<Prohibition>> prohibition;
+
+    /** @param beforeFlyway whether tables from anybody but Flyway would do harm */
+    private record Prohibition(String reason, boolean beforeFlyway) {}
 
     /**
      * Connects, and refuses a database that is not supported.
      *
      * @param mode null if the property is not set
      * @param beans those of the application, whose migrations must have run
+     * @param test whether this is the context of a test
      */
     public StoreSchema(
-            DataSource dataSource, Tables tables, @Nullable InitializeSchema mode, ListableBeanFactory beans) {
+            DataSource dataSource,
+            Tables tables,
+            @Nullable InitializeSchema mode,
+            ListableBeanFactory beans,
+            boolean test) {
         this.dataSource = dataSource;
         this.tables = tables;
         this.always = mode == InitializeSchema.ALWAYS;
         this.dialect = SupportedDatabases.requireForMode(dataSource);
-        this.prohibition = SingletonSupplier.of(() -> prohibition(dataSource, mode, beans));
+        this.schemas = new Schemas(Pools.queries(dataSource), dialect);
+        this.prohibition = SingletonSupplier.of(() -> mode == null ? prohibitionBy(beans, test) : prohibitionBy(mode));
     }
 
-    private static Optional<String> prohibition(
-            DataSource dataSource, @Nullable InitializeSchema mode, ListableBeanFactory beans) {
-        if (mode == null) {
-            return MigrationTools.managing(dataSource, beans).map(tool -> tool + " manages this database");
+    private Optional<Prohibition> prohibitionBy(InitializeSchema mode) {
+        return always || (mode == InitializeSchema.EMBEDDED && EmbeddedDatabaseConnection.isEmbedded(dataSource))
+                ? Optional.empty()
+                : Optional.of(new Prohibition(PROPERTY + " is '" + mode.name().toLowerCase(Locale.ROOT) + "'", false));
+    }
+
+    private Optional<Prohibition> prohibitionBy(ListableBeanFactory beans, boolean test) {
+        Optional<String> tool = MigrationTools.managing(dataSource, beans);
+        if (tool.isPresent()) {
+            return Optional.of(new Prohibition(tool.get() + " manages this database", false));
         }
-        return switch (mode) {
-            case ALWAYS -> Optional.empty();
-            case NEVER -> Optional.of(PROPERTY + " is 'never'");
-            case EMBEDDED ->
-                EmbeddedDatabaseConnection.isEmbedded(dataSource)
-                        ? Optional.empty()
-                        : Optional.of(PROPERTY + " is 'embedded'");
-        };
+        String reason = "Flyway is on the class path and the schema is empty. If Flyway found tables there, it would"
+                + " fail or skip its first migration";
+        return MigrationTools.flywayMayRunLater(dataSource, beans, test) && schemas.isEmptyAround(tables.child())
+                ? Optional.of(new Prohibition(reason, true))
+                : Optional.empty();
     }
 
     /**
@@ -220,20 +234,39 @@ public final class StoreSchema {
     }
 
     private InvalidSupervisorSetupException refusal(String need, SQLException why) {
-        String run = neededScript().howToRun(tables.property());
+        SchemaScript script = neededScript();
+        String run = script.howToRun(tables.property());
         String reason = NestedExceptionUtils.getMostSpecificCause(why).getMessage();
         if (isMissing(why) && !mayCreate()) {
+            Prohibition rule = prohibition.obtain().orElseThrow();
+            String action = rule.beforeFlyway()
+                    ? "Add the script " + script.path() + " from the starter's jar to your migrations, and run them"
+                            + " before the supervisor starts, as Spring Boot or a FlywayMigrationInitializer bean"
+                            + " does. If Flyway never migrates this schema, set "
+                    : run + ". Or set ";
             return new InvalidSupervisorSetupException(
-                    need + ", and this node creates nothing, because "
-                            + prohibition.obtain().orElseThrow() + ": " + reason,
-                    run + ". Or set " + PROPERTY + "=always.",
+                    need + ", and this node creates nothing, because " + rule.reason() + ": " + reason,
+                    hintAtOtherSchemas() + action + PROPERTY + "=always.",
                     why);
         }
         return new InvalidSupervisorSetupException(
                 need + ", and this node can neither read nor create it: " + reason,
-                run + ", as a user who may create tables. Let the user of the application select, insert, update and"
-                        + " delete their rows.",
+                hintAtOtherSchemas() + run + ", as a user who may create tables. Let the user of the application"
+                        + " select, insert, update and delete their rows.",
                 why);
+    }
+
+    /** A migration tool may have another default schema than the application. */
+    private String hintAtOtherSchemas() {
+        SQLException gap = whyUnreadable(tables.child(), "child_name");
+        List<String> others = gap != null && NO_TABLE.contains(String.valueOf(gap.getSQLState()))
+                ? schemas.having(tables.childWithoutSchema())
+                : List.of();
+        return others.isEmpty()
+                ? ""
+                : "The table " + tables.childWithoutSchema() + " exists in the schemas " + others + ". If it is that"
+                        + " of this application, name its schema, as in distributed-supervisor.store.table="
+                        + others.get(0) + "." + tables.childWithoutSchema() + ". Otherwise: ";
     }
 
     private static boolean isMissing(SQLException failure) {
