@@ -91,7 +91,8 @@ final class DatabaseMode implements CompatibleMembers, AutoCloseable {
                 clusterName(),
                 hazelcastName,
                 properties.role(),
-                known == null ? null : known.key());
+                known == null ? null : known.key(),
+                database.schemaBeforeTables());
     }
 
     private long toleranceMillis() {
@@ -204,6 +205,9 @@ final class DatabaseMode implements CompatibleMembers, AutoCloseable {
         prepare();
         MemberAddress.complete(config, properties.cluster(), sharedUrl);
         try {
+            if (properties.role() != ProcessRole.CLIENT) {
+                members(config.getClusterName()).requireSameSchema();
+            }
             return discovery.join(
                     config, peers.get(), () -> member.create(config, peers.get()), () -> JoinRefusal.last() != null);
         } catch (DataAccessException | StoreBusyException e) {

@@ -221,12 +221,12 @@ abstract class ClusterDatabaseContract extends RowTableContract {
         runner().run(context -> {
             Tables tables = new Tables("supervised_child");
             Statements statements = context.getBean(StoreDatabase.class).statements();
-            MemberTable me = new MemberTable(statements, tables, cluster, "new", ProcessRole.NODE, null);
-            MemberTable older = new MemberTable(statements, tables, cluster, "new", ProcessRole.NODE, null);
-            MemberTable younger = new MemberTable(statements, tables, cluster, "new", ProcessRole.NODE, null);
+            MemberTable me = new MemberTable(statements, tables, cluster, "new", ProcessRole.NODE, null, null);
+            MemberTable older = new MemberTable(statements, tables, cluster, "new", ProcessRole.NODE, null, null);
+            MemberTable younger = new MemberTable(statements, tables, cluster, "new", ProcessRole.NODE, null, null);
             older.announce("older:1");
             younger.announce("younger:1");
-            new MemberTable(statements, tables, cluster, "old", ProcessRole.NODE, null).announce("other:1");
+            new MemberTable(statements, tables, cluster, "old", ProcessRole.NODE, null, null).announce("other:1");
             assertThat(me.others()).as("without its own row").isEmpty();
             assertThat(me.announce("me:1")).isFalse();
             age("older:1", "'50' SECOND");

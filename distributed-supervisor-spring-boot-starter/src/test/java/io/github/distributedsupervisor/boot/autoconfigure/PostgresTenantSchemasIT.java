@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -52,6 +53,40 @@ class PostgresTenantSchemasIT extends TenantSchemasTest {
         });
 
         assertAnnIsOnlyIn(tenant);
+    }
+
+    @Test
+    void canaryWithItsOwnSchemaBeforeTheTablesNeedsAnotherClusterName() {
+        TestDatabase ofCanary = withPath(tenant + "," + own);
+        try (Replica production = new Replica(withPath(own))) {
+            assertThatThrownBy(() -> new Replica(ofCanary).close())
+                    .hasStackTraceContaining("search path begins with another schema");
+
+            String table = "distributed-supervisor.store.table=" + own + ".supervised_child";
+            try (Replica meantToJoin = new Replica(ofCanary, table)) {
+                meantToJoin.awaitActiveAmong(2);
+            }
+            production.awaitActiveAmong(1);
+            try (Replica canary = new Replica(ofCanary, "distributed-supervisor.cluster.name=canary")) {
+                canary.awaitActiveAmong(1);
+            }
+        }
+    }
+
+    @Test
+    void schemaOfTheUserDoesNotKeepANodeOut() {
+        server.sql().execute("CREATE USER " + tenant + " SUPERUSER");
+        TestDatabase asOtherUser = new TestDatabase(urlOf("%22$user%22," + own), tenant, "");
+
+        try (Replica first = new Replica(withPath(own));
+                Replica second = new Replica(asOtherUser)) {
+            first.awaitActiveAmong(2);
+            second.awaitActiveAmong(2);
+        }
+    }
+
+    private TestDatabase withPath(String schemas) {
+        return new TestDatabase(urlOf(schemas), server.user(), server.password());
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.boot.internal.jdbc;
 
+import io.github.distributedsupervisor.boot.internal.setup.InvalidSupervisorSetupException;
 import io.github.distributedsupervisor.boot.internal.setup.ProcessRole;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -8,6 +9,7 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Calendar;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.TimeZone;
@@ -33,6 +35,12 @@ public final class MemberTable {
     /** Follows that, if the id is the hash of a generated key. */
     private static final String HAS_KEY = "/key";
 
+    /** Follows that, with a hash of the schema that comes before the tables in the search path. */
+    private static final String SCHEMA = "/s";
+
+    /** A node renews its row each second. */
+    private static final Duration RUNNING = Duration.ofSeconds(10);
+
     private final Statements.Runner runner;
     private final Dialect dialect;
     private final String table;
@@ -41,11 +49,13 @@ public final class MemberTable {
     private final String hazelcastName;
     private final String process;
     private final String ownName;
+    private final String schemaMark;
 
     /**
      * Does not connect yet.
      *
      * @param key the hash of the generated key of this process, if it has one
+     * @param schemaBefore see {@link TableSearch#schemaBefore}
      */
     public MemberTable(
             Statements statements,
@@ -53,9 +63,11 @@ public final class MemberTable {
             String cluster,
             String hazelcastName,
             ProcessRole role,
-            @Nullable String key) {
+            @Nullable String key,
+            @Nullable String schemaBefore) {
+        this.schemaMark = schemaBefore == null ? "" : SCHEMA + HexFormat.of().toHexDigits(schemaBefore.hashCode());
         String suffix = role == ProcessRole.CLIENT ? OF_CLIENT : "";
-        this.process = (key == null ? UUID.randomUUID() + READS_11 : key + READS_11 + HAS_KEY) + suffix;
+        this.process = (key == null ? UUID.randomUUID() + READS_11 : key + READS_11 + HAS_KEY) + schemaMark + suffix;
         this.ownName = hazelcastName + suffix;
         this.runner = statements.of(Purpose.MEMBERSHIP, SECONDS);
         this.dialect = statements.dialect();
@@ -128,6 +140,29 @@ public final class MemberTable {
                 .stream()
                 .filter(node -> !node.hazelcastName().endsWith(OF_CLIENT))
                 .toList();
+    }
+
+    /**
+     * Refuses to join nodes that have found the same tables through a search path with another first schema. Children
+     * and events would run on both, and so write into both schemas. Nodes of 0.6.0 do not tell their schema.
+     */
+    public void requireSameSchema() {
+        if (schemaMark.isEmpty()) {
+            return;
+        }
+        String sql = "SELECT address FROM " + table + OF_CLUSTER + " AND process_id LIKE ? AND process_id NOT LIKE ?"
+                + " AND seen_at > " + now + " - INTERVAL '" + RUNNING.toSeconds() + "' SECOND";
+        List<String> others = runner.query(
+                sql, (row, number) -> row.getString(1), cluster, "%" + SCHEMA + "________", "%" + schemaMark);
+        if (!others.isEmpty()) {
+            throw new InvalidSupervisorSetupException(
+                    "The cluster '" + cluster + "' in the table '" + table + "' has the running nodes " + others
+                            + ", whose search path begins with another schema than that of this node. Their"
+                            + " children and events would write into this node's schema, and the other way round.",
+                    "Give a separate deployment, such as a canary, another distributed-supervisor.cluster.name. If"
+                            + " the nodes belong together, name the schema of the tables in"
+                            + " distributed-supervisor.store.table.");
+        }
     }
 
     private static Row rowOf(ResultSet row) throws SQLException {

@@ -19,7 +19,9 @@ public final class StoreDatabase implements AutoCloseable {
     private final SupervisorProperties.Store settings;
     private @Nullable Parts parts;
 
-    private record Parts(Connector connector, StoreConnections connections, Statements statements, Tables tables) {}
+    private record Parts(Connector connector, StoreConnections connections, Statements statements, Found found) {}
+
+    private record Found(Tables tables, @Nullable String schemaBefore) {}
 
     public StoreDatabase(DataSource dataSource, boolean onlyForStore, SupervisorProperties.Store settings) {
         this.dataSource = dataSource;
@@ -33,7 +35,12 @@ public final class StoreDatabase implements AutoCloseable {
 
     /** The names with their schemas. The first call must come after the migrations. */
     public Tables tables() {
-        return parts().tables();
+        return parts().found().tables();
+    }
+
+    /** See {@link TableSearch#schemaBefore}. */
+    public @Nullable String schemaBeforeTables() {
+        return parts().found().schemaBefore();
     }
 
     private synchronized Parts parts() {
@@ -50,12 +57,13 @@ public final class StoreDatabase implements AutoCloseable {
     }
 
     private Parts partsOn(Connector connector, Dialect dialect) {
-        Tables tables = connector.search(search -> search.locate(new Tables(settings.table())));
-        String flush = Durability.prepare(dataSource, dialect, tables.child());
+        Tables named = new Tables(settings.table());
+        Found found = connector.search(search -> new Found(search.locate(named), search.schemaBefore(named)));
+        String flush = Durability.prepare(dataSource, dialect, found.tables().child());
         String emptyText = dialect == Dialect.H2 && takesEmptyTextForNull() ? " " : "";
         warnOfSharedConnection();
         StoreConnections connections = new StoreConnections(connector, settings.maxConnections());
-        return new Parts(connector, connections, new Statements(connections, dialect, flush, emptyText), tables);
+        return new Parts(connector, connections, new Statements(connections, dialect, flush, emptyText), found);
     }
 
     private void warnOfSharedConnection() {

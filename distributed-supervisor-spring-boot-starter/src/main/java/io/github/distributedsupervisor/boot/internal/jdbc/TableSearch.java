@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.boot.internal.jdbc;
 import io.github.distributedsupervisor.boot.internal.setup.InvalidSupervisorSetupException;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
@@ -24,6 +25,21 @@ record TableSearch(JdbcTemplate jdbc, Dialect dialect, boolean unused) {
                 .or(() -> home)
                 .map(schema -> dialect.transactions().quoted(schema) + "." + table)
                 .orElse(table));
+    }
+
+    /**
+     * Returns the schema for the application's own SQL, if it comes before that of the tables in the search path, and
+     * otherwise an empty text. That of the user does not count, because users rotate. Null where no search path has
+     * chosen the tables.
+     */
+    @Nullable
+    String schemaBefore(Tables named) {
+        if (dialect != Dialect.POSTGRESQL || !named.prefix().isEmpty()) {
+            return null;
+        }
+        return schemaOf(named.child())
+                .flatMap(home -> ask("SELECT NULLIF(NULLIF(current_schema(), current_user)::text, ?)", home))
+                .orElse("");
     }
 
     private Optional<String> schemaOf(String table) {
