@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * also reach the entities that a listener calls.
  *
  * @param dueBy in epoch millis
- * @param beginnings of the names as they are in the table
+ * @param beginnings of the names as they are in the table, the nearest first
  */
 public record HandledNames(long dueBy, List<String> beginnings) {
 
@@ -24,11 +24,8 @@ public record HandledNames(long dueBy, List<String> beginnings) {
     /** Keeps the header of a batch short. A name that is taken for another only lets an event run that is due. */
     private static final int LENGTH = 9;
 
-    /** As many as the largest batch has events. */
-    private static final int MOST = 1_000;
-
-    /** A chain of events with ever new names must not collect them all. */
-    private static final int MOST_OF_CHAIN = 16;
+    /** Enough for the largest batch and for what follows from it. A chain with ever new names forgets the oldest. */
+    private static final int MOST = 1_100;
 
     private static final ThreadLocal<@Nullable String> CURRENT = new ThreadLocal<>();
 
@@ -39,19 +36,20 @@ public record HandledNames(long dueBy, List<String> beginnings) {
         if (name == null) {
             return ofSender;
         }
-        Stream<String> chain = Stream.concat(Stream.of(beginningOf(name)), ofSender.beginnings.stream());
-        return new HandledNames(dueBy, chain.distinct().limit(MOST_OF_CHAIN).toList());
+        return limited(dueBy, Stream.of(beginningOf(name)), ofSender.beginnings.stream());
     }
 
     /** Those of a batch. */
     public static HandledNames together(List<HandledNames> all) {
-        return new HandledNames(
+        return limited(
                 all.stream().mapToLong(HandledNames::dueBy).max().orElse(NONE.dueBy),
-                all.stream()
-                        .flatMap(each -> each.beginnings.stream())
-                        .distinct()
-                        .limit(MOST)
-                        .toList());
+                all.stream().flatMap(each -> each.beginnings.stream().limit(1)),
+                all.stream().flatMap(each -> each.beginnings.stream()));
+    }
+
+    private static HandledNames limited(long dueBy, Stream<String> own, Stream<String> ofSenders) {
+        Stream<String> all = Stream.concat(own, ofSenders).distinct();
+        return new HandledNames(dueBy, all.limit(MOST).toList());
     }
 
     /** Up to which due time a marker of this thread spares the rows with a name. */
