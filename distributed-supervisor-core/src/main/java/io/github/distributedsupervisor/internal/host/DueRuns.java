@@ -204,21 +204,14 @@ public final class DueRuns {
     }
 
     private static PlannedRun attempted(PlannedRun run, HostedChild.RunRetry retry, boolean keepsDelay) {
-        int failures = failuresOf(run, retry);
-        String failure = AttemptCount.withObstacles(retry.failure(), retry.obstacles());
-        String text = failures > 1 ? AttemptCount.addTo(failure, failures, Integer.MAX_VALUE) : failure;
+        String text = AttemptCount.withCounts(retry.failure(), retry.obstacles(), failuresOf(run, retry));
         return run.attempted(retry.firedAt(), text, keepsDelay ? retry.at() : retry.firedAt());
     }
 
     /** Those that are noted in the record, and those on this node. */
     private static int failuresOf(PlannedRun run, HostedChild.@Nullable RunRetry retry) {
-        int noted = run.awaitsRetry() ? AttemptCount.in(noteOf(run), 1) : 0;
+        int noted = run.awaitsRetry() ? AttemptCount.in(run.notedFailure(), 1) : 0;
         return noted + (retry == null ? 0 : retry.failures());
-    }
-
-    private static String noteOf(PlannedRun run) {
-        PastRun last = run.last();
-        return last != null && run.awaitsRetry() ? String.valueOf(last.failure()) : "";
     }
 
     private void setTimer() {
@@ -279,7 +272,7 @@ public final class DueRuns {
             child.touchedMillis = time.millis();
             HostedChild.RunRetry retry = child.retries.get(run);
             boolean isRetry = run.awaitsRetry() || retry != null;
-            int obstacles = retry == null ? AttemptCount.obstaclesIn(noteOf(run)) : retry.obstacles();
+            int obstacles = retry == null ? AttemptCount.obstaclesIn(run.notedFailure()) : retry.obstacles();
             begin(new GivenRun(this, child, child.process(), run, isRetry, obstacles, failuresOf(run, retry)));
         }
     }

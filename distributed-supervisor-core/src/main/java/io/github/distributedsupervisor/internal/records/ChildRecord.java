@@ -6,6 +6,7 @@ import io.github.distributedsupervisor.Restart;
 import io.github.distributedsupervisor.RestartBackOff;
 import io.github.distributedsupervisor.Shutdown;
 import io.github.distributedsupervisor.exception.ChildDeclinedException;
+import io.github.distributedsupervisor.internal.support.AttemptCount;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -370,7 +371,10 @@ public record ChildRecord(
     /** Puts a child to sleep that keeps failing. Its next message, or the retry of a due run, starts it with all its restarts. */
     public ChildRecord resting(RestartHistory newHistory, long now) {
         List<StoredSpec.PlannedRun> runs = spec.runs().stream()
-                .map(run -> run.attemptAt() > now ? run : run.attempted(now, "the child cannot start", now))
+                .map(run -> {
+                    String failure = AttemptCount.withCountsOf(run.notedFailure(), "the child cannot start");
+                    return run.attemptAt() > now ? run : run.attempted(now, failure, now);
+                })
                 .toList();
         return withSpec(spec.withRuns(runs))
                 .change(Phase.PASSIVE, null, null, now)

@@ -113,6 +113,11 @@ public record StoredSpec(
             return last != null && last.scheduledFor() == next && last.failure() != null;
         }
 
+        /** The failure of that attempt; empty when there is none. */
+        public String notedFailure() {
+            return last != null && awaitsRetry() ? String.valueOf(last.failure()) : "";
+        }
+
         /** When the next attempt is due, in epoch millis. */
         public long attemptAt() {
             return last != null && awaitsRetry() ? Math.max(next, last.endedAt()) : next;

@@ -21,8 +21,15 @@ public final class AttemptCount {
         return note.find() ? Integer.parseInt(note.group(1)) : 0;
     }
 
-    public static String withObstacles(String failure, int obstacles) {
-        return obstacles == 0 ? failure : failure + " [counted for its limit: " + obstacles + "]";
+    /** Notes both counts in the failure of a run. */
+    public static String withCounts(String failure, int obstacles, int attempts) {
+        String text = obstacles == 0 ? failure : failure + " [counted for its limit: " + obstacles + "]";
+        return attempts > 1 ? addTo(text, attempts, Integer.MAX_VALUE) : text;
+    }
+
+    /** Gives another text the counts that the failure of a run has. */
+    public static String withCountsOf(String failure, String text) {
+        return withCounts(text, obstaclesIn(failure), in(failure, 1));
     }
 
     /** Returns the number in the text of a failure, or {@code otherwise} if it has none. */

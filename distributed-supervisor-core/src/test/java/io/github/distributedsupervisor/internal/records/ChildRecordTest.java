@@ -333,4 +333,16 @@ class ChildRecordTest {
         assertThat(waiting.resting(waiting.history(), 5_000).dueAt()).isEqualTo(303_000);
         assertThat(run.shownLast()).isEqualTo(new StoredSpec.PastRun(2_000, 3_000, 3_000, "too many requests"));
     }
+
+    @Test
+    void aChildThatCannotStartKeepsTheCountsOfItsRun() {
+        ChildRecord created = TestRecords.created(1);
+        String notes = " [counted for its limit: 7] [attempts so far: 9]";
+        var run = StoredSpec.PlannedRun.reminder("pay", 2_000, null).attempted(3_000, "too large" + notes, 4_000);
+        ChildRecord waiting = created.withSpec(created.spec().withRun(run));
+
+        ChildRecord resting = waiting.resting(waiting.history(), 5_000).resting(waiting.history(), 6_000);
+
+        assertThat(resting.spec().runs()).contains(run.attempted(6_000, "the child cannot start" + notes, 6_000));
+    }
 }
