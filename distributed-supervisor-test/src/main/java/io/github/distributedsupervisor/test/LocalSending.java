@@ -41,6 +41,7 @@ interface LocalSending extends SendingNode {
 
     /** Decodes a message that is committed now. */
     default SentMessage describe(MessageTable.NewMessage message) {
+        long delay = message.delayed() ? message.dueSince() - time().epochMillis() : 0;
         try {
             MessageContent content = MessageContent.of(message.content());
             return new SentMessage(
@@ -48,7 +49,7 @@ interface LocalSending extends SendingNode {
                     EntityName.idOf(message.receiver()),
                     content.signature().replaceFirst("\\(.*", ""),
                     Collections.unmodifiableList(Arrays.asList(content.decode(types().codec()))),
-                    Duration.ofMillis(Math.max(0, message.dueSince() - time().epochMillis())));
+                    Duration.ofMillis(Math.max(0, delay)));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

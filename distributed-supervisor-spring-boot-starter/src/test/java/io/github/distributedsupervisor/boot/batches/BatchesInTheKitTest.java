@@ -167,6 +167,22 @@ class BatchesInTheKitTest {
     }
 
     @Test
+    void aMessageThatReusesTheNameOfItsCauseHasNoDelay() {
+        Shelf shelf = supervisor.messages().named("next").to(Shelf.class, "rounds");
+        Warehouse.duringCall = texts -> {
+            if (texts.contains("first")) {
+                shelf.put("second");
+            }
+        };
+
+        shelf.put("first");
+        test.deliver();
+
+        assertThat(Warehouse.CALLS).containsExactly(List.of("first"), List.of("second"));
+        assertThat(test.sentMessages()).hasSize(2).allMatch(sent -> sent.delay().isZero());
+    }
+
+    @Test
     void aDirectCallGetsItsIdsFromTheTest() {
         DurableEvent.withIds(IDS, () -> assertThat(DurableEvent.ids()).isEqualTo(IDS));
         DurableEvent.withId("a", () -> assertThat(DurableEvent.ids()).containsExactly("a"));
