@@ -32,19 +32,25 @@ public record Ownership(ChildTypes types, CallerContexts contexts) {
     }
 
     /**
-     * Throws an exception if the current thread has a tenant, and the child belongs to another one.
+     * Throws an exception if the child belongs to a tenant, and the current thread works for another one or an outsider.
      *
-     * @param record is read only for a thread with a tenant
+     * @param record is read only for a thread with a tenant or an outsider
      */
     public void requireAccess(String name, Supplier<Optional<ChildRecord>> record) {
         String caller = contexts.currentTenant(name);
+        boolean outsider = caller == null && contexts.worksForOutsider();
         StoredSpec spec =
-                caller == null ? null : record.get().map(ChildRecord::spec).orElse(null);
-        if (spec != null
-                && types.classOf(spec.type()).map(Tenants::own).orElse(true)
-                && contexts.forChild(spec.type(), name).takesTenantOfCaller()
-                && !contexts.tenants().admits(spec.notes().owner(), caller)) {
-            throw new OtherTenantException("child '" + name + "' " + Tenants.REFUSAL);
+                caller != null || outsider ? record.get().map(ChildRecord::spec).orElse(null) : null;
+        String owner = spec == null ? null : spec.notes().owner();
+        if (spec == null
+                || owner == null
+                || !types.classOf(spec.type()).map(Tenants::own).orElse(true)
+                || !contexts.forChild(spec.type(), name).takesTenantOfCaller()) {
+            return;
+        }
+        String refusal = contexts.tenants().refusal(owner, caller, outsider);
+        if (refusal != null) {
+            throw new OtherTenantException("child '" + name + "' " + refusal);
         }
     }
 }

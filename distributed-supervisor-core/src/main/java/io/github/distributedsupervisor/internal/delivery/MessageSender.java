@@ -14,6 +14,7 @@ import io.github.distributedsupervisor.internal.calls.content.Envelope;
 import io.github.distributedsupervisor.internal.calls.content.HandledNames;
 import io.github.distributedsupervisor.internal.calls.content.MessageContent;
 import io.github.distributedsupervisor.internal.calls.content.Payload;
+import io.github.distributedsupervisor.internal.calls.content.Tenants;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
@@ -315,6 +316,9 @@ public record MessageSender(
             headers.putAll(origin);
             if (!delay.isZero()) {
                 headers.remove(HandledNames.HEADER); // it is no part of the work that is due now
+            }
+            if (isEvent) {
+                headers.remove(Tenants.OF_OUTSIDER); // the listener decides which entities it calls
             }
             if (rows.name != null) {
                 headers.put(MessageContent.NAME, rows.name);

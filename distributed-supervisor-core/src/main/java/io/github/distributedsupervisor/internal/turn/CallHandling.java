@@ -9,7 +9,6 @@ import io.github.distributedsupervisor.internal.calls.content.Envelope;
 import io.github.distributedsupervisor.internal.calls.content.Payload;
 import io.github.distributedsupervisor.internal.calls.content.Rejection;
 import io.github.distributedsupervisor.internal.calls.content.Reply;
-import io.github.distributedsupervisor.internal.calls.content.Tenants;
 import io.github.distributedsupervisor.internal.calls.content.Thrown;
 import io.github.distributedsupervisor.internal.calls.content.UncallableException;
 import io.github.distributedsupervisor.internal.support.FailureText;
@@ -205,10 +204,11 @@ final class CallHandling {
                 Object read = decoded();
                 leaveContext = child.contexts().restore(envelope.headers());
                 // a task is the child's own work, whatever tenant the scheduler's thread has
-                if (task == null
-                        && envelope.kind() != Envelope.Kind.STREAM_SIGNAL
-                        && !owner.admits(envelope.headers())) {
-                    delivery.reply(Reply.Failed.of(Rejection.OTHER_TENANT, Tenants.REFUSAL));
+                String refusal = task == null && envelope.kind() != Envelope.Kind.STREAM_SIGNAL
+                        ? owner.refusalOf(envelope.headers())
+                        : null;
+                if (refusal != null) {
+                    delivery.reply(Reply.Failed.of(Rejection.OTHER_TENANT, refusal));
                     return null;
                 }
                 return read;

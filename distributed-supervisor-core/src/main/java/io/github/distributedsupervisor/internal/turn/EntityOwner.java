@@ -72,8 +72,9 @@ final class EntityOwner {
         }
     }
 
-    /** Whether a message may be handled. Called when the thread has the context of its sender. Runs user code. */
-    boolean admits(Map<String, String> headers) {
+    /** Why a message is refused; null when it may be handled. The thread has the context of its sender. Runs user code. */
+    @Nullable
+    String refusalOf(Map<String, String> headers) {
         String caller = tenants.in(headers);
         ChildObject child = parts.child();
         if (owner == null
@@ -83,7 +84,7 @@ final class EntityOwner {
             child.continueWith(child.contexts().ownedBy(caller));
             adopt(caller);
         }
-        return tenants.admits(owner, caller);
+        return owner == null ? null : tenants.refusal(owner, caller, headers.containsKey(Tenants.OF_OUTSIDER));
     }
 
     /** Nothing waits for this write, because each later change of the entity is saved behind it. */

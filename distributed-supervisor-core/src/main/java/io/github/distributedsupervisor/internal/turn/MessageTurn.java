@@ -6,7 +6,6 @@ import io.github.distributedsupervisor.internal.calls.content.MessageContent;
 import io.github.distributedsupervisor.internal.calls.content.Payload;
 import io.github.distributedsupervisor.internal.calls.content.Rejection;
 import io.github.distributedsupervisor.internal.calls.content.Reply;
-import io.github.distributedsupervisor.internal.calls.content.Tenants;
 import io.github.distributedsupervisor.internal.calls.content.UncallableException;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.turn.TurnRules.End;
@@ -143,8 +142,9 @@ final class MessageTurn implements Work {
             return skip(Attempt.Row.SET_ASIDE);
         }
         attempt.enter(parts.child().contexts(), List.of(attempt));
-        if (!owner.admits(headers)) {
-            return skip(attempt.refuse(RetryRules.ITS_RECEIVER + Tenants.REFUSAL));
+        String refusal = owner.refusalOf(headers);
+        if (refusal != null) {
+            return skip(attempt.refuse(RetryRules.ITS_RECEIVER + refusal));
         }
         OnceCalls.Verdict verdict = once.admitMessage(call, headers);
         if (verdict instanceof OnceCalls.Answered answered) {

@@ -7,7 +7,6 @@ import io.github.distributedsupervisor.exception.OutcomeUnknownException;
 import io.github.distributedsupervisor.internal.calls.content.OnceMethod;
 import io.github.distributedsupervisor.internal.calls.content.Rejection;
 import io.github.distributedsupervisor.internal.calls.content.Reply;
-import io.github.distributedsupervisor.internal.calls.content.Tenants;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -21,8 +20,8 @@ class RepeatableCallTest {
     @Test
     void aRefusalOfTheTenantSaysNothingAboutALostAttempt() {
         RepeatableCall call = new RepeatableCall(new OnceMethod(-1, 0, false, List.of()), UUID.randomUUID(), Map.of());
-        Reply reply = Reply.Failed.of(Rejection.OTHER_TENANT, Tenants.REFUSAL);
-        Exception refusal = new OtherTenantException(Tenants.REFUSAL);
+        Reply reply = Reply.Failed.of(Rejection.OTHER_TENANT, "belongs to another tenant");
+        Exception refusal = new OtherTenantException("belongs to another tenant");
         assertThat(call.explain(refusal, reply, "customer:1")).isSameAs(refusal);
 
         call.loss = "its node has left";

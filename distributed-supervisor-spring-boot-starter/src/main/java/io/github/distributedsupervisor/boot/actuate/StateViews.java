@@ -4,6 +4,7 @@ import io.github.distributedsupervisor.ChildStatus;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.boot.actuate.SupervisorViews.Outcome;
 import io.github.distributedsupervisor.exception.SupervisorException;
+import io.github.distributedsupervisor.internal.turn.transactions.Outsiders;
 import io.github.distributedsupervisor.operations.SavedState;
 import io.github.distributedsupervisor.operations.StateNode;
 import java.util.Map;
@@ -35,7 +36,9 @@ record StateViews(ApplicationEventPublisher publisher) {
     Object read(DistributedSupervisor supervisor, String name, @Nullable String user) {
         Optional<SavedState> saved;
         try {
-            saved = TypedNames.isName(name) ? supervisor.operations().state(name) : Optional.empty();
+            saved = TypedNames.isName(name)
+                    ? Outsiders.asOperator(() -> supervisor.operations().state(name))
+                    : Optional.empty();
         } catch (SupervisorException e) {
             return Outcome.late(ACTION, name, String.valueOf(e.getMessage()));
         }

@@ -14,6 +14,7 @@ import io.github.distributedsupervisor.boot.actuate.SupervisorViews.Summary;
 import io.github.distributedsupervisor.exception.ChildStartException;
 import io.github.distributedsupervisor.exception.NodeUnavailableException;
 import io.github.distributedsupervisor.exception.SupervisorException;
+import io.github.distributedsupervisor.internal.turn.transactions.Outsiders;
 import io.github.distributedsupervisor.operations.ChildQuery;
 import io.github.distributedsupervisor.operations.HistoryEvent;
 import io.github.distributedsupervisor.operations.MessageOperations;
@@ -325,7 +326,9 @@ public final class SupervisorEndpoint {
             return Outcome.unknown(action, child);
         }
         try {
-            return outcome(found, security, action, EntityName.readable(child), finder.apply(found));
+            BooleanSupplier act = finder.apply(found);
+            return outcome(
+                    found, security, action, EntityName.readable(child), () -> Outsiders.asOperator(act::getAsBoolean));
         } catch (IllegalArgumentException e) {
             throw invalid(e);
         }

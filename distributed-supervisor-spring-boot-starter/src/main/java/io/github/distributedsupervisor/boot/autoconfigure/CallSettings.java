@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
 import io.github.distributedsupervisor.DistributedSupervisorBuilder;
+import io.github.distributedsupervisor.boot.internal.context.OutsideCallers;
 import io.github.distributedsupervisor.boot.internal.context.PrincipalPropagator;
 import io.github.distributedsupervisor.boot.internal.context.SecurityPropagator;
 import io.github.distributedsupervisor.boot.internal.context.TenantCheck;
@@ -74,6 +75,7 @@ final class CallSettings {
                 builder.propagate(new CarriedContext(propagator, needed ? Travel.ALWAYS : Travel.IF_POSSIBLE, role));
             }
         });
+        builder.propagate(OutsideCallers.propagator(isPresent(AUTHENTICATION) ? Security.of(beanFactory) : null));
         if (!excepted.contains(ALL)) {
             refuseLosses(builder, found.values(), excepted, tenant);
         }

@@ -2,11 +2,13 @@ package io.github.distributedsupervisor.boot.tenants;
 
 import io.github.distributedsupervisor.Cast;
 import io.github.distributedsupervisor.ChildContext;
+import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.Due;
 import io.github.distributedsupervisor.EntityChild;
 import io.github.distributedsupervisor.RequestKey;
 import io.github.distributedsupervisor.SupervisedEntity;
 import io.github.distributedsupervisor.boot.DistributedSupervisorCustomizer;
+import io.github.distributedsupervisor.boot.DurableEventListener;
 import io.micrometer.context.ThreadLocalAccessor;
 import java.time.Duration;
 import java.util.List;
@@ -15,11 +17,17 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.mock.web.MockHttpServletRequest;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.security.authentication.TestingAuthenticationToken;
+import org.springframework.security.core.context.SecurityContextHolder;
+import org.springframework.web.context.request.RequestContextHolder;
+import org.springframework.web.context.request.ServletRequestAttributes;
 import reactor.core.publisher.Flux;
 
 /** An application with tenants, and without a setting for them. */
@@ -54,6 +62,45 @@ class Crm {
         });
     }
 
+    /** Runs the work in a web request. */
+    static void inRequest(Runnable work) {
+        RequestContextHolder.setRequestAttributes(new ServletRequestAttributes(new MockHttpServletRequest()));
+        try {
+            work.run();
+        } finally {
+            RequestContextHolder.resetRequestAttributes();
+        }
+    }
+
+    /** Runs the work for a logged-in user. */
+    static void forUser(Runnable work) {
+        SecurityContextHolder.getContext().setAuthentication(new TestingAuthenticationToken("ann", "", "USER"));
+        try {
+            work.run();
+        } finally {
+            SecurityContextHolder.clearContext();
+        }
+    }
+
+    record Moved(String customer, String email) {}
+
+    static class Moves {
+
+        private final ObjectProvider<DistributedSupervisor> supervisor;
+
+        Moves(ObjectProvider<DistributedSupervisor> supervisor) {
+            this.supervisor = supervisor;
+        }
+
+        @DurableEventListener("moves")
+        void on(Moved moved) {
+            supervisor
+                    .getObject()
+                    .entity("supplier", moved.customer(), Customer.class)
+                    .changeCustomer(moved.email());
+        }
+    }
+
     static class Tenant implements ThreadLocalAccessor<String> {
 
         @Override
@@ -84,6 +131,9 @@ class Crm {
 
         @Cast
         void changeLater(String email);
+
+        /** Calls the customer that has the same id. */
+        void changeCustomer(String email);
 
         String confirm(@RequestKey String key);
 
@@ -139,6 +189,11 @@ class Crm {
         @Override
         public void changeLater(String email) {
             setState(email);
+        }
+
+        @Override
+        public void changeCustomer(String email) {
+            context().supervisor().entity("customer", id(), Customer.class).change(email);
         }
 
         @Override
@@ -207,6 +262,11 @@ class Crm {
 
     @SupervisedEntity(value = "branch-office", sharedByTenants = true)
     static class SharedBranch extends CustomerEntity {}
+
+    @Bean
+    Moves moves(ObjectProvider<DistributedSupervisor> supervisor) {
+        return new Moves(supervisor);
+    }
 
     @Bean
     Tenant tenant() {

@@ -1,6 +1,8 @@
 package io.github.distributedsupervisor.boot.tenants;
 
 import static io.github.distributedsupervisor.boot.tenants.Crm.as;
+import static io.github.distributedsupervisor.boot.tenants.Crm.forUser;
+import static io.github.distributedsupervisor.boot.tenants.Crm.inRequest;
 import static io.github.distributedsupervisor.boot.tenants.Crm.runAs;
 import static io.github.distributedsupervisor.boot.tenants.Crm.seenBy;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -18,6 +20,7 @@ import io.github.distributedsupervisor.test.TestSupervisor;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
@@ -151,6 +154,63 @@ abstract class TenantContract {
         assertThat(customer.email()).isEqualTo(EMAIL);
         assertThat(customer.tenant()).isEqualTo("acme");
         assertThat(supervisor.operations().state(name)).isPresent();
+    }
+
+    private static void assertRefusedWithoutTenant(Runnable work) {
+        for (Consumer<Runnable> outsider : List.<Consumer<Runnable>>of(Crm::inRequest, Crm::forUser)) {
+            assertThatThrownBy(() -> outsider.accept(work))
+                    .isInstanceOf(OtherTenantException.class)
+                    .hasMessageContainingAll("Set the tenant", "publishes an event");
+        }
+    }
+
+    @Test
+    void aRequestOrUserWithoutATenantReachesNoEntityOfATenant() {
+        Customer customer = ofAcme();
+
+        assertRefusedWithoutTenant(customer::email);
+        assertRefusedWithoutTenant(() -> customer.change("bob@beta.example"));
+        assertRefusedWithoutTenant(() -> customer.emails().blockFirst());
+        assertRefusedWithoutTenant(() -> supervisor.terminateChild(name));
+        assertRefusedWithoutTenant(() -> supervisor.operations().state(name));
+        inRequest(() -> customer.changeLater("bob@beta.example"));
+        forUser(() -> supervisor.messages().to("customer", id, Customer.class).change("bob@beta.example"));
+
+        eventually(() -> assertThat(test.failedMessages())
+                .filteredOn(failed -> failed.receiver().equals(name))
+                .singleElement()
+                .satisfies(failed -> assertThat(failed.toString()).contains("REFUSED", "Set the tenant")));
+        inRequest(() -> forUser(() -> assertThat(as("acme", customer::email)).isEqualTo(EMAIL)));
+    }
+
+    @Test
+    void aRequestWithoutATenantReachesASharedEntityButNoOtherThroughIt() {
+        Customer customer = ofAcme();
+        Customer supplier = entity("supplier");
+
+        inRequest(() -> assertThat(supplier.email()).isEqualTo("none"));
+        assertThatThrownBy(() -> inRequest(() -> supplier.changeCustomer("bob@beta.example")))
+                .hasMessageContaining("Set the tenant");
+        assertThat(customer.email()).isEqualTo(EMAIL);
+
+        supplier.changeCustomer("job@acme.example");
+        assertThat(customer.email()).isEqualTo("job@acme.example");
+    }
+
+    @Test
+    void aRequestWithoutATenantReachesAnEntityWithoutAnOwner() {
+        inRequest(() -> entity("customer").change(EMAIL));
+
+        forUser(() -> assertThat(entity("customer").email()).isEqualTo(EMAIL));
+    }
+
+    @Test
+    void theListenerOfAWebhookReachesTheEntityOfATenant() {
+        Customer customer = ofAcme();
+
+        inRequest(() -> forUser(() -> supervisor.events().publish(new Crm.Moved(id, "new@acme.example"))));
+
+        eventually(() -> assertThat(customer.email()).isEqualTo("new@acme.example"));
     }
 
     @Test

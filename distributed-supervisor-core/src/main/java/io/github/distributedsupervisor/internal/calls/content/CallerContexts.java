@@ -6,6 +6,7 @@ import io.github.distributedsupervisor.internal.support.SizeLimits;
 import io.github.distributedsupervisor.internal.turn.transactions.CarriedContext;
 import io.github.distributedsupervisor.internal.turn.transactions.CarriedContext.Role;
 import io.github.distributedsupervisor.internal.turn.transactions.CarriedContext.Travel;
+import io.github.distributedsupervisor.internal.turn.transactions.Outsiders;
 import io.github.distributedsupervisor.spi.ContextPropagator;
 import io.github.distributedsupervisor.spi.MessageCodec;
 import java.util.ArrayList;
@@ -47,7 +48,7 @@ public final class CallerContexts {
     private final Map<String, Object> derived;
 
     public CallerContexts(List<ContextPropagator> all, MessageCodec codec, SizeLimits limits) {
-        this.propagators = all.stream()
+        List<CarriedContext> carried = all.stream()
                 .map(each -> CarriedContext.of(each instanceof DerivedContext context ? context.carrier() : each))
                 .sorted(Comparator.comparing(each -> each.travel() == Travel.AS_CHECK))
                 .toList();
@@ -56,11 +57,15 @@ public final class CallerContexts {
                 .map(DerivedContext.class::cast)
                 .toList();
         this.tenants = new Tenants(
-                propagators.stream()
+                carried.stream()
                         .filter(each -> each.role() == Role.TENANT)
                         .findFirst()
                         .orElse(null),
                 codec);
+        this.propagators = carried.stream() // the mark of an outsider comes last, because it depends on the tenant
+                .filter(each -> tenants.context() != null || !marksOutsiders(each))
+                .sorted(Comparator.comparing(CallerContexts::marksOutsiders))
+                .toList();
         this.codec = codec;
         this.limits = limits;
         this.derived = Map.of();
@@ -73,6 +78,10 @@ public final class CallerContexts {
         this.codec = base.codec;
         this.limits = base.limits;
         this.derived = Map.copyOf(derived);
+    }
+
+    private static boolean marksOutsiders(CarriedContext propagator) {
+        return propagator.carrier() instanceof Outsiders;
     }
 
     /** The contexts of one child. Runs user code. */
@@ -111,6 +120,11 @@ public final class CallerContexts {
         return bytes == null ? null : Base64.getEncoder().encodeToString(bytes);
     }
 
+    /** Whether the current thread, which has no tenant, works for a web request or a user. */
+    public boolean worksForOutsider() {
+        return propagators.stream().anyMatch(each -> marksOutsiders(each) && each.capture() != null);
+    }
+
     /** Like {@link #restore}, for the values that the child has of its own. */
     public Runnable enterDerived() {
         return derived.isEmpty() ? () -> {} : set(true, propagator -> derived.get(propagator.name()));
@@ -147,6 +161,9 @@ public final class CallerContexts {
         }
         Map<String, String> headers = new HashMap<>(names);
         for (CarriedContext propagator : propagators) {
+            if (marksOutsiders(propagator) && tenants.in(headers) != null) {
+                continue;
+            }
             byte[] bytes = propagator.travel() == Travel.IF_POSSIBLE
                     ? captureIfPossible(propagator, child)
                     : capture(propagator, child);

@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.internal.calls.content;
 
 import io.github.distributedsupervisor.SupervisedEntity;
+import io.github.distributedsupervisor.internal.turn.transactions.Outsiders;
 import io.github.distributedsupervisor.spi.ContextPropagator;
 import io.github.distributedsupervisor.spi.MessageCodec;
 import java.util.Base64;
@@ -16,9 +17,18 @@ import org.jspecify.annotations.Nullable;
  */
 public record Tenants(@Nullable ContextPropagator context, MessageCodec codec) {
 
+    /** The header of a message that is sent for a web request or a user without a tenant. */
+    public static final String OF_OUTSIDER = CallerContexts.HEADER + Outsiders.NAME;
+
     /** Follows the name of the entity. It does not name the owner. */
-    public static final String REFUSAL = "belongs to another tenant; nothing was executed. Put the tenant into the id,"
-            + " as in 'acme/4711'. If all tenants use the same entities, set @SupervisedEntity(sharedByTenants = true)";
+    private static final String OTHER_TENANT = "belongs to another tenant; nothing was executed. Put the tenant into"
+            + " the id, as in 'acme/4711'. If all tenants use the same entities, set"
+            + " @SupervisedEntity(sharedByTenants = true). If the caller has no tenant, its ThreadLocalAccessor must"
+            + " return null, and not a default";
+
+    private static final String NO_TENANT = "belongs to a tenant, but this web request or user has none; nothing was"
+            + " executed. Set the tenant before the call. A webhook that cannot know it publishes an event, and a"
+            + " @DurableEventListener calls the entity";
 
     /** Whether each child of this class belongs to one tenant. */
     public static boolean own(Class<?> type) {
@@ -42,9 +52,17 @@ public record Tenants(@Nullable ContextPropagator context, MessageCodec codec) {
         return context == null ? null : headers.get(CallerContexts.HEADER + context.name());
     }
 
-    /** Whether a caller may reach an entity. Equal tenants can have different bytes, so this may run user code. */
-    public boolean admits(@Nullable String owner, @Nullable String caller) {
-        if (owner == null || caller == null || owner.equals(caller)) {
+    /** Why a caller may not reach the entity of this owner; null when it may. Runs user code. */
+    public @Nullable String refusal(String owner, @Nullable String caller, boolean outsider) {
+        if (caller == null) {
+            return outsider ? NO_TENANT : null;
+        }
+        return areEqual(owner, caller) ? null : OTHER_TENANT;
+    }
+
+    /** Equal tenants can have different bytes. */
+    private boolean areEqual(String owner, String caller) {
+        if (owner.equals(caller)) {
             return true;
         }
         Object first = identityOf(owner);

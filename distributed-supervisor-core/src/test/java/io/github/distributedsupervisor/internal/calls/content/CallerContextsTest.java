@@ -104,8 +104,8 @@ class CallerContextsTest {
         String other = ofTenant(List.of("acme", "west")).currentTenant("account:1");
 
         assertThat(same).isNotEqualTo(owner);
-        assertThat(ofTenant("").tenants().admits(owner, same)).isTrue();
-        assertThat(ofTenant("").tenants().admits(owner, other)).isFalse();
+        assertThat(ofTenant("").tenants().refusal(owner, same, false)).isNull();
+        assertThat(ofTenant("").tenants().refusal(owner, other, false)).isNotNull();
     }
 
     @Test

@@ -79,6 +79,10 @@ public final class SecurityPropagator implements ContextPropagator {
         return texts;
     }
 
+    boolean isLoggedIn() {
+        return TRUST.isAuthenticated(current());
+    }
+
     @Nullable
     Authentication current() {
         Authentication ofSubscriber = OF_SUBSCRIBER.get();
