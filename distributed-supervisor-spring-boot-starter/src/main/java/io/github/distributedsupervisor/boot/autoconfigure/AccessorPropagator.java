@@ -23,7 +23,8 @@ final class AccessorPropagator implements ContextPropagator {
 
     /** The accessors of these libraries hold the user, the MDC, the locale, the trace and the request. */
     private static final Pattern OF_LIBRARY =
-            Pattern.compile("(io\\.(micrometer|opentelemetry|sentry)|org\\.springframework|reactor)\\..*Accessor");
+            Pattern.compile("(io\\.(micrometer|opentelemetry|sentry)|org\\.springframework|reactor"
+                    + "|io\\.github\\.distributedsupervisor\\.boot\\.internal\\.context)\\..*Accessor");
 
     /** Whether an accessor is the application's own, and can remove its value from a thread. */
     private static final ClassValue<Boolean> TRAVELS = new ClassValue<>() {

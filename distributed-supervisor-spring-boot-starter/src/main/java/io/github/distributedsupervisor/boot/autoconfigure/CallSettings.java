@@ -75,6 +75,9 @@ final class CallSettings {
                 builder.propagate(new CarriedContext(propagator, needed ? Travel.ALWAYS : Travel.IF_POSSIBLE, role));
             }
         });
+        if (tenant != null) {
+            OutsideCallers.watch();
+        }
         builder.propagate(OutsideCallers.propagator(isPresent(AUTHENTICATION) ? Security.of(beanFactory) : null));
         if (!excepted.contains(ALL)) {
             refuseLosses(builder, found.values(), excepted, tenant);

@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
 import io.github.distributedsupervisor.boot.DistributedSupervisorCustomizer;
+import io.github.distributedsupervisor.boot.internal.context.ReactiveRequests;
 import io.github.distributedsupervisor.boot.internal.web.ReactiveProblems;
 import io.github.distributedsupervisor.boot.internal.web.ResponseForm;
 import io.github.distributedsupervisor.boot.internal.web.ServletProblems;
@@ -20,7 +21,7 @@ import org.springframework.web.server.ResponseStatusException;
 import org.springframework.web.servlet.HandlerExceptionResolver;
 import reactor.core.publisher.Mono;
 
-/** Answers failed calls with a fitting status. */
+/** Answers failed calls with a fitting status, and marks the requests of WebFlux. */
 @AutoConfiguration(beforeName = "org.springframework.boot.webflux.autoconfigure.error.ErrorWebFluxAutoConfiguration")
 @ConditionalOnClass(ResponseStatusException.class)
 @ConditionalOnBooleanProperty(name = "distributed-supervisor.enabled", matchIfMissing = true)
@@ -66,6 +67,12 @@ class ProblemDetailsAutoConfiguration {
         @Bean
         ReactiveProblems supervisorProblems() {
             return new ReactiveProblems();
+        }
+
+        @Bean
+        @ConditionalOnClass(name = "io.micrometer.context.ContextRegistry")
+        ReactiveRequests supervisorRequests() {
+            return new ReactiveRequests();
         }
     }
 }

@@ -14,14 +14,31 @@ public final class OutsideCallers {
     private static final boolean WEB = ClassUtils.isPresent(
             "org.springframework.web.context.request.RequestContextHolder", OutsideCallers.class.getClassLoader());
 
+    static final ThreadLocal<Boolean> IN_REACTIVE_REQUEST = new ThreadLocal<>();
+
+    private static volatile boolean watched;
+
     private OutsideCallers() {}
+
+    /** Until a supervisor of this JVM has tenants, the requests of WebFlux get no mark. */
+    public static void watch() {
+        watched = true;
+    }
+
+    static boolean areWatched() {
+        return watched;
+    }
 
     /** @param security null without Spring Security */
     public static ContextPropagator propagator(@Nullable SecurityPropagator security) {
         return new CarriedContext(
-                new Outsiders(() -> (WEB && Servlets.serveRequest()) || (security != null && security.isLoggedIn())),
+                new Outsiders(() -> servesRequest() || (security != null && security.isLoggedIn())),
                 CarriedContext.Travel.ALWAYS,
                 CarriedContext.Role.NONE);
+    }
+
+    private static boolean servesRequest() {
+        return IN_REACTIVE_REQUEST.get() != null || (WEB && Servlets.serveRequest());
     }
 
     private static final class Servlets {
