@@ -317,8 +317,8 @@ public record MessageSender(
             if (!delay.isZero()) {
                 headers.remove(HandledNames.HEADER); // it is no part of the work that is due now
             }
-            if (isEvent) {
-                headers.remove(Tenants.OF_OUTSIDER); // the listener decides which entities it calls
+            if (isEvent || receiver.equals(CurrentChild.name())) {
+                headers.remove(Tenants.OF_OUTSIDER); // it is the work of a listener, or the child's own
             }
             if (rows.name != null) {
                 headers.put(MessageContent.NAME, rows.name);

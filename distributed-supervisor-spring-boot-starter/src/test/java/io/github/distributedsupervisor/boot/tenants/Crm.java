@@ -158,6 +158,9 @@ class Crm {
         /** Sends a message with this name, which waits for a day. */
         void nudge(String name);
 
+        /** Sends a message to itself, which waits for two seconds. */
+        void changeSoon(String email);
+
         void cancel(String name);
 
         void cancelInReminder(String name);
@@ -254,6 +257,14 @@ class Crm {
                     .after(Duration.ofDays(1))
                     .to("customer", name, Customer.class)
                     .change("nudged");
+        }
+
+        @Override
+        public void changeSoon(String email) {
+            messages()
+                    .after(Duration.ofSeconds(2))
+                    .to("customer", id(), Customer.class)
+                    .change(email);
         }
 
         @Override

@@ -211,6 +211,16 @@ abstract class TenantContract {
     }
 
     @Test
+    void anAdoptedEntityGetsWhatItHasSentToItselfForARequestWithoutATenant() {
+        Customer customer = entity("customer");
+        inRequest(() -> customer.changeSoon(EMAIL));
+
+        assertThat(as("acme", customer::tenant)).isEqualTo("acme");
+
+        eventually(() -> assertThat(customer.email()).isEqualTo(EMAIL));
+    }
+
+    @Test
     void theListenerOfAWebhookReachesTheEntityOfATenant() {
         Customer customer = ofAcme();
 
