@@ -8,7 +8,6 @@ import io.github.distributedsupervisor.exception.OutcomeUnknownException;
 import io.github.distributedsupervisor.internal.calls.Ownership;
 import io.github.distributedsupervisor.internal.calls.content.Envelope;
 import io.github.distributedsupervisor.internal.calls.content.Reply;
-import io.github.distributedsupervisor.internal.calls.content.Tenants;
 import io.github.distributedsupervisor.internal.support.CurrentChild;
 import java.time.Duration;
 import java.util.HashMap;
@@ -45,17 +44,6 @@ record LocalTarget(LocalNode node, String name, Duration timeout, boolean create
         node.callers.check(name, kind, null, () -> String.valueOf(((Object[]) message)[0]));
     }
 
-    /** The headers, with a further one if the message of a tenant creates its receiver. */
-    private Map<String, String> markedIfCreating(Map<String, String> headers) {
-        if (node.contexts().tenants().in(headers) == null
-                || node.children().find(name).isPresent()) {
-            return headers;
-        }
-        Map<String, String> marked = new HashMap<>(headers);
-        marked.put(Tenants.CREATES, "");
-        return marked;
-    }
-
     private Optional<ProbedLife> receiver(Map<String, String> headers) {
         String tenant = node.contexts().tenants().in(headers);
         return node.children()
@@ -72,10 +60,9 @@ record LocalTarget(LocalNode node, String name, Duration timeout, boolean create
         all.putAll(node.contexts().capture(name));
         try {
             return node.threads.get(() -> {
-                Map<String, String> marked = markedIfCreating(all);
                 ProbedLife life = lifeFor(all);
                 node.children().restores.beforeTurn(life);
-                CompletableFuture<@Nullable Object> answer = life.channel.ask(kind, message, declared, marked);
+                CompletableFuture<@Nullable Object> answer = life.channel.ask(kind, message, declared, all);
                 for (long left = timeout.dividedBy(STEP);
                         left > 0 && !answer.isDone() && life.status() == ChildStatus.RESTARTING;
                         left--) {
@@ -127,10 +114,9 @@ record LocalTarget(LocalNode node, String name, Duration timeout, boolean create
         requireNoTransaction(kind, message);
         Map<String, String> context = node.contexts().capture(name);
         return node.threads.get(() -> {
-            Map<String, String> marked = markedIfCreating(context);
             Optional<ProbedLife> found = receiver(context).filter(ProbedLife::takesMessages);
             found.ifPresent(node.children().restores::beforeTurn);
-            found.ifPresent(life -> node.threads.tell(() -> life.channel.deliver(kind, message, marked, reply -> {})));
+            found.ifPresent(life -> node.threads.tell(() -> life.channel.deliver(kind, message, context, reply -> {})));
             return found.isPresent();
         });
     }

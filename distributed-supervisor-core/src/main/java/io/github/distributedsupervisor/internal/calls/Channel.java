@@ -240,9 +240,6 @@ final class Channel {
         lock.lock();
         try {
             searching = false;
-            if (found != null && found.wasMissing() && !waiting.isEmpty()) {
-                waiting.element().hasCreated = true;
-            }
             if (found != null && (!found.exists() || found.refusal() != null)) {
                 int newer = found.exists() ? 0 : arrived;
                 if (!found.exists() && found.remains() == null && found.answer() == null) {

@@ -3,7 +3,6 @@ package io.github.distributedsupervisor.internal.calls;
 import io.github.distributedsupervisor.internal.calls.content.Envelope;
 import io.github.distributedsupervisor.internal.calls.content.Payload;
 import io.github.distributedsupervisor.internal.calls.content.Reply;
-import io.github.distributedsupervisor.internal.calls.content.Tenants;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -52,9 +51,6 @@ final class Pending {
     @Nullable
     String tenant;
 
-    /** Whether an entity with an owner was created for it, unless that was only woken. Guarded by the channel's lock. */
-    boolean hasCreated;
-
     /** Which thread waits for the result. */
     enum Blocks {
         NOBODY,
@@ -95,9 +91,6 @@ final class Pending {
         long waitedMillis = queued ? (sentNanos - queuedNanos) / 1_000_000 : 0;
         if (waitedMillis > remainingMillis / 10) {
             all = Messenger.merged(all, Map.of(Envelope.WAITED, Long.toString(waitedMillis)));
-        }
-        if (hasCreated) {
-            all = Messenger.merged(all, Map.of(Tenants.CREATES, ""));
         }
         return new Envelope(name, kind, payload, remainingMillis, callers, sender, session, sequence, all);
     }

@@ -138,9 +138,6 @@ public final class RegistryWhereabouts implements Whereabouts {
             if (shortage != null) {
                 return CompletableFuture.completedFuture(Found.delayed(shortage));
             }
-            if (creates != null && creates.notes().owner() != null) {
-                return wake(name, creates).thenApplyAsync(Found::afterMissing, Runnable::run);
-            }
             return search != Search.NOWHERE || creates != null ? wake(name, creates) : ended(record);
         }
         if (record.phase() == Phase.PASSIVE) {

@@ -58,7 +58,6 @@ interface Whereabouts {
      * @param answer what {@code onStart} has thrown instead of letting the child exist, or null
      * @param pauseMillis the least time until the next search
      * @param waitMillis for how long the child is known to have no node, or 0
-     * @param wasMissing whether no such child was running, so that the search has created or woken it
      */
     record Found(
             boolean exists,
@@ -68,8 +67,7 @@ interface Whereabouts {
             byte @Nullable [] remains,
             Reply.@Nullable Failed answer,
             long pauseMillis,
-            long waitMillis,
-            boolean wasMissing) {
+            long waitMillis) {
 
         private static final long REFUSED_MILLIS = 400;
 
@@ -77,27 +75,23 @@ interface Whereabouts {
         static final Found ON_ITS_WAY = delayed("it is starting, moving or failing over");
 
         static Found ended(byte @Nullable [] remains) {
-            return new Found(false, null, null, "", remains, null, 0, 0, false);
+            return new Found(false, null, null, "", remains, null, 0, 0);
         }
 
         Found answering(Reply.Failed thrown) {
-            return exists ? this : new Found(false, null, null, "", remains, thrown, 0, 0, false);
-        }
-
-        Found afterMissing() {
-            return new Found(exists, node, refusal, delay, remains, answer, pauseMillis, waitMillis, true);
+            return exists ? this : new Found(false, null, null, "", remains, thrown, 0, 0);
         }
 
         static Found at(String node) {
-            return new Found(true, node, null, "", null, null, 0, 0, false);
+            return new Found(true, node, null, "", null, null, 0, 0);
         }
 
         static Found refused(String why) {
-            return new Found(true, null, why, "", null, null, 0, 0, false);
+            return new Found(true, null, why, "", null, null, 0, 0);
         }
 
         static Found delayedByStore(String why) {
-            return new Found(true, null, null, why, null, null, REFUSED_MILLIS, 0, false);
+            return new Found(true, null, null, why, null, null, REFUSED_MILLIS, 0);
         }
 
         boolean isDelayedByStore() {
@@ -109,7 +103,7 @@ interface Whereabouts {
         }
 
         static Found delayedFor(long millis, String why) {
-            return new Found(true, null, null, why, null, null, 0, millis, false);
+            return new Found(true, null, null, why, null, null, 0, millis);
         }
     }
 }

@@ -23,7 +23,6 @@ import io.github.distributedsupervisor.internal.support.Timer;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
 import io.github.distributedsupervisor.internal.transport.NodeRequest;
 import io.github.distributedsupervisor.internal.transport.NodeRequest.ChildRequest;
-import io.github.distributedsupervisor.internal.turn.InstanceEnd;
 import io.github.distributedsupervisor.internal.turn.ProcessOwner;
 import io.github.distributedsupervisor.internal.turn.RestartDelay;
 import io.github.distributedsupervisor.internal.turn.RunningChild;
@@ -272,9 +271,6 @@ final class ChildLife {
         if (child.leaving()) {
             // the running stop does the rest, unless it is given up
             child.endsWhileLeaving(() -> ended(child, reason, failure));
-        } else if (child.process().instanceEnd().kind() == InstanceEnd.Kind.CREATED_IN_VAIN) {
-            events.stopped(child, StopReason.NORMAL, null, 0);
-            remove(child, null, NodeReply.RETRY);
         } else if ((failure != null && !child.process().instanceEnd().counts())
                 || RestartDelay.isRestarted(child.record().spec().restart(), reason)) {
             restart(child, failure);

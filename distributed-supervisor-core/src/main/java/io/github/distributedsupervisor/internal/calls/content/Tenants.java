@@ -20,9 +20,6 @@ public record Tenants(@Nullable ContextPropagator context, MessageCodec codec) {
     /** The header of a message that is sent for a web request or a user without a tenant. */
     public static final String OF_OUTSIDER = CallerContexts.HEADER + Outsiders.NAME;
 
-    /** The header of a tenant's message that has waited for the creation of its receiver. */
-    public static final String CREATES = CallerContexts.HEADER + ".creates";
-
     /** Follows the name of the entity. It does not name the owner. */
     private static final String OTHER_TENANT = "belongs to another tenant; nothing was executed. Put the tenant into"
             + " the id, as in 'acme/4711'. If all tenants use the same entities, set"
