@@ -20,6 +20,8 @@
     <maven.deploy.skip>true</maven.deploy.skip>
     <!-- The benchmarks use what the starters and the peers bring along. -->
     <mdep.analyze.skip>true</mdep.analyze.skip>
+    <!-- The groups whose jars would change the applications of the peers. -->
+    <interfaces.groups>io.github.distributedsupervisor,io.micrometer,io.projectreactor,org.apache.tomcat,org.springframework.boot</interfaces.groups>
   </properties>
 
   <dependencies>
@@ -97,6 +99,32 @@
       <version>1.6.0</version>
       <scope>provided</scope>
     </dependency>
+    <!-- The interfaces of InterfacesBenchmark. -->
+    <dependency>
+      <groupId>io.github.distributedsupervisor</groupId>
+      <artifactId>distributed-supervisor-test</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-starter-actuator</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-starter-webmvc</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.micrometer</groupId>
+      <artifactId>context-propagation</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.projectreactor</groupId>
+      <artifactId>reactor-core</artifactId>
+      <scope>provided</scope>
+    </dependency>
     <dependency>
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
@@ -133,7 +161,8 @@
             </goals>
             <configuration>
               <includeScope>provided</includeScope>
-              <excludeGroupIds>io.namastack,org.jetbrains</excludeGroupIds>
+              <excludeGroupIds>io.namastack,org.jetbrains,${interfaces.groups}</excludeGroupIds>
+              <excludeArtifactIds>spring-web,spring-webmvc</excludeArtifactIds>
               <outputDirectory>${project.build.directory}/modulith</outputDirectory>
             </configuration>
           </execution>
@@ -146,8 +175,22 @@
             </goals>
             <configuration>
               <includeScope>provided</includeScope>
-              <excludeGroupIds>org.springframework.modulith</excludeGroupIds>
+              <excludeGroupIds>org.springframework.modulith,${interfaces.groups}</excludeGroupIds>
+              <excludeArtifactIds>spring-web,spring-webmvc</excludeArtifactIds>
               <outputDirectory>${project.build.directory}/namastack</outputDirectory>
+            </configuration>
+          </execution>
+          <!-- Likewise for InterfacesBenchmark. -->
+          <execution>
+            <id>interfaces</id>
+            <phase>package</phase>
+            <goals>
+              <goal>copy-dependencies</goal>
+            </goals>
+            <configuration>
+              <includeScope>provided</includeScope>
+              <excludeGroupIds>io.namastack,org.jetbrains,org.springframework.modulith</excludeGroupIds>
+              <outputDirectory>${project.build.directory}/interfaces</outputDirectory>
             </configuration>
           </execution>
         </executions>
