@@ -2,7 +2,6 @@ package io.github.distributedsupervisor.test;
 
 import io.github.distributedsupervisor.internal.host.ChildTypes;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
-import io.github.distributedsupervisor.internal.time.RunPlanner;
 import io.github.distributedsupervisor.internal.turn.classes.ChildClass;
 import java.util.HashSet;
 import java.util.Set;
@@ -44,13 +43,6 @@ final class EntityRestores {
         if (restored && !used.add(record.startId()) && !life.thread.isRunning()) {
             life.host.stops().passivateEarly(life.name());
             life.thread.runAll();
-        }
-    }
-
-    /** Does the same if a reminder or schedule becomes due until this time. */
-    void beforeRunUntil(ProbedLife life, long epochMillis) {
-        if (RunPlanner.isDue(life.record().spec(), epochMillis)) {
-            beforeTurn(life);
         }
     }
 }

@@ -138,14 +138,15 @@ final class LocalChildren {
     /** Runs what is due within some time. */
     void pass(Duration duration) {
         runAll();
-        all().forEach(life -> restores.beforeRunUntil(life, world.time().epochMillis() + duration.toMillis()));
+        long end = world.time().epochMillis() + duration.toMillis();
+        world.agenda().dueUntil(end).forEach(restores::beforeTurn);
         world.time().pass(duration, this::runAll);
     }
 
     private void runAll() {
         do {
-            all().forEach(ProbedLife::settle);
-        } while (all().stream().anyMatch(life -> life.thread.canRun()));
+            world.agenda().busy().forEach(ProbedLife::settle);
+        } while (world.agenda().busy().stream().anyMatch(life -> life.thread.canRun()));
     }
 
     /** The times at which a timer is due, or a child may sleep or expire. Some may be in the past. */

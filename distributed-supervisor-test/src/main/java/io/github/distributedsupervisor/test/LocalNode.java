@@ -85,6 +85,7 @@ final class LocalNode implements LocalSending {
             ProbedWorld world = new ProbedWorld(
                     plan.name(),
                     first.time().copy(),
+                    new Agenda(),
                     threads::newThread,
                     plan.codec(),
                     plan.calls(),

@@ -59,7 +59,8 @@ final class LoneChild implements InstanceMaker {
         ProbedWorld world = new ProbedWorld(
                 "",
                 time,
-                TestThread::new,
+                new Agenda(),
+                added -> new TestThread(),
                 codec,
                 calls,
                 ProbedNode.SETTINGS,

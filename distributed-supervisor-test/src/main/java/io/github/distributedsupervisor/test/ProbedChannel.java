@@ -157,6 +157,10 @@ final class ProbedChannel implements ProbedTarget {
         }
     }
 
+    boolean hasRepetitions() {
+        return repeats != null && repeats.hasNext();
+    }
+
     /** Each claim creates a new mailbox, which expects the number 0. */
     void toNewMailbox() {
         sequence = 0;

@@ -47,6 +47,7 @@ final class ProbedLife implements RecordSaves, MemoryTransactions.RowLocks {
     static final SupervisorNode NODE = new SupervisorNode("probe", "probe", "127.0.0.1:0", true, false, null);
     private static final long LONGEST_SETBACK_MILLIS = 1_000;
 
+    final long number;
     final TestThread thread;
     final Streams streams;
     final ProbedChannel channel;
@@ -75,13 +76,15 @@ final class ProbedLife implements RecordSaves, MemoryTransactions.RowLocks {
         this.name = first.name();
         this.template = template;
         this.time = world.time();
-        this.thread = world.threads().get();
+        this.number = world.agenda().nextNumber();
+        this.thread = world.threads().apply(() -> world.agenda().gotWork(this));
         this.record = first;
         this.fastFailover = world.isShared() || ChildClass.of(type).fastFailover();
         this.channel = new ProbedChannel(world, this, type);
         this.streams = ProbedStreams.of(world.codec(), thread, time);
         this.transactions = new MemoryTransactions(world.application().get(), this, world.messages());
         this.host = ProbedHost.of(world, this, makers);
+        world.agenda().changed(this);
     }
 
     static ChildRecord created(StoredSpec spec, @Nullable ChildRecord previous, HandTime time) {
@@ -91,7 +94,7 @@ final class ProbedLife implements RecordSaves, MemoryTransactions.RowLocks {
 
     /** Starts the successor of a child that has ended. */
     void beginAgain(StoredSpec spec) {
-        record = created(spec, record, time);
+        setRecord(created(spec, record, time));
         channel.toNewMailbox();
         begin();
     }
@@ -118,7 +121,12 @@ final class ProbedLife implements RecordSaves, MemoryTransactions.RowLocks {
         if (record.live() && !next.live()) {
             world.ended().accept(record);
         }
+        setRecord(next);
+    }
+
+    private void setRecord(ChildRecord next) {
         record = next;
+        world.agenda().changed(this);
     }
 
     void begin() {
@@ -179,7 +187,7 @@ final class ProbedLife implements RecordSaves, MemoryTransactions.RowLocks {
     @Override
     public void letGo(ChildRecord last) {
         host.stopReason = StopReason.SUPERSEDED;
-        record = record.letGo(record.revision() + 1);
+        setRecord(record.letGo(record.revision() + 1));
         if (record.phase() == Phase.STOPPING) {
             store(record.removed(null, time.epochMillis()));
         } else {
@@ -206,13 +214,13 @@ final class ProbedLife implements RecordSaves, MemoryTransactions.RowLocks {
     }
 
     void resume(StartReason reason) {
-        record = record.resumed(null, time.epochMillis());
+        setRecord(record.resumed(null, time.epochMillis()));
         claim(reason);
     }
 
     private void claim(StartReason reason) {
         channel.toNewMailbox();
-        record = record.claimedBy(NODE.id(), time.epochMillis());
+        setRecord(record.claimedBy(NODE.id(), time.epochMillis()));
         host.begin(record, reason, reply -> {});
         thread.runAll();
     }
@@ -222,6 +230,11 @@ final class ProbedLife implements RecordSaves, MemoryTransactions.RowLocks {
         thread.runAll();
         awaitRestart();
         channel.repeat();
+    }
+
+    /** Whether {@link #settle} has nothing to do, and no task runs that could change this. */
+    boolean isSettled() {
+        return thread.isIdle() && !restartsSoon() && !channel.hasRepetitions();
     }
 
     /** A rollback or a conflict is no crash, so a caller would hardly notice the next start. */
@@ -291,7 +304,7 @@ final class ProbedLife implements RecordSaves, MemoryTransactions.RowLocks {
                     "child '" + name + "' is not purged yet, because it waits for an answer");
         }
         boolean found = !record.isPurged();
-        record = found ? record.purged() : record;
+        setRecord(found ? record.purged() : record);
         return found;
     }
 
@@ -308,7 +321,7 @@ final class ProbedLife implements RecordSaves, MemoryTransactions.RowLocks {
 
     /** For a child that does not run. */
     void replace(ChildRecord next) {
-        record = next;
+        setRecord(next);
         planWake(next);
     }
 

@@ -90,6 +90,7 @@ final class ProbedRepeats {
             boolean again = reply instanceof Reply.Refused || (reply instanceof Reply.Lost && sent.once() != null);
             if (again && attempt < MOST_ATTEMPTS) {
                 due.add(() -> repeat(sent, attempt + 1, reply, replyTo));
+                world.agenda().gotWork(life);
             } else {
                 replyTo.accept(reply);
             }
@@ -103,6 +104,10 @@ final class ProbedRepeats {
         } else {
             replyTo.accept(kept != null ? kept : last);
         }
+    }
+
+    boolean hasNext() {
+        return !due.isEmpty();
     }
 
     /** Returns false when nothing was to be repeated. */

@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * What a {@link ProbedLife} finds around itself: alone in a probe, or shared with the other children of a test.
  *
+ * @param threads takes what is called after each new task
  * @param application its transactions write no row
  * @param refs null for a child that is alone
  * @param ended gets the last record of each child that ends
@@ -30,7 +31,8 @@ import org.jspecify.annotations.Nullable;
 record ProbedWorld(
         String name,
         HandTime time,
-        Supplier<TestThread> threads,
+        Agenda agenda,
+        Function<Runnable, TestThread> threads,
         MessageCodec codec,
         CallRules calls,
         Settings settings,

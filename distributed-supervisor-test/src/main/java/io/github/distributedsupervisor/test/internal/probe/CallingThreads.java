@@ -42,8 +42,10 @@ public final class CallingThreads {
         this.settle = settle;
     }
 
-    public TestThread newThread() {
+    /** @param added called after each new task, before anything runs */
+    public TestThread newThread(Runnable added) {
         return new TestThread(turns -> run(() -> runTurns(turns)), () -> {
+            added.run();
             workWaits.set(true);
             settleIfFree();
         });

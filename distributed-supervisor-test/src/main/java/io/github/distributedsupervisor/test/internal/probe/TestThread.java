@@ -36,6 +36,11 @@ public final class TestThread implements Executor {
         return !running && !tasks.isEmpty();
     }
 
+    /** Whether no task waits or runs. */
+    public boolean isIdle() {
+        return !running && tasks.isEmpty();
+    }
+
     /** Whether a task runs now. */
     public boolean isRunning() {
         return running;
