@@ -39,6 +39,7 @@ public final class MessageSweep {
     private final LimitedWarnings warnings;
     private final Set<String> receiving;
     private final AtomicBoolean planned = new AtomicBoolean();
+    private final AtomicBoolean readsPauses = new AtomicBoolean();
     private volatile Set<String> paused = Set.of();
     private volatile boolean hasSent;
 
@@ -75,6 +76,16 @@ public final class MessageSweep {
                 planned.set(false);
                 guarded(this::poll);
                 guarded(waiting::deleteOfEnded);
+            });
+        }
+    }
+
+    /** The sweep of a client, which only has to know where its hints would be in vain. Does not block. Any thread. */
+    public void readPauses() {
+        if (hasSent && readsPauses.compareAndSet(false, true)) {
+            thread.after(0, () -> {
+                readsPauses.set(false);
+                guarded(() -> paused = table.pausedTypes());
             });
         }
     }

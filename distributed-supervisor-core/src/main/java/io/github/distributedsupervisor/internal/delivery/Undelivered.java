@@ -45,7 +45,7 @@ final class Undelivered {
     List<StoredMessage> after(
             String receiver, List<StoredMessage> doubtful, @Nullable Reply reply, @Nullable RuntimeException failure) {
         try {
-            if (parts.context().saves().outage() != null) {
+            if (!decides()) {
                 return List.of();
             } else if (reply instanceof Reply.Failed ofStart && !ofStart.crashed()) {
                 doubtful.forEach(message -> refuse(message, ofStart.type() + ": " + ofStart.message()));
@@ -77,7 +77,7 @@ final class Undelivered {
             return false;
         }
         try {
-            if (parts.context().saves().outage() == null) {
+            if (decides()) {
                 waits(receiver.name(), "child '" + receiver.name() + "' cannot start: " + last.summary());
                 return true;
             }
@@ -85,6 +85,12 @@ final class Undelivered {
             warnings.warn("cannot save the failure of a durable message: " + LogText.explain(e));
         }
         return false;
+    }
+
+    /** A client leaves that to the sweeps of the nodes, because it may be the only process that misses the receiver. */
+    private boolean decides() {
+        return parts.context().saves().outage() == null
+                && !parts.context().directory().isClient();
     }
 
     /** Only a node with the type can tell whether it starts on demand. A declared child is about to start. */

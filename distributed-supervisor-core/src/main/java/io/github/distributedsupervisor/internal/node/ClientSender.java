@@ -11,13 +11,17 @@ import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.turn.Observing;
 import io.github.distributedsupervisor.internal.turn.transactions.MessageTable;
+import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets a client send durable messages with only the database. The nodes find them at their next sweep.
+ * Lets a client send durable messages with only the database. Once it has joined, it also hints their
+ * receivers. Until then, the nodes find them at their next sweep.
  *
  * @param knownOnNodes tells whether a node has a type, and joins the cluster for that
+ * @param joined the sender of its member; empty while it has not joined
  */
 record ClientSender(
         NodePlan plan,
@@ -25,7 +29,8 @@ record ClientSender(
         ChildTypes types,
         MessageTable table,
         Time time,
-        Predicate<String> knownOnNodes)
+        Predicate<String> knownOnNodes,
+        Supplier<Optional<SendingNode>> joined)
         implements SendingNode {
 
     @Override
@@ -62,6 +67,6 @@ record ClientSender(
 
     @Override
     public Runnable sending(MessageTable.NewMessage message, boolean creates) {
-        return () -> {};
+        return joined.get().map(node -> node.sending(message, creates)).orElse(() -> {});
     }
 }

@@ -54,7 +54,8 @@ final class ClientSupervisor implements DistributedSupervisor {
                         types,
                         table,
                         plan.time(Time.SYSTEM, "client"),
-                        type -> joined().isKnownOnNodes(type)));
+                        type -> joined().isKnownOnNodes(type),
+                        () -> started.map(supervisor -> supervisor.parts.messages())));
     }
 
     private DefaultSupervisor joined() {

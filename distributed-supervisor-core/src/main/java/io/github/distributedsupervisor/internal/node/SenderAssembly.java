@@ -109,6 +109,14 @@ record SenderAssembly(
         return new SenderAssembly(messenger, messages, hostList, bottlenecks, causes);
     }
 
+    /** The part of {@link #sweep} that a client needs. */
+    void sweepAsClient() {
+        messenger.droppedCasts.summarize();
+        if (messages != null) {
+            messages.office().sweep.readPauses();
+        }
+    }
+
     /** Does their regular work. Does not block. */
     void sweep() {
         causes.watchThreads();

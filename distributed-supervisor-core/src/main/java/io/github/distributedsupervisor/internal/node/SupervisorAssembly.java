@@ -105,7 +105,7 @@ public final class SupervisorAssembly {
         runtime.attach();
         base.channels().get().start();
         if (node instanceof ClientRuntime client) {
-            client.beginSweeps(senders.messenger().droppedCasts::summarize);
+            client.beginSweeps(senders::sweepAsClient);
         }
         if (database != null) {
             database.watchStillMembers(new DisconnectedMembers(plan.hazelcast())::removeAmong);

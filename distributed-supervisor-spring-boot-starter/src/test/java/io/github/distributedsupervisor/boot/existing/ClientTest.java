@@ -35,6 +35,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 class ClientTest {
 
     private static final String CLIENT = "distributed-supervisor.role=client";
+    private static final String NO_SWEEPS = "distributed-supervisor.sweep-interval=1h";
 
     private final List<String> cluster =
             Office.newCluster(System.getProperty("postgresql.url") == null ? Clusters.h2() : Clusters.postgresql());
@@ -108,6 +109,23 @@ class ClientTest {
         assertThat(of(client).children()).containsKey("desk").doesNotContainKey("other");
         assertThat(of(node).operations().differences()).isEmpty();
         assertThat(client.getBean(Office.class).runs).hasValue(0);
+    }
+
+    @Test
+    void needsNoSweepOnceItHasJoined() {
+        var node = start(NO_SWEEPS);
+        var client = start(CLIENT, NO_SWEEPS);
+        of(client).nodes();
+
+        of(client).messages().toExisting(Shop.Order.class, "nobody").mail();
+        of(client).messages().to(Shop.Order.class, "message").mail();
+        client.getBean(TransactionTemplate.class)
+                .executeWithoutResult(status -> client.publishEvent(new Shop.Paid("event")));
+
+        await().untilAsserted(() -> assertThat(mailsOf(node)).containsExactlyInAnyOrder("message", "event"));
+        assertThat(of(client).statistics().droppedMessages())
+                .as("only a node decides that a receiver is missing")
+                .isZero();
     }
 
     @Test
