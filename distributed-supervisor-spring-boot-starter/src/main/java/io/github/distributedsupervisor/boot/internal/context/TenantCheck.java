@@ -53,11 +53,6 @@ public final class TenantCheck implements ContextPropagator {
         return loss != null && loss.atEntry().equals(answer) ? loss : null;
     }
 
-    /** Lets the library open a session for its own statements, until the result is run. */
-    public static Runnable suspend() {
-        return enter(null);
-    }
-
     private static Runnable enter(@Nullable Map<Resolver, Loss> losses) {
         Map<Resolver, Loss> before = LOSSES.get();
         LOSSES.set(losses);

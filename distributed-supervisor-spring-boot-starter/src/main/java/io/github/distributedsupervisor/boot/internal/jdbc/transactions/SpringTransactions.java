@@ -1,7 +1,6 @@
 package io.github.distributedsupervisor.boot.internal.jdbc.transactions;
 
 import io.github.distributedsupervisor.Child;
-import io.github.distributedsupervisor.boot.internal.context.TenantCheck;
 import io.github.distributedsupervisor.boot.internal.jdbc.JdbcMessageTable;
 import io.github.distributedsupervisor.boot.internal.jdbc.SqlFailure;
 import io.github.distributedsupervisor.boot.internal.jdbc.TurnStatements;
@@ -97,13 +96,11 @@ public record SpringTransactions(
         @Override
         public Transaction begin(String child) {
             long began = System.nanoTime();
-            Runnable resumeCheck = found == null ? TenantCheck.suspend() : () -> {};
             try {
                 return TurnTransaction.begin(child, definition, owner, rows, outside);
             } catch (CannotCreateTransactionException e) {
                 throw e.getCause() instanceof LostTenantException lost ? lost : e;
             } finally {
-                resumeCheck.run();
                 definition.manager().noteWait(child, Duration.ofNanos(System.nanoTime() - began));
             }
         }
