@@ -189,7 +189,12 @@ public final class ChildTypes {
         if (found.size() != 1) {
             throw new IllegalArgumentException(
                     (found.isEmpty() ? "none of the child types " + known() : "each of the child types " + found)
-                            + " of this node implements " + api.getName() + ". Name the type: " + method
+                            + " of this node implements " + api.getName()
+                            + (found.isEmpty()
+                                    ? ". Put @SupervisedEntity on its class, in a package that is scanned. If only"
+                                            + " other nodes have the class, name the type: "
+                                    : ". Name the type: ")
+                            + method
                             + "(\"type\", id, " + api.getSimpleName() + ".class)");
         }
         return found.get(0);

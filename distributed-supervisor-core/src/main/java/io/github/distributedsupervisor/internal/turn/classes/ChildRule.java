@@ -2,7 +2,7 @@ package io.github.distributedsupervisor.internal.turn.classes;
 
 import java.util.List;
 
-/** Finds the declarations with which a child would lose data, miss work or get another child's data. The starter adds one as a service. */
+/** Finds the declarations with which a child would lose data, miss work or get another child's data. Other packages add theirs as services. */
 public interface ChildRule {
 
     /** One mistake in a class. Both parts are whole sentences. */

@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.boot.internal.setup.diagnostics;
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.Stateful;
+import io.github.distributedsupervisor.internal.turn.classes.ChildClass;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
@@ -34,9 +35,15 @@ final class InjectedChildFailureAnalyzer extends AbstractInjectionFailureAnalyze
             return null;
         }
         String client = (type.isInterface() ? type : interfaceOf(child)).getSimpleName();
+        String needs = (description == null ? "A bean" : description) + " needs a bean of the type '" + type.getName();
+        if (ChildClass.of(child).entity()) {
+            return new FailureAnalysis(
+                    needs + "', which is an entity. There is one for each id, so there is no such bean.",
+                    "Inject DistributedSupervisor, and call supervisor.entity(" + client + ".class, id).",
+                    cause);
+        }
         return new FailureAnalysis(
-                (description == null ? "A bean" : description) + " needs a bean of the type '" + type.getName()
-                        + "', which is a child. Children of the child type '"
+                needs + "', which is a child. Children of the child type '"
                         + ChildSpec.typeOf(child.asSubclass(Child.class))
                         + "' are called by their names, so there is no such bean until you say which one is meant.",
                 String.format(
