@@ -7,6 +7,7 @@ import io.github.distributedsupervisor.internal.calls.content.CallRules;
 import io.github.distributedsupervisor.internal.calls.content.DerivedContext;
 import io.github.distributedsupervisor.internal.calls.content.ExceptionClasses;
 import io.github.distributedsupervisor.internal.calls.content.OnceRules;
+import io.github.distributedsupervisor.internal.calls.content.Tenants;
 import io.github.distributedsupervisor.internal.cluster.database.FailoverTime;
 import io.github.distributedsupervisor.internal.codec.DefaultCodec;
 import io.github.distributedsupervisor.internal.node.NodePlan;
@@ -18,6 +19,7 @@ import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.turn.ReflectiveChildFactory;
 import io.github.distributedsupervisor.internal.turn.classes.ChildClass;
 import io.github.distributedsupervisor.internal.turn.classes.ChildRules;
+import io.github.distributedsupervisor.internal.turn.transactions.Tenancy;
 import io.github.distributedsupervisor.spi.ChildFactory;
 import io.github.distributedsupervisor.spi.ContextPropagator;
 import io.github.distributedsupervisor.spi.ExceptionForm;
@@ -91,6 +93,8 @@ public final class DistributedSupervisorBuilder extends SupervisorTuning<Distrib
 
     static {
         DatabaseOfBuilder.setWith((builder, database) -> builder.database = database);
+        Tenancy.readWith(builder ->
+                Tenants.describe(builder.propagators.values(), !builder.derived.isEmpty(), builder.factories));
     }
 
     private final HazelcastInstance hazelcast;

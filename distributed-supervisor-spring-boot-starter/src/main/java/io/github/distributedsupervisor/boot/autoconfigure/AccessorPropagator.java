@@ -12,6 +12,7 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.beans.factory.BeanCreationException;
 import org.springframework.beans.factory.BeanCurrentlyInCreationException;
 import org.springframework.beans.factory.BeanFactory;
@@ -26,11 +27,11 @@ final class AccessorPropagator implements ContextPropagator {
             Pattern.compile("(io\\.(micrometer|opentelemetry|sentry)|org\\.springframework|reactor"
                     + "|io\\.github\\.distributedsupervisor\\.boot\\.internal\\.context)\\..*Accessor");
 
-    /** Whether an accessor is the application's own, and can remove its value from a thread. */
+    /** Whether an accessor is the application's own. */
     private static final ClassValue<Boolean> TRAVELS = new ClassValue<>() {
         @Override
         protected Boolean computeValue(Class<?> type) {
-            return !OF_LIBRARY.matcher(type.getName()).matches() && canClear(type);
+            return !OF_LIBRARY.matcher(type.getName()).matches();
         }
     };
 
@@ -50,7 +51,7 @@ final class AccessorPropagator implements ContextPropagator {
         return new AccessorPropagator(key, true, () -> find(key, beanFactory));
     }
 
-    /** One for each accessor of the application that is a bean, and that can remove its value from a thread. */
+    /** One for each accessor of the application that is a bean. */
     static List<AccessorPropagator> ofBeans(ListableBeanFactory beanFactory) {
         List<AccessorPropagator> found = new ArrayList<>();
         for (String bean : beanFactory.getBeanNamesForType(ThreadLocalAccessor.class, true, false)) {
@@ -97,6 +98,19 @@ final class AccessorPropagator implements ContextPropagator {
             }
         }
         return own;
+    }
+
+    /** The interface has a default for that method, which throws an exception. */
+    void requireClearing() {
+        Class<?> type = AopProxyUtils.ultimateTargetClass(accessor.obtain());
+        if (!canClear(type)) {
+            throw new InvalidSupervisorSetupException(
+                    "The ThreadLocalAccessor '" + key + "' of the class " + type.getName() + " lacks the method"
+                            + " setValue() without parameters, so the value of one caller would stay on the thread for"
+                            + " the next.",
+                    "Override setValue(), and remove the value there. If the value is to stay with the caller, list '"
+                            + key + "' only in distributed-supervisor.propagate-except.");
+        }
     }
 
     private static boolean canClear(Class<?> type) {

@@ -11,17 +11,16 @@ import io.github.distributedsupervisor.boot.internal.setup.SupervisorProperties;
 import io.github.distributedsupervisor.internal.turn.transactions.CarriedContext;
 import io.github.distributedsupervisor.internal.turn.transactions.CarriedContext.Role;
 import io.github.distributedsupervisor.internal.turn.transactions.CarriedContext.Travel;
+import io.github.distributedsupervisor.internal.turn.transactions.Tenancy;
 import io.github.distributedsupervisor.spi.ContextPropagator;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.annotation.AnnotatedBeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -42,13 +41,9 @@ final class CallSettings {
     private static final String HIBERNATE = "org.hibernate.SessionFactory";
     private static final String ALL = "all";
 
-    /** Matches keys such as tenant, tenantId, TENANT_ID and com.example.TenantContext. */
-    private static final Pattern TENANT = Pattern.compile(
-            "(.*[.$])?(current|x)?[-_]?tenant[-_.]?(id|identifier|key|code|context)?(holder)?((threadlocal)?accessor)?",
-            Pattern.CASE_INSENSITIVE);
-
     private final ConfigurableListableBeanFactory beanFactory;
     private final List<Runnable> checks = new ArrayList<>();
+    private final UnknownTenant unknownTenant = new UnknownTenant();
 
     CallSettings(ConfigurableListableBeanFactory beanFactory) {
         this.beanFactory = beanFactory;
@@ -64,7 +59,8 @@ final class CallSettings {
         if (excepted.contains(SecurityPropagator.NAME)) {
             excepted.add(PrincipalPropagator.NAME);
         }
-        String tenant = properties.tenantKey() != null ? properties.tenantKey() : tenantAmong(found.keySet());
+        String tenant =
+                properties.tenantKey() != null ? properties.tenantKey() : CarriedContext.tenantAmong(found.keySet());
         found.forEach((name, propagator) -> {
             Role role =
                     name.equals(tenant) ? Role.TENANT : name.equals(SecurityPropagator.NAME) ? Role.CALLER : Role.NONE;
@@ -73,6 +69,10 @@ final class CallSettings {
             } else {
                 boolean needed = listed.contains(name) || role != Role.NONE;
                 builder.propagate(new CarriedContext(propagator, needed ? Travel.ALWAYS : Travel.IF_POSSIBLE, role));
+                if (propagator instanceof AccessorPropagator accessor) {
+                    checks.add(accessor::requireClearing);
+                    unknownTenant.add(accessor);
+                }
             }
         });
         if (tenant != null) {
@@ -82,6 +82,17 @@ final class CallSettings {
         if (!excepted.contains(ALL)) {
             refuseLosses(builder, found.values(), excepted, tenant);
         }
+    }
+
+    /** Called after the customizers, which may name or derive the tenant. */
+    void noteTenancyOf(DistributedSupervisorBuilder builder) {
+        unknownTenant.add(Tenancy.of(builder));
+    }
+
+    /** The name of the context that carries the tenant; null if none does. */
+    @Nullable
+    String tenantKey() {
+        return unknownTenant.context();
     }
 
     private void checkExcepted(String name, Set<String> listed, Set<String> found) {
@@ -164,13 +175,6 @@ final class CallSettings {
         return found;
     }
 
-    private static @Nullable String tenantAmong(Set<String> names) {
-        return names.stream()
-                .filter(TENANT.asMatchPredicate())
-                .min(Comparator.comparing(String::length).thenComparing(Comparator.naturalOrder()))
-                .orElse(null);
-    }
-
     private static Set<String> contextsIn(List<String> property) {
         Set<String> names = new LinkedHashSet<>();
         for (String name : namesIn(property)) {
@@ -187,6 +191,7 @@ final class CallSettings {
     /** Fails for a name that is still unknown. Called when all beans exist, because they may register accessors. */
     void check() {
         checks.forEach(Runnable::run);
+        unknownTenant.check(() -> isPresent(HIBERNATE) && new TenantResolvers(beanFactory).exist());
     }
 
     private Class<? extends RuntimeException> exceptionOf(String name) {

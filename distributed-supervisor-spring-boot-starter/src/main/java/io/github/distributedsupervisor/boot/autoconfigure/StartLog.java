@@ -20,8 +20,10 @@ class StartLog {
 
     private final ApplicationFacts application;
     private final ConfigurableListableBeanFactory beanFactory;
+    private final CallSettings calls;
 
-    StartLog(ApplicationFacts application) {
+    StartLog(ApplicationFacts application, CallSettings calls) {
+        this.calls = calls;
         this.application = application;
         this.beanFactory = application.beanFactory();
     }
@@ -77,6 +79,8 @@ class StartLog {
                         .findFirst()
                         .orElse(null)
                 : null;
-        StartSummary.of(application.first(), database).log();
+        StartSummary summary = StartSummary.of(application.first(), database);
+        summary.addTenant(calls.tenantKey());
+        summary.log();
     }
 }

@@ -39,6 +39,14 @@ record StartSummary(List<String> guarantees, List<String> risks) {
         return summary;
     }
 
+    /** @param key null in an application without tenants */
+    void addTenant(@Nullable String key) {
+        if (key != null) {
+            guarantees.add("The accessor '" + key + "' names the tenant (tenant-key). An entity belongs to the tenant"
+                    + " that creates it, unless it is shared or derives its tenant.");
+        }
+    }
+
     void log() {
         LOGGER.info("This set-up guarantees:{}", listOf(guarantees));
         if (!risks.isEmpty()) {

@@ -64,7 +64,7 @@ class SupervisorAutoConfiguration {
 
     @Bean
     SupervisorLifecycle supervisorLifecycle(SupervisorFactory factory) {
-        return new SupervisorLifecycle(factory, new StartLog(factory.application()));
+        return new SupervisorLifecycle(factory, factory.startLog());
     }
 
     @Bean

@@ -78,8 +78,8 @@ class SupervisorFactory {
         this.checks = new StartChecks(application, calls);
     }
 
-    ApplicationFacts application() {
-        return application;
+    StartLog startLog() {
+        return new StartLog(application, calls);
     }
 
     DistributedSupervisor createFirst() {
@@ -179,6 +179,7 @@ class SupervisorFactory {
                 .map(bean -> beanFactory.getBean(bean, DistributedSupervisorCustomizer.class))
                 .sorted(AnnotationAwareOrderComparator.INSTANCE)
                 .forEach(customizer -> customizer.customize(builder));
+        calls.noteTenancyOf(builder);
         if (databaseOfTest != null && setUp.isDatabase()) {
             databaseOfTest.installIn(
                     builder,

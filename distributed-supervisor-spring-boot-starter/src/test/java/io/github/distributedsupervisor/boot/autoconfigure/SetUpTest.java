@@ -83,6 +83,15 @@ class SetUpTest {
         assertThat(onMysql).isEqualTo(onPostgres);
     }
 
+    @Test
+    void summaryNamesTheAccessorOfTheTenant() {
+        StartSummary summary = StartSummary.of(bind(environment("cluster.name=shop")), DatabaseKind.POSTGRESQL);
+
+        summary.addTenant("clinic");
+
+        assertThat(summary.guarantees()).anyMatch(line -> line.contains("'clinic' names the tenant"));
+    }
+
     @ParameterizedTest
     @CsvSource({
         "call-timeout=, 25",

@@ -33,7 +33,7 @@ public final class CallerContexts {
      * Begins the header that says that the sender has no user or no tenant. A sender that does not propagate them says
      * nothing, so the retry of its request key may come from anybody.
      */
-    private static final String WITHOUT = HEADER + ".no-";
+    static final String WITHOUT = HEADER + ".no-";
 
     /** Limits a value that travels although the application has not asked for it. */
     private static final SizeLimits SMALL = new SizeLimits(8 * 1024, 0);
@@ -56,12 +56,7 @@ public final class CallerContexts {
                 .filter(DerivedContext.class::isInstance)
                 .map(DerivedContext.class::cast)
                 .toList();
-        this.tenants = new Tenants(
-                carried.stream()
-                        .filter(each -> each.role() == Role.TENANT)
-                        .findFirst()
-                        .orElse(null),
-                codec);
+        this.tenants = new Tenants(carried, codec);
         this.propagators = carried.stream() // the mark of an outsider comes last, because it depends on the tenant
                 .filter(each -> tenants.context() != null || !marksOutsiders(each))
                 .sorted(Comparator.comparing(CallerContexts::marksOutsiders))
@@ -173,6 +168,10 @@ public final class CallerContexts {
                 headers.put(WITHOUT + propagator.name(), "");
             }
         }
+        TenantHeader tenant = tenants.header();
+        if (tenant != null) {
+            tenant.mark(headers);
+        }
         return headers;
     }
 
@@ -254,17 +253,27 @@ public final class CallerContexts {
         Map<String, @Nullable Object> identities = new HashMap<>();
         for (CarriedContext propagator : propagators) {
             if (propagator.role() != Role.NONE
-                    && (headers.containsKey(HEADER + propagator.name())
-                            || headers.containsKey(WITHOUT + propagator.name()))) {
+                    && (textIn(headers, propagator) != null || headers.containsKey(WITHOUT + propagator.name()))) {
                 Object value = valueIn(headers, propagator);
                 identities.put(propagator.name(), value == null ? null : propagator.identityOf(value));
             }
         }
+        TenantHeader tenant = tenants.header();
+        if (tenant != null) {
+            tenant.addUsualName(identities);
+        }
         return identities;
     }
 
+    private @Nullable String textIn(Map<String, String> headers, CarriedContext propagator) {
+        ContextPropagator tenant = tenants.context();
+        return tenant != null && tenant.name().equals(propagator.name())
+                ? tenants.in(headers)
+                : headers.get(HEADER + propagator.name());
+    }
+
     private @Nullable Object valueIn(Map<String, String> headers, CarriedContext propagator) {
-        String text = propagator.travel() == Travel.NEVER ? null : headers.get(HEADER + propagator.name());
+        String text = propagator.travel() == Travel.NEVER ? null : textIn(headers, propagator);
         return text == null || (propagator.travel() == Travel.AS_CHECK && replacesValueIn(headers))
                 ? null
                 : codec.decode(Base64.getDecoder().decode(text));

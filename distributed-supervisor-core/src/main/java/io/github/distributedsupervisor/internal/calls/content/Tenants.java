@@ -1,21 +1,25 @@
 package io.github.distributedsupervisor.internal.calls.content;
 
 import io.github.distributedsupervisor.SupervisedEntity;
+import io.github.distributedsupervisor.internal.turn.transactions.CarriedContext;
 import io.github.distributedsupervisor.internal.turn.transactions.Outsiders;
+import io.github.distributedsupervisor.internal.turn.transactions.Tenancy;
+import io.github.distributedsupervisor.spi.ChildFactory;
 import io.github.distributedsupervisor.spi.ContextPropagator;
 import io.github.distributedsupervisor.spi.MessageCodec;
 import java.util.Base64;
+import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Reads and compares tenants. A tenant is given as the text of its header, which is also how a record stores the owner
  * of an entity.
- *
- * @param context carries the tenant; null in an application without tenants
  */
-public record Tenants(@Nullable ContextPropagator context, MessageCodec codec) {
+public final class Tenants {
 
     /** The header of a message that is sent for a web request or a user without a tenant. */
     public static final String OF_OUTSIDER = CallerContexts.HEADER + Outsiders.NAME;
@@ -29,6 +33,50 @@ public record Tenants(@Nullable ContextPropagator context, MessageCodec codec) {
     private static final String NO_TENANT = "belongs to a tenant, but this web request or user has none; nothing was"
             + " executed. Set the tenant before the call. A webhook that cannot know it publishes an event, and a"
             + " @DurableEventListener calls the entity";
+
+    private final @Nullable ContextPropagator context;
+    private final @Nullable TenantHeader header;
+    private final MessageCodec codec;
+
+    Tenants(List<CarriedContext> contexts, MessageCodec codec) {
+        this.context = contextAmong(contexts);
+        this.header = context == null
+                ? null
+                : new TenantHeader(
+                        context.name(),
+                        contexts.stream().map(CarriedContext::name).collect(Collectors.toSet()));
+        this.codec = codec;
+    }
+
+    private static @Nullable ContextPropagator contextAmong(List<? extends ContextPropagator> contexts) {
+        return contexts.stream()
+                .map(CarriedContext::of)
+                .filter(each -> each.role() == CarriedContext.Role.TENANT)
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** What a supervisor with these settings knows about tenants. */
+    public static Tenancy describe(
+            Collection<ContextPropagator> propagators, boolean derives, Map<String, ChildFactory> types) {
+        ContextPropagator tenant = contextAmong(List.copyOf(propagators));
+        List<String> owned = types.entrySet().stream()
+                .filter(type ->
+                        type.getValue().childClass().filter(Tenants::own).isPresent())
+                .map(Map.Entry::getKey)
+                .toList();
+        return new Tenancy(tenant == null ? null : tenant.name(), derives, owned);
+    }
+
+    /** Carries the tenant; null in an application without tenants. */
+    public @Nullable ContextPropagator context() {
+        return context;
+    }
+
+    @Nullable
+    TenantHeader header() {
+        return header;
+    }
 
     /** Whether each child of this class belongs to one tenant. */
     public static boolean own(Class<?> type) {
@@ -49,7 +97,7 @@ public record Tenants(@Nullable ContextPropagator context, MessageCodec codec) {
 
     /** The tenant of a message; null when it has none. */
     public @Nullable String in(Map<String, String> headers) {
-        return context == null ? null : headers.get(CallerContexts.HEADER + context.name());
+        return header == null ? null : header.in(headers);
     }
 
     /** Why a caller may not reach the entity of this owner; null when it may. Runs user code. */

@@ -16,6 +16,8 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Retries and messages between nodes that propagate different contexts, as during an update. */
 class CallerContextsTest {
@@ -106,6 +108,42 @@ class CallerContextsTest {
         assertThat(same).isNotEqualTo(owner);
         assertThat(ofTenant("").tenants().refusal(owner, same, false)).isNull();
         assertThat(ofTenant("").tenants().refusal(owner, other, false)).isNotNull();
+    }
+
+    private CallerContexts ofKey(String key, @Nullable String tenant, String... others) {
+        List<ContextPropagator> all = new ArrayList<>();
+        all.add(new CarriedContext(new Fixed(key, tenant, restored), Travel.ALWAYS, Role.TENANT));
+        for (String other : others) {
+            all.add(new CarriedContext(new Fixed(other, other, new ArrayList<>()), Travel.IF_POSSIBLE, Role.NONE));
+        }
+        return new CallerContexts(all, codec, SizeLimits.NONE);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"tenant, tenantId", "tenantId, tenant", "tenant, clinic", "clinic, tenant", "clinic, practice"})
+    void messagesAndReceiptsKeepTheirTenantWhenItsKeyIsRenamed(String before, String after) {
+        CallerContexts sender = ofKey(before, "acme");
+        Map<String, String> headers = sender.capture("account:1");
+        KeyedRequest first = request(sender.identitiesIn(headers));
+        CallerContexts receiver = ofKey(after, "globex");
+
+        receiver.restore(headers).run();
+
+        assertThat(restored).containsExactly("acme");
+        assertThat(receiver.tenants().in(headers)).isEqualTo(sender.currentTenant("account:1"));
+        assertThat(repeats(request(receiver.identitiesIn(headers)), first)).isTrue();
+        assertThat(repeats(request(receiver.identitiesIn(receiver.capture("account:1"))), first))
+                .isFalse();
+    }
+
+    @Test
+    void noOtherValueStandsInForTheTenant() {
+        Tenants tenants = ofKey("tenant", null, "tenantCode").tenants();
+
+        assertThat(tenants.in(ofKey("tenant", null, "tenantId").capture("a"))).isNull();
+        assertThat(tenants.in(ofKey("com.example.Tenant", null).capture("a"))).isNull();
+        assertThat(tenants.in(Map.of("context:tenantCode", "AA==", "context:hibernate-tenant", "AA==")))
+                .isNull();
     }
 
     @Test

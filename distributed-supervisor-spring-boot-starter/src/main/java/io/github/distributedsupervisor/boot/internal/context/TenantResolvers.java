@@ -30,6 +30,12 @@ public final class TenantResolvers {
         found = new Found(Map.of(), List.of(beanFactory.getBeanNamesForType(EntityManagerFactory.class, false, false)));
     }
 
+    /** Called when all beans exist. Waits for a factory that is starting in the background. */
+    public boolean exist() {
+        findFactories();
+        return !resolvers().isEmpty();
+    }
+
     /** Threads that read the same factory at once get the same result. */
     private Map<String, TenantCheck.Resolver> resolvers() {
         Found now = found;

@@ -1,0 +1,62 @@
+package io.github.distributedsupervisor.internal.calls.content;
+
+import static io.github.distributedsupervisor.internal.calls.content.CallerContexts.HEADER;
+
+import io.github.distributedsupervisor.internal.turn.transactions.CarriedContext;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the tenant in the headers of a message, also if the key of its accessor has been renamed since it was sent. */
+final class TenantHeader {
+
+    /** Has the name of the tenant's context, unless a receiver can recognize that name. */
+    private static final String NAMED = HEADER + ".tenant";
+
+    private static final String USUAL = "tenant";
+
+    private final String name;
+    private final boolean recognizable;
+    private final Set<String> contexts;
+
+    /** @param contexts the names of all contexts of this node, which stand in for no other */
+    TenantHeader(String name, Set<String> contexts) {
+        this.name = name;
+        this.recognizable = name.equals(CarriedContext.tenantAmong(contexts));
+        this.contexts = Set.copyOf(contexts);
+    }
+
+    /** Called when the headers have the contexts of the sender. */
+    void mark(Map<String, String> headers) {
+        if (!recognizable && headers.containsKey(HEADER + name)) {
+            headers.put(NAMED, name);
+        }
+    }
+
+    /** Null when the message has no tenant. */
+    @Nullable
+    String in(Map<String, String> headers) {
+        String tenant = headers.get(HEADER + name);
+        if (tenant != null || headers.containsKey(CallerContexts.WITHOUT + name)) {
+            return tenant;
+        }
+        List<String> unknown = new ArrayList<>();
+        for (String header : headers.keySet()) {
+            if (header.startsWith(HEADER) && !header.startsWith(HEADER + ".")) {
+                unknown.add(header.substring(HEADER.length()));
+            }
+        }
+        unknown.removeAll(contexts);
+        String former = headers.containsKey(NAMED) ? headers.get(NAMED) : CarriedContext.tenantAmong(unknown);
+        return former != null && unknown.contains(former) ? headers.get(HEADER + former) : null;
+    }
+
+    /** Lets a receipt have the tenant under the usual name too, under which it is still compared after a renaming. */
+    void addUsualName(Map<String, @Nullable Object> identities) {
+        if (identities.containsKey(name) && !contexts.contains(USUAL)) {
+            identities.put(USUAL, identities.get(name));
+        }
+    }
+}
