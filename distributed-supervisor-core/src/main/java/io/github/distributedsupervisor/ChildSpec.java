@@ -277,6 +277,9 @@ public final class ChildSpec {
      * #passivateAfter(Duration) sleep}, by default after two minutes, and is not woken for its removal.
      * It stays while it has a timer or a reminder.
      *
+     * <p>Each call that reaches the child begins the time anew. That includes a retry with the same request key, which
+     * gets the saved answer without running the method.
+     *
      * @param idle the time without messages, from a millisecond to 100 years
      * @return a changed copy
      */

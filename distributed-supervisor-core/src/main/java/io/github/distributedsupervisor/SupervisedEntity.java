@@ -67,9 +67,11 @@ public @interface SupervisedEntity {
     String passivateAfter() default "2m";
 
     /**
-     * The time without messages after which an entity is removed with its state.
+     * The time without messages after which an entity is removed with its state. Each call begins the time anew, even
+     * a retry that only gets the saved answer.
      *
      * @return written like {@link #passivateAfter}; by default never
+     * @see ChildSpec#expireAfter(java.time.Duration)
      */
     String expireAfter() default "";
 
