@@ -31,7 +31,8 @@ public enum ChildStatus {
     PASSIVE,
     /**
      * Its record cannot be read: the record is damaged, was written by a later version of this library, or was
-     * overwritten by another application. The child does not start and its name stays taken; the record is not changed.
+     * overwritten by another application. Or the database answers, but does not return this one row, which may be
+     * intact. The child does not start and its name stays taken; the record is not changed.
      * {@link ChildInfo#failures} gives the reason, and the type is {@code unknown}.
      */
     UNREADABLE

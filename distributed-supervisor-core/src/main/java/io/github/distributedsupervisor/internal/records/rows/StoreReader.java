@@ -47,6 +47,15 @@ public final class StoreReader {
      * @throws RecordStoreException when the store does not answer
      */
     public Map<String, ChildRecord> load(List<String> names, RowTable table) {
+        return load(names, table, false);
+    }
+
+    /**
+     * One error blames no row, because a lost connection may be replaced when the store is checked. A load that hangs is
+     * not repeated here, because the other rows would wait twice as long.
+     */
+    private Map<String, ChildRecord> load(List<String> names, RowTable table, boolean hasFailed) {
+        requireAnswer();
         Map<String, ChildRecord> records = new HashMap<>();
         try {
             read(() -> table.load(names)).forEach((name, content) -> records.put(name, parse(name, content)));
@@ -54,16 +63,19 @@ public final class StoreReader {
             if (e.getCause() instanceof StoreBusyException) {
                 throw e;
             }
-            requireAnswer(); // the store answers, so one of the records causes the failure: load them in smaller groups
-            if (names.size() == 1) {
-                if (e.getCause() instanceof TimeoutException && ++hangingRecords > MOST_HANGING) {
+            boolean hangs = e.getCause() instanceof TimeoutException;
+            if (names.size() > 1) { // one of the records may cause the failure
+                int half = names.size() / 2;
+                records.putAll(load(names.subList(0, half), table, true));
+                records.putAll(load(names.subList(half, names.size()), table, true));
+            } else if (!hasFailed && !hangs) {
+                records.putAll(load(names, table, true));
+            } else {
+                requireAnswer();
+                if (hangs && ++hangingRecords > MOST_HANGING) {
                     throw e;
                 }
-                records.put(names.get(0), unreadable(names.get(0), e));
-            } else {
-                int half = names.size() / 2;
-                records.putAll(load(names.subList(0, half), table));
-                records.putAll(load(names.subList(half, names.size()), table));
+                records.put(names.get(0), notLoaded(names.get(0), e));
             }
         }
         return records;
@@ -79,7 +91,6 @@ public final class StoreReader {
     }
 
     private <T> T read(Supplier<T> action) {
-        requireAnswer();
         CompletableFuture<T> result = new CompletableFuture<>();
         calls.call(LOAD_MILLIS, action, (value, failure) -> {
             if (failure == null) {
@@ -110,13 +121,22 @@ public final class StoreReader {
             ChildRecord record = RecordFormat.fromBytes(content == null ? new byte[0] : content);
             return record.name().equals(name)
                     ? record
-                    : unreadable(name, new IOException("it is the record of '" + record.name() + "'"));
+                    : damaged(name, new IOException("it is the record of '" + record.name() + "'"));
         } catch (IOException | RuntimeException e) {
-            return unreadable(name, e);
+            return damaged(name, e);
         }
     }
 
-    private static ChildRecord unreadable(String name, Exception why) {
+    /** Nobody has seen the bytes of this row, so nothing says that they are damaged. */
+    private static ChildRecord notLoaded(String name, RecordStoreException why) {
+        return ChildRecord.unreadable(
+                name,
+                "the store answers, but has not returned its record: " + why.getMessage()
+                        + "; the record may be intact, so do not delete it. The nodes keep trying to load it;"
+                        + " if this lasts, look for the cause in the log of the database");
+    }
+
+    private static ChildRecord damaged(String name, Exception why) {
         return ChildRecord.unreadable(
                 name,
                 "its record in the store cannot be read: " + why
