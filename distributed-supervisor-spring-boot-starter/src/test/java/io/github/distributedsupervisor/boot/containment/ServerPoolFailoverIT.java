@@ -321,6 +321,7 @@ class ServerPoolFailoverIT extends RunningPlant {
         settle();
         AtomicReference<Throwable> seen = new AtomicReference<>();
         String hanging = step(() -> {
+            keepSessionWhileIdle();
             relay.failOver(false);
             seen.set(catchThrowable(this::insert));
         });
@@ -328,6 +329,15 @@ class ServerPoolFailoverIT extends RunningPlant {
         assertThatThrownBy(() -> machine.withinASecond(hanging)).isInstanceOf(RetryLaterException.class);
 
         assertThat(seen.get()).hasRootCauseInstanceOf(SocketTimeoutException.class);
+    }
+
+    /** Otherwise the server ends the session, and the node may close its connection before the timeout does. */
+    private void keepSessionWhileIdle() {
+        jdbc.execute(
+                POSTGRES
+                        ? "set local idle_in_transaction_session_timeout = 0"
+                        : "set wait_timeout = 600 /*M! , idle_transaction_timeout = 0,"
+                                + " idle_write_transaction_timeout = 0, idle_readonly_transaction_timeout = 0 */");
     }
 
     @Test
