@@ -87,7 +87,8 @@ final class InterfacesNode {
                         "spring.main.banner-mode=off",
                         "spring.main.web-application-type=" + (kind == Kind.HOST ? "servlet" : "none"),
                         "spring.application.name=" + name,
-                        "spring.datasource.url=" + DatabaseServer.current().url().replaceAll("postgres$", name),
+                        "spring.datasource.url="
+                                + DatabaseServer.current().url().replaceAll("postgres$", name),
                         "spring.datasource.username=" + DatabaseServer.current().user,
                         "spring.datasource.hikari.minimum-idle=2",
                         "logging.config=classpath:logback-warnings.xml",
