@@ -51,8 +51,8 @@ public final class StoreReader {
     }
 
     /**
-     * One error blames no row, because a lost connection may be replaced when the store is checked. A load that hangs is
-     * not repeated here, because the other rows would wait twice as long.
+     * One error blames no row, because a lost connection may be replaced when the store is checked. A load that hangs
+     * is not repeated here, because the other rows would wait twice as long.
      */
     private Map<String, ChildRecord> load(List<String> names, RowTable table, boolean hasFailed) {
         requireAnswer();
