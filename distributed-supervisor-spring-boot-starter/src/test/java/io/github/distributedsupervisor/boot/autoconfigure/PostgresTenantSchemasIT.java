@@ -3,10 +3,12 @@ package io.github.distributedsupervisor.boot.autoconfigure;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.distributedsupervisor.internal.turn.transactions.MessageTable;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -53,6 +55,21 @@ class PostgresTenantSchemasIT extends TenantSchemasTest {
         });
 
         assertAnnIsOnlyIn(tenant);
+    }
+
+    @Test
+    void sweepReadsTheMessagesInASchemaWithAnUnusualName() {
+        String schema = "Shop #1." + tenant;
+        server.sql().execute("CREATE SCHEMA \"" + schema + "\"");
+        pool.setSchema(schema);
+
+        storeOn(pool).run(context -> {
+            MessageTable table =
+                    Objects.requireNonNull(StoreContexts.storeOf(context).messages());
+
+            assertThat(table.readyHeads(0, "", 9, MessageTable.Types.NONE_HALTED))
+                    .isEmpty();
+        });
     }
 
     @Test

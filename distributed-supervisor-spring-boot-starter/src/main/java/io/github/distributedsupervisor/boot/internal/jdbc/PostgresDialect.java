@@ -168,15 +168,18 @@ final class PostgresDialect extends TransactionDialect {
     @Override
     List<MessageTable.Head> readyHeads(DueMessages due, long now, String after, int limit) {
         int maxSkipped = 50_000; // then waiting receivers fill the page, which bounds the time of the statement
-        String first = "SELECT receiver, retry_at" + due.behind("#") + " LIMIT 1";
         return due.heads(
-                "WITH RECURSIVE h AS ((" + first.replace("#", "?") + ") UNION ALL SELECT n.* FROM h, LATERAL ("
-                        + first.replace("#", "h.receiver")
+                "WITH RECURSIVE h AS ((" + firstBehind("?", due) + ") UNION ALL SELECT n.* FROM h, LATERAL ("
+                        + firstBehind("h.receiver", due)
                         + ") n) SELECT * FROM (SELECT *, row_number() OVER () AS step FROM h) s"
                         + " WHERE retry_at <= ? OR receiver" + ReadyHeads.OF_LISTENER + " OR step > " + maxSkipped,
                 limit,
                 after,
                 due.owner().key(),
                 now);
+    }
+
+    private static String firstBehind(String receiver, DueMessages due) {
+        return "SELECT receiver, retry_at" + due.behind(receiver) + " LIMIT 1";
     }
 }
