@@ -25,9 +25,11 @@ import java.net.InetAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -121,15 +123,17 @@ final class InterfacesNode {
 
     public static void main(String[] arguments) throws Exception {
         HostProcess.endOnFailure();
-        List<InterfacesNode> nodes = new ArrayList<>();
+        Map<Input, InterfacesNode> nodes = new EnumMap<>(Input.class);
         for (Input input : Input.values()) {
-            nodes.add(new InterfacesNode(Kind.valueOf(arguments[0]), input));
+            nodes.put(input, new InterfacesNode(Kind.valueOf(arguments[0]), input));
         }
         TENANT.set("measured");
         MeasuredNode.serve((command, number) -> {
             Cell cell = Cell.ALL.get(number);
             return Command.valueOf(command) == Command.MEASURE
-                    ? new double[] {nodes.get(cell.input().ordinal()).micros(cell)}
+                    ? new double[] {
+                        Objects.requireNonNull(nodes.get(cell.input())).micros(cell)
+                    }
                     : new double[0];
         });
     }

@@ -52,7 +52,7 @@ final class Agenda {
 
     /** The children that are not settled. */
     List<ProbedLife> busy() {
-        for (ProbedLife life : busy) {
+        for (ProbedLife life : List.copyOf(busy)) {
             busy.remove(life); // before the check, so that a task from another thread is not missed
             if (!life.isSettled()) {
                 busy.add(life);

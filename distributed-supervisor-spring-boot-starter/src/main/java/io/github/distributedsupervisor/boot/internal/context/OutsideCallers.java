@@ -29,7 +29,7 @@ public final class OutsideCallers {
         return watched;
     }
 
-    /** @param security null without Spring Security */
+    /** Marks the messages of such threads. {@code security} is null without Spring Security. */
     public static ContextPropagator propagator(@Nullable SecurityPropagator security) {
         return new CarriedContext(
                 new Outsiders(() -> servesRequest() || (security != null && security.isLoggedIn())),

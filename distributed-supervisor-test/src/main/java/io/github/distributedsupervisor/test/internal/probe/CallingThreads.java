@@ -42,7 +42,7 @@ public final class CallingThreads {
         this.settle = settle;
     }
 
-    /** @param added called after each new task, before anything runs */
+    /** Makes a thread that runs {@code added} after each new task, before anything else. */
     public TestThread newThread(Runnable added) {
         return new TestThread(turns -> run(() -> runTurns(turns)), () -> {
             added.run();
