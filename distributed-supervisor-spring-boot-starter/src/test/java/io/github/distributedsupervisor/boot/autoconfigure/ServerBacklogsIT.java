@@ -103,16 +103,23 @@ class ServerBacklogsIT {
 
     /** Leaves out the first two runs, from which a node learns. */
     private long steadyCostOf(String what, LongSupplier soFar, Consumer<MessageTable> query) {
-        long cost = 0;
-        for (int runs : List.of(2, 2 + RUNS)) {
+        long learning = leastCostOf(2, soFar, query);
+        long cost = (leastCostOf(2 + RUNS, soFar, query) - learning) / RUNS;
+        System.out.println(what + ": " + cost + " for each run");
+        return cost;
+    }
+
+    /** InnoDB counts its own work in the background too, which can only add to a cost. */
+    private long leastCostOf(int runs, LongSupplier soFar, Consumer<MessageTable> query) {
+        long least = Long.MAX_VALUE;
+        for (int i = 0; i < (postgres ? 1 : 5); i++) {
             long before = soFar.getAsLong();
             try (MessageStore store = new MessageStore(database)) {
                 Collections.nCopies(runs, store.table).forEach(query);
             }
-            cost = soFar.getAsLong() - before - cost;
+            least = Math.min(least, soFar.getAsLong() - before);
         }
-        System.out.println(what + ": " + cost / RUNS + " for each run");
-        return cost / RUNS;
+        return least;
     }
 
     private long costOf(String what, Consumer<MessageTable> query) {
