@@ -27,6 +27,11 @@ final class GridCalls<V> {
     /** Each repetition would add a copy of a large value to the queues of a network that is slow already. */
     private static final long MILLIS_WITH_LARGE_VALUES = 5_000;
 
+    /** A failover is over after so many timeouts of a read. A member that still has not answered is slow. */
+    private static final int QUICK_READS = 8;
+
+    private static final long LONGEST_READ_MILLIS = 10_000;
+
     private static final long RETRY_MILLIS = 50;
     private static final long MEMBER_LEFT_MILLIS = 100;
 
@@ -48,9 +53,15 @@ final class GridCalls<V> {
         this.timer = timer;
     }
 
-    /** Reads a value. It may be of any type, because anyone who can reach the cluster can store any value. */
-    void read(String name, BiConsumer<@Nullable Object, @Nullable Throwable> handler) {
-        attempt(READ_MILLIS, () -> access.read(map, name), handler);
+    /**
+     * Reads a value. It may be of any type, because anyone who can reach the cluster can store any value.
+     *
+     * @param timeouts how often this read has timed out before. The limit grows with it, because a slow member still
+     *     answers all earlier reads, and keeps a copy of the value for each until it can send that
+     */
+    void read(String name, int timeouts, BiConsumer<@Nullable Object, @Nullable Throwable> handler) {
+        double doubled = Math.scalb((double) READ_MILLIS, Math.max(0, timeouts - QUICK_READS));
+        attempt((long) Math.min(LONGEST_READ_MILLIS, doubled), () -> access.read(map, name), handler);
     }
 
     /**
@@ -81,7 +92,7 @@ final class GridCalls<V> {
             Supplier<CompletionStage<MapAccess.Answer>> action,
             BiConsumer<@Nullable T, @Nullable Throwable> handler) {
         CompletableFuture<MapAccess.Answer> answer = Futures.answerOf(action);
-        long millis = hasLargeValues ? MILLIS_WITH_LARGE_VALUES : timeoutMillis;
+        long millis = hasLargeValues ? Math.max(MILLIS_WITH_LARGE_VALUES, timeoutMillis) : timeoutMillis;
         Timer.Task timeout = afterMillis(millis, () -> giveUp(answer));
         answer.whenCompleteAsync(
                 (value, failure) -> {

@@ -6,6 +6,7 @@ import io.github.distributedsupervisor.internal.support.Timer;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -40,8 +41,12 @@ public class GridRecords {
 
     /** Reads a record, which may be a tombstone. */
     public CompletableFuture<@Nullable ChildRecord> read(String name) {
+        return read(name, 0);
+    }
+
+    private CompletableFuture<@Nullable ChildRecord> read(String name, int timeouts) {
         CompletableFuture<@Nullable ChildRecord> result = new CompletableFuture<>();
-        calls.read(name, (value, failure) -> {
+        calls.read(name, timeouts, (value, failure) -> {
             HazelcastSerializationException unknown = unknownIn(failure);
             if (unknown != null) {
                 result.complete(RecordValue.unreadable(name, unknown.toString()));
@@ -65,12 +70,12 @@ public class GridRecords {
     /** Reads a record. Repeats a failed read until it succeeds or the supervisor stops. */
     public CompletableFuture<@Nullable ChildRecord> readUntilAnswered(String name) {
         CompletableFuture<@Nullable ChildRecord> result = new CompletableFuture<>();
-        readUntilAnswered(name, result);
+        readUntilAnswered(name, 0, result);
         return result;
     }
 
-    private void readUntilAnswered(String name, CompletableFuture<@Nullable ChildRecord> result) {
-        read(name)
+    private void readUntilAnswered(String name, int timeouts, CompletableFuture<@Nullable ChildRecord> result) {
+        read(name, timeouts)
                 .whenCompleteAsync(
                         (record, failure) -> {
                             if (failure == null) {
@@ -79,7 +84,8 @@ public class GridRecords {
                                 result.completeExceptionally(
                                         new IllegalStateException("the supervisor is closed", failure));
                             } else if (!result.isDone()) { // else the caller has cancelled it
-                                calls.later(() -> readUntilAnswered(name, result));
+                                int more = failure instanceof TimeoutException ? 1 : 0;
+                                calls.later(() -> readUntilAnswered(name, timeouts + more, result));
                             }
                         },
                         Runnable::run);

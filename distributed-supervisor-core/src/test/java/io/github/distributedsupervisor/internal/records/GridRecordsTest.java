@@ -14,11 +14,13 @@ import java.lang.reflect.Proxy;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
@@ -35,6 +37,32 @@ class GridRecordsTest {
                     .cause()
                     .isInstanceOf(IllegalStateException.class)
                     .hasMessage("the supervisor is closed");
+        } finally {
+            scheduler.shutdownNow();
+        }
+    }
+
+    @Test
+    void memberThatIsSlowForAMinuteGetsFewRepetitionsOfARead() throws Exception {
+        NoDelays scheduler = new NoDelays();
+        try {
+            AtomicInteger reads = new AtomicInteger();
+            GridRecords records = new GridRecords(
+                    map(method -> {
+                        reads.incrementAndGet();
+                        return scheduler.skippedMillis.get() < 60_000
+                                ? new CompletableFuture<>()
+                                : CompletableFuture.completedFuture(null);
+                    }),
+                    new PlainMapAccess(),
+                    Runnable::run,
+                    new Timer(scheduler),
+                    () -> false);
+
+            Future<CompletableFuture<?>> begun = scheduler.submit(() -> records.readUntilAnswered("child"));
+
+            assertThat(begun.get().get(10, TimeUnit.SECONDS)).isNull();
+            assertThat(reads).hasValueBetween(6, 20);
         } finally {
             scheduler.shutdownNow();
         }
@@ -108,6 +136,21 @@ class GridRecordsTest {
         @Override
         public ScheduledFuture<?> schedule(Runnable task, long delay, TimeUnit unit) {
             return super.schedule(unit.toMillis(delay) < 500 ? task : () -> {}, delay, unit);
+        }
+    }
+
+    /** Runs each task at once, and adds up the delays. */
+    private static final class NoDelays extends ScheduledThreadPoolExecutor {
+        final AtomicLong skippedMillis = new AtomicLong();
+
+        NoDelays() {
+            super(1);
+        }
+
+        @Override
+        public ScheduledFuture<?> schedule(Runnable task, long delay, TimeUnit unit) {
+            skippedMillis.addAndGet(unit.toMillis(delay));
+            return super.schedule(task, 0, unit);
         }
     }
 

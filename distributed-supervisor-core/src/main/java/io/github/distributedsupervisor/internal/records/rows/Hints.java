@@ -18,12 +18,14 @@ final class Hints {
     private final Registry map;
     private final RowRules rules;
     private final Timer timer;
+    private final HintQueue queue;
     private final AtomicLong passing = new AtomicLong();
 
     Hints(Registry map, RowRules rules, Timer timer) {
         this.map = map;
         this.rules = rules;
         this.timer = timer;
+        this.queue = new HintQueue(rules);
     }
 
     private interface Put {
@@ -37,9 +39,8 @@ final class Hints {
      */
     CompletableFuture<Outcome> publish(@Nullable ChildRecord likely, ChildRecord record) {
         ChildRecord numberedByMap = record.withRevision(record.revision() - 1);
-        return counted(
-                record.bytes(),
-                replace(likely, record, expected -> map.compareAndSet(expected, numberedByMap, Condition.NONE)));
+        Put put = expected -> map.compareAndSet(expected, numberedByMap, Condition.NONE);
+        return counted(record.bytes(), queue.add(record, () -> replace(likely, record, put)));
     }
 
     /** Removes the entry of a record that rests before the next sweep, but not before late copies of earlier ones have met it. */
