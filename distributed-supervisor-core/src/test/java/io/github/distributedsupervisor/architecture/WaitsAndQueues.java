@@ -66,6 +66,7 @@ final class WaitsAndQueues {
             "EventRing", // 51,000 unwritten events by default, 8 to 77 MB; the oldest are dropped
             "ChildWriter", // a few changes of the host, and between two of them one change of the child
             "HeldAnswers", // mailbox.max-memory for all, and one answer more for each child
+            "HintQueue", // for each child, the copies of its record that no later one replaces
             "Inbox", // one reply for each open message of a node, until that was silent for two minutes
             "LeaseRelay", // one request for each node
             "ListenerQueue", // 32 MB and one event; more are dropped and counted

@@ -3,11 +3,13 @@ package io.github.distributedsupervisor.internal.records.rows;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Outcome;
 import io.github.distributedsupervisor.internal.support.Futures;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
@@ -28,7 +30,7 @@ final class HintQueue {
     private record Copy(ChildRecord record, Supplier<CompletionStage<Outcome>> put, CompletableFuture<Outcome> end) {}
 
     private static final class Line {
-        final List<Copy> waiting = new ArrayList<>();
+        final Queue<Copy> waiting = new ArrayDeque<>();
         int underWay;
     }
 
@@ -75,7 +77,7 @@ final class HintQueue {
     private synchronized Runnable next(String name) {
         Line line = Objects.requireNonNull(lines.get(name));
         if (!line.waiting.isEmpty()) {
-            Copy first = line.waiting.remove(0);
+            Copy first = line.waiting.remove();
             return () -> send(first);
         }
         if (--line.underWay == 0) {
