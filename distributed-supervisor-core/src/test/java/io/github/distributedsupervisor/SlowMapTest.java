@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.jet.impl.util.Util;
 import com.hazelcast.map.impl.operation.EntryOperation;
+import com.hazelcast.spi.impl.NodeEngine;
 import com.hazelcast.spi.impl.operationservice.impl.OperationServiceImpl;
 import java.time.Duration;
 import java.util.Objects;
@@ -67,7 +68,8 @@ class SlowMapTest {
     }
 
     private static long unansweredChanges(HazelcastInstance member, int partition) {
-        var operations = (OperationServiceImpl) Util.getNodeEngine(member).getOperationService();
+        NodeEngine engine = Util.getNodeEngine(member);
+        var operations = (OperationServiceImpl) engine.getOperationService();
         return StreamSupport.stream(operations.getInvocationRegistry().spliterator(), false)
                 .filter(each -> each.op instanceof EntryOperation && each.op.getPartitionId() == partition)
                 .count();
