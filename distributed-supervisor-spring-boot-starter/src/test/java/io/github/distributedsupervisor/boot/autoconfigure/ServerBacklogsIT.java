@@ -345,6 +345,23 @@ class ServerBacklogsIT {
     }
 
     @Test
+    void aDeletionOfNearlyAllRowsWaitsForNoOtherRow() throws SQLException {
+        insert("mail:events", 20, 0);
+        analyze();
+        try (MessageStore store = new MessageStore(database);
+                Connection sender = database.unpooled().getConnection();
+                Statement statement = sender.createStatement()) {
+            sql.execute("UPDATE supervised_message SET cluster_name = 'other' WHERE id = 1");
+            sender.setAutoCommit(false);
+            statement.execute("UPDATE supervised_message SET attempts = 1 WHERE id = 1");
+
+            store.table.clear();
+
+            assertThat(store.table.heads("", 9)).isEmpty();
+        }
+    }
+
+    @Test
     void aLockedRowDelaysNoOtherRelease() throws SQLException {
         insert("a:#", 3, 0);
         sql.execute("UPDATE supervised_message SET due_at = 5");

@@ -459,7 +459,7 @@ public final class JdbcMessageTable implements MessageTable {
                 "SELECT id FROM " + table + Owner.WHERE + " AND " + condition.text() + dialect.limit(DELETED_AT_ONCE),
                 whose.key(),
                 condition.values());
-        Sql deletion = Sql.of(forms.deleteByIds(table) + " WHERE 1 = 1");
+        Sql deletion = Sql.of(forms.deleteByIds(table) + forms.whereAnyMessage());
         long all = 0;
         long deleted;
         do {

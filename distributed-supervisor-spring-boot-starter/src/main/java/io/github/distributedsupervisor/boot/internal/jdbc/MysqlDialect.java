@@ -259,6 +259,12 @@ final class MysqlDialect extends TransactionDialect {
         return "DELETE " + table + " FROM " + table + " FORCE INDEX (PRIMARY)";
     }
 
+    /** A deletion that reads only the id scans a small table despite the hint, and so locks the rows of others. */
+    @Override
+    String whereAnyMessage() {
+        return " WHERE CHAR_LENGTH(receiver) >= 0";
+    }
+
     @Override
     Sql anyOf(String column, Statements.ArrayOf values) {
         return in(column, "?", List.of((Object[]) values.elements()));

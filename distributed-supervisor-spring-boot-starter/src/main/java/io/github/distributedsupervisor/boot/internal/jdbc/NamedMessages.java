@@ -117,7 +117,7 @@ record NamedMessages(DueMessages due, Owner markers, Runnable deleted) {
             done.remove(done.size() - 1); // it brings the next call back to the rest of its name
         }
         if (!done.isEmpty()) {
-            change(Sql.of(dialect().deleteByIds(due.table()) + " WHERE 1 = 1"), done);
+            change(Sql.of(dialect().deleteByIds(due.table()) + dialect().whereAnyMessage()), done);
         }
         return verdict.outdated();
     }

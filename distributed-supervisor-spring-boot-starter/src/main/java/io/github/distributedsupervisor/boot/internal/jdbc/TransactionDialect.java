@@ -137,6 +137,11 @@ abstract sealed class TransactionDialect permits PostgresDialect, MysqlDialect, 
         return "DELETE FROM " + table;
     }
 
+    /** Continues such a deletion, if the ids that follow are its only condition. */
+    String whereAnyMessage() {
+        return " WHERE 1 = 1";
+    }
+
     /**
      * The condition that a column has one of these values.
      *
