@@ -226,12 +226,16 @@ abstract class BadDaysContract extends ShopUnderTest {
     }
 
     private void end(String type, boolean byItself) {
+        askToEnd(type, byItself);
+        await().until(() -> supervisor.whereis(type + ":" + id).isEmpty());
+    }
+
+    private void askToEnd(String type, boolean byItself) {
         if (byItself) {
             call(type).close();
         } else {
             supervisor.terminateChild(type + ":" + id);
         }
-        await().until(() -> supervisor.whereis(type + ":" + id).isEmpty());
     }
 
     /** The row comes back, as if the node had died before it could delete it. */
@@ -283,7 +287,10 @@ abstract class BadDaysContract extends ShopUnderTest {
         awaitDelayedRetry();
         providerDoes((node, address) -> {});
 
-        end("purse", given.byItself());
+        askToEnd("purse", given.byItself());
+        // the retry may start the successor before anybody sees the gap
+        await().until(() -> supervisor.whereis("purse:" + id).isEmpty()
+                || jdbc.queryForList("select id from supervised_message").isEmpty());
         send("purse").deposit(1);
         jdbc.update("update supervised_message set retry_at = 1 where retry_at > 1");
 
