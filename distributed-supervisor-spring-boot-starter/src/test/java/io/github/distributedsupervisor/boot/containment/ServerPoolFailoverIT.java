@@ -28,6 +28,7 @@ import java.net.SocketTimeoutException;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.sql.SQLTimeoutException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.HashSet;
@@ -328,7 +329,8 @@ class ServerPoolFailoverIT extends RunningPlant {
 
         assertThatThrownBy(() -> machine.withinASecond(hanging)).isInstanceOf(RetryLaterException.class);
 
-        assertThat(seen.get()).hasRootCauseInstanceOf(SocketTimeoutException.class);
+        // MySQL's driver reports its cancellation instead, although only the socket's timeout has ended the wait
+        assertThat(seen.get()).rootCause().isInstanceOfAny(SocketTimeoutException.class, SQLTimeoutException.class);
     }
 
     /** Otherwise the server ends the session, and the node may close its connection before the timeout does. */
