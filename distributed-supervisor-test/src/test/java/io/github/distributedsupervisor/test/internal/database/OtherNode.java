@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.test.internal.database;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.RecordFormat;
 import io.github.distributedsupervisor.internal.records.Records;
+import io.github.distributedsupervisor.internal.records.RestartHistory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 
@@ -28,10 +29,13 @@ public final class OtherNode {
         }
     }
 
-    /** Takes a child from its host and quarantines it, so that no later instance answers for it. */
+    /**
+     * Takes a child from its host and quarantines it, so that no later instance answers for it. The history is emptied,
+     * because the refusal of a call would quote its last failure, which the host has rightly shown before.
+     */
     public void take(String name) {
         ChildRecord row = row(name);
-        ChildRecord taken = row.quarantined(row.history(), row.changedAt()).withRevision(row.revision() + Records.LEAP);
+        ChildRecord taken = row.quarantined(RestartHistory.NONE, row.changedAt()).withRevision(row.revision() + Records.LEAP);
         var unused = database.run(access, supervisor, rows -> rows.children.put(name, RecordFormat.toStored(taken)));
     }
 }
