@@ -7,6 +7,7 @@ import io.github.distributedsupervisor.exception.UnknownChildTypeException;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
 import io.github.distributedsupervisor.internal.host.HostedChild;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.records.StartIds;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.time.RunPlanner;
@@ -19,6 +20,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -102,10 +104,18 @@ final class LocalChildren {
     Optional<ProbedLife> receiver(String name, boolean creates) {
         return find(name)
                 .or(() -> Optional.ofNullable(creates ? types.onDemand(name) : null)
-                        .map(this::start));
+                        .map(this::startOnDemand));
+    }
+
+    ProbedLife startOnDemand(StoredSpec spec) {
+        return start(spec, StartIds.onDemand(UUID.randomUUID()));
     }
 
     ProbedLife start(StoredSpec spec) {
+        return start(spec, UUID.randomUUID());
+    }
+
+    private ProbedLife start(StoredSpec spec, UUID startId) {
         if (!types.knows(spec.type())) {
             throw new UnknownChildTypeException(
                     spec.type(),
@@ -115,10 +125,10 @@ final class LocalChildren {
         if (earlier != null
                 && !earlier.thread.isRunning()
                 && earlier.record().spec().type().equals(spec.type())) {
-            earlier.beginAgain(spec);
+            earlier.beginAgain(spec, startId);
             return earlier;
         }
-        ProbedLife life = add(ProbedLife.created(spec, null, world.time()));
+        ProbedLife life = add(ProbedLife.created(spec, null, startId, world.time()));
         life.begin();
         return life;
     }

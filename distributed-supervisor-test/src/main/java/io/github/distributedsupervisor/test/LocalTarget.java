@@ -49,7 +49,7 @@ record LocalTarget(LocalNode node, String name, Duration timeout, boolean create
         return node.children()
                 .find(name)
                 .or(() -> Optional.ofNullable(creates ? node.types().onDemand(name) : null)
-                        .map(spec -> node.children().start(Ownership.createdBy(tenant, spec, node.types()))));
+                        .map(spec -> node.children().startOnDemand(Ownership.createdBy(tenant, spec, node.types()))));
     }
 
     @Override

@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** Puts together the child of a {@link ChildProbe}, and lets its time pass. */
@@ -80,7 +81,8 @@ final class LoneChild implements InstanceMaker {
                 spec.name().orElse("probe"),
                 new byte[0],
                 /* usual= */ null);
-        this.life = new ProbedLife(world, ProbedLife.created(stored, null, time), any -> this, type, null);
+        this.life = new ProbedLife(
+                world, ProbedLife.created(stored, null, UUID.randomUUID(), time), any -> this, type, null);
     }
 
     private ProbedLife life() {

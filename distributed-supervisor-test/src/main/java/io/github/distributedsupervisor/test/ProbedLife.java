@@ -14,6 +14,7 @@ import io.github.distributedsupervisor.internal.records.Outcome;
 import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.RecordFormat;
 import io.github.distributedsupervisor.internal.records.RecordSaves;
+import io.github.distributedsupervisor.internal.records.StartIds;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.records.StoredSpec.PlannedRun;
 import io.github.distributedsupervisor.internal.streams.Streams;
@@ -87,14 +88,14 @@ final class ProbedLife implements RecordSaves, MemoryTransactions.RowLocks {
         world.agenda().changed(this);
     }
 
-    static ChildRecord created(StoredSpec spec, @Nullable ChildRecord previous, HandTime time) {
+    static ChildRecord created(StoredSpec spec, @Nullable ChildRecord previous, UUID startId, HandTime time) {
         long now = time.epochMillis();
-        return ChildRecord.create(RunPlanner.begin(spec, now), previous, NODE.id(), UUID.randomUUID(), now);
+        return ChildRecord.create(RunPlanner.begin(spec, now), previous, NODE.id(), startId, now);
     }
 
     /** Starts the successor of a child that has ended. */
-    void beginAgain(StoredSpec spec) {
-        setRecord(created(spec, record, time));
+    void beginAgain(StoredSpec spec, UUID startId) {
+        setRecord(created(spec, record, startId, time));
         channel.toNewMailbox();
         begin();
     }
@@ -113,7 +114,7 @@ final class ProbedLife implements RecordSaves, MemoryTransactions.RowLocks {
         if (record.live() || template == null) {
             return false;
         }
-        beginAgain(template);
+        beginAgain(template, StartIds.onDemand(UUID.randomUUID()));
         return true;
     }
 

@@ -23,6 +23,7 @@ import io.github.distributedsupervisor.internal.support.Timer;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
 import io.github.distributedsupervisor.internal.transport.NodeRequest;
 import io.github.distributedsupervisor.internal.transport.NodeRequest.ChildRequest;
+import io.github.distributedsupervisor.internal.turn.InstanceEnd;
 import io.github.distributedsupervisor.internal.turn.ProcessOwner;
 import io.github.distributedsupervisor.internal.turn.RestartDelay;
 import io.github.distributedsupervisor.internal.turn.RunningChild;
@@ -271,12 +272,21 @@ final class ChildLife {
         if (child.leaving()) {
             // the running stop does the rest, unless it is given up
             child.endsWhileLeaving(() -> ended(child, reason, failure));
+        } else if (wasCreatedInVain(child)) {
+            events.stopped(child, StopReason.NORMAL, null, 0);
+            remove(child, null, NodeReply.RETRY);
         } else if ((failure != null && !child.process().instanceEnd().counts())
                 || RestartDelay.isRestarted(child.record().spec().restart(), reason)) {
             restart(child, failure);
         } else {
             remove(child, failure, NodeReply.RETRY);
         }
+    }
+
+    /** An update may have given it a spec of its own since its turn. */
+    private static boolean wasCreatedInVain(HostedChild child) {
+        return child.process().instanceEnd().kind() == InstanceEnd.Kind.CREATED_IN_VAIN
+                && !CrashRestarts.hasMuchToLose(child.record().withSpec(child.writer.plannedSpec()));
     }
 
     private void remove(HostedChild child, @Nullable ChildFailure failure, NodeReply toStarters) {

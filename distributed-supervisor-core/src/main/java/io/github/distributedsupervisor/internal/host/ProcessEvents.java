@@ -5,6 +5,7 @@ import io.github.distributedsupervisor.ChildFailure;
 import io.github.distributedsupervisor.StopReason;
 import io.github.distributedsupervisor.internal.records.ReceiptStore;
 import io.github.distributedsupervisor.internal.records.RecordSaves;
+import io.github.distributedsupervisor.internal.records.StartIds;
 import io.github.distributedsupervisor.internal.support.FailureText;
 import io.github.distributedsupervisor.internal.support.LimitedWarnings;
 import io.github.distributedsupervisor.internal.support.Time;
@@ -168,6 +169,12 @@ public class ProcessEvents implements ProcessOwner {
     public boolean isFirst(String name, long incarnation) {
         HostedChild child = children.find(name);
         return child != null && child.firstIncarnation == incarnation;
+    }
+
+    @Override
+    public boolean wasCreatedOnDemand(String name) {
+        HostedChild child = children.find(name);
+        return child != null && StartIds.isOnDemand(child.record().startId());
     }
 
     @Override

@@ -9,6 +9,7 @@ import io.github.distributedsupervisor.internal.placement.decisions.SpecChanges;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Condition;
 import io.github.distributedsupervisor.internal.records.Phase;
+import io.github.distributedsupervisor.internal.records.StartIds;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.support.FatalError;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
@@ -97,7 +98,7 @@ record Wakings(
         coordinator.start(
                 spec,
                 tombstone,
-                UUID.randomUUID(),
+                StartIds.onDemand(UUID.randomUUID()),
                 reply -> replyTo.accept(
                         reply.isOk() && host.find(spec.name()) != null
                                 ? NodeReply.runsOn(context.directory().self())

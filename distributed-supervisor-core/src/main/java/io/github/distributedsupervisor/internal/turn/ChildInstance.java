@@ -72,10 +72,10 @@ final class ChildInstance {
         this.reminders = new Reminders(parts.owner());
         this.commits = new FailedCommits(parts, state);
         this.ends = new TurnEnds(parts, commits);
-        this.turns = new Turns(parts, state, reminders, ends);
+        this.tenant = new EntityOwner(parts);
+        this.turns = new Turns(parts, state, reminders, ends, tenant);
         this.background = new BackgroundWork(parts, turns, ends, reminders, this::hasDurableMessages);
         this.once = new OnceCalls(parts, state, reminders);
-        this.tenant = new EntityOwner(parts);
         this.messages = new CallHandling(parts, background, ends, once, invoker, tenant);
         this.runs = new RunHandling(parts, timers, reminders, ends);
         this.waits = new Waits(parts.name(), ending);

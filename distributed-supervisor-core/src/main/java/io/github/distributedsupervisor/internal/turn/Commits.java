@@ -175,6 +175,11 @@ final class Commits {
         held.giveUp(failure);
     }
 
+    /** Whether this durable instance has saved anything, or has begun to. */
+    boolean any() {
+        return !last.equals(NOTHING_TO_SAVE) || ahead != null;
+    }
+
     /** Whether the reminders and the ends of runs that were committed are saved. */
     boolean haveSavedRuns() {
         return lastWithRuns.isDone() && !lastWithRuns.isCompletedExceptionally();

@@ -72,6 +72,11 @@ final class EntityOwner {
         }
     }
 
+    /** False also for a child whose tenant is derived from its id. */
+    boolean exists() {
+        return owner != null;
+    }
+
     /** Why a message is refused; null when it may be handled. The thread has the context of its sender. Runs user code. */
     @Nullable
     String refusalOf(Map<String, String> headers) {

@@ -27,7 +27,9 @@ public record InstanceEnd(Kind kind, Warning warning) {
         /** The same after a call of an entity. Other callers wait, so the next instance starts without any pause. */
         ROLLBACK_OF_CALL,
         /** The same after a conflict or an outage, so the next start is delayed. */
-        TRANSIENT_FAILURE
+        TRANSIENT_FAILURE,
+        /** No instance follows. The call of a tenant has created the entity, and has failed or found nothing. */
+        CREATED_IN_VAIN
     }
 
     /** What the log says. */
@@ -62,7 +64,7 @@ public record InstanceEnd(Kind kind, Warning warning) {
     }
 
     public boolean isRollback() {
-        return kind == Kind.ROLLBACK || kind == Kind.ROLLBACK_OF_CALL || kind == Kind.TRANSIENT_FAILURE;
+        return kind != Kind.CRASH && kind != Kind.UNCOUNTED_CRASH;
     }
 
     /** Continues a sentence that begins with the child: what has happened, and what would prevent it. */

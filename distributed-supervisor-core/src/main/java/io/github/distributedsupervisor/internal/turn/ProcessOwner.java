@@ -110,6 +110,11 @@ public interface ProcessOwner {
         return false;
     }
 
+    /** Whether a message has created the child, and not a request to start it. Any thread. */
+    default boolean wasCreatedOnDemand(String name) {
+        return false;
+    }
+
     /** Whether no node is of a release that would run a recurring reminder only once. */
     default boolean allRepeatReminders() {
         return true;

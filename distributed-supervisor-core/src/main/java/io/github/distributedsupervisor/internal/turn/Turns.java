@@ -40,6 +40,7 @@ final class Turns {
     private final ChildObject child;
     private final Ending ending;
     private final Reminders reminders;
+    private final FirstTurn first;
 
     /** Inserts the durable messages that were sent without a transaction. They stay while their turn is open. */
     private final List<Runnable> sent = new ArrayList<>(0);
@@ -56,7 +57,7 @@ final class Turns {
     /** When the method of the current durable message has begun, in nanoseconds. */
     private long beganAt;
 
-    Turns(InstanceParts parts, InstanceState state, Reminders reminders, TurnEnds ends) {
+    Turns(InstanceParts parts, InstanceState state, Reminders reminders, TurnEnds ends, EntityOwner owner) {
         this.parts = parts;
         this.ends = ends;
         this.child = parts.child();
@@ -67,6 +68,7 @@ final class Turns {
         this.open = new OpenTurns(parts);
         this.queue = new TransactionQueue(parts);
         this.shared = new SharedCommit(parts, changes, commits, queue);
+        this.first = new FirstTurn(parts, commits, owner);
     }
 
     void take(Work work) {
@@ -85,7 +87,10 @@ final class Turns {
         try {
             switch (work.admit()) {
                 case RUN -> run(work, transactions);
-                case ANSWERED -> save(work);
+                case ANSWERED -> {
+                    first.endIfOnlyRepeated(work);
+                    save(work);
+                }
                 case SKIPPED -> {}
             }
         } finally {
@@ -113,6 +118,7 @@ final class Turns {
 
     private void run(Work work, @Nullable Transactions transactions) {
         running = work;
+        first.count(work);
         changes.begin(work);
         if (transactions != null) {
             CurrentChild.collect(sent);
@@ -238,7 +244,22 @@ final class Turns {
             turn = endOf(work, null, e, outcome);
             work.ended(turn);
         }
-        carryOut(work, turn);
+        if (first.hasCreated(work) && (FirstTurn.hasFailed(work, turn) || hasOnlySearched(work, turn))) {
+            sent.clear();
+            ends.warnOf(work, turn);
+            first.removeEntity(work, turn);
+        } else {
+            carryOut(work, turn);
+        }
+    }
+
+    private boolean hasOnlySearched(Work work, EndOfTurn turn) {
+        Method method = work.method();
+        return FirstTurn.hasFoundNothing(work, turn)
+                && method != null
+                && isReadOnly(method)
+                && sent.isEmpty()
+                && !reminders.anyUncommitted();
     }
 
     /** Refuses the changes of a read-only method of an entity, because JPA discards its part of them silently. */

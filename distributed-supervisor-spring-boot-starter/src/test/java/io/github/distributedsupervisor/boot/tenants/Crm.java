@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.boot.tenants;
 
 import io.github.distributedsupervisor.Cast;
+import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.ChildContext;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.Due;
@@ -10,9 +11,12 @@ import io.github.distributedsupervisor.SupervisedEntity;
 import io.github.distributedsupervisor.boot.DistributedSupervisorCustomizer;
 import io.github.distributedsupervisor.boot.DurableEventListener;
 import io.micrometer.context.ThreadLocalAccessor;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.NoSuchElementException;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
@@ -26,6 +30,7 @@ import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.security.authentication.TestingAuthenticationToken;
 import org.springframework.security.core.context.SecurityContextHolder;
+import org.springframework.transaction.annotation.Transactional;
 import org.springframework.web.context.request.RequestContextHolder;
 import org.springframework.web.context.request.ServletRequestAttributes;
 import reactor.core.publisher.Flux;
@@ -135,6 +140,13 @@ class Crm {
         /** Calls the customer that has the same id. */
         void changeCustomer(String email);
 
+        /** Changes the state, and then throws an exception. */
+        void fail(String email) throws IOException;
+
+        void failAfterCheckpoint(String email) throws IOException;
+
+        void failOnce(@RequestKey String key) throws IOException;
+
         String confirm(@RequestKey String key);
 
         String close(@RequestKey String key);
@@ -197,6 +209,24 @@ class Crm {
         @Override
         public void changeCustomer(String email) {
             context().supervisor().entity("customer", id(), Customer.class).change(email);
+        }
+
+        @Override
+        public void fail(String email) throws IOException {
+            setState(email);
+            throw new IOException("refused");
+        }
+
+        @Override
+        public void failAfterCheckpoint(String email) throws IOException {
+            setState(email);
+            context().checkpoint();
+            fail(email);
+        }
+
+        @Override
+        public void failOnce(String key) throws IOException {
+            fail(key);
         }
 
         @Override
@@ -265,6 +295,58 @@ class Crm {
         @Scheduled(fixedDelay = 100)
         void look() {
             seenBy(id()).add("timer for " + TENANT.get());
+        }
+    }
+
+    interface Invoice {
+        String text();
+
+        String crash();
+
+        Optional<String> find();
+
+        void pay();
+
+        @Cast
+        void payLater();
+    }
+
+    /** Loads a row that only acme can see. */
+    @SupervisedEntity(value = "invoice", answers = NoSuchElementException.class)
+    static class InvoiceEntity implements Child, Invoice {
+
+        private transient @Nullable String row;
+
+        @Override
+        public void onStart(ChildContext context) {
+            row = "acme".equals(TENANT.get()) ? "acme's invoice" : null;
+        }
+
+        @Override
+        public String text() {
+            return find().orElseThrow();
+        }
+
+        @Override
+        public String crash() {
+            throw new ArithmeticException();
+        }
+
+        @Override
+        @Transactional(readOnly = true)
+        public Optional<String> find() {
+            return Optional.ofNullable(row);
+        }
+
+        @Override
+        @Transactional
+        public void pay() {
+            text();
+        }
+
+        @Override
+        public void payLater() {
+            text();
         }
     }
 

@@ -8,7 +8,7 @@ class KitTenantsTest extends TenantContract {
 
     @Override
     void eventually(Runnable assertion) {
-        test.advance(Duration.ofMinutes(1));
+        test.advance(Duration.ofMinutes(3));
         assertion.run();
     }
 }

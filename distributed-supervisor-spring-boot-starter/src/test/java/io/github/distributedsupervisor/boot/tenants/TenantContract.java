@@ -8,19 +8,25 @@ import static io.github.distributedsupervisor.boot.tenants.Crm.seenBy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.distributedsupervisor.ChildInfo;
 import io.github.distributedsupervisor.ChildSpec;
+import io.github.distributedsupervisor.ChildStatus;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.DurableMessages;
 import io.github.distributedsupervisor.EntityName;
 import io.github.distributedsupervisor.boot.tenants.Crm.Customer;
+import io.github.distributedsupervisor.boot.tenants.Crm.Invoice;
 import io.github.distributedsupervisor.exception.OtherTenantException;
 import io.github.distributedsupervisor.exception.RequestKeyException;
 import io.github.distributedsupervisor.operations.FailedMessage;
 import io.github.distributedsupervisor.test.TestSupervisor;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.NoSuchElementException;
 import java.util.UUID;
 import java.util.function.Consumer;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
@@ -235,6 +241,56 @@ abstract class TenantContract {
         customer.remindIn(Duration.ofMillis(500));
         eventually(() -> assertThat(seenBy(id)).contains("reminder for acme"));
         assertRefused("beta", customer::email);
+    }
+
+    private static void assertFails(String tenant, Class<? extends Exception> type, ThrowingCallable call) {
+        runAs(tenant, () -> assertThatThrownBy(call).isInstanceOf(type));
+    }
+
+    @Test
+    void aCreatingCallThatFailsOrFindsNothingLeavesTheIdFree() {
+        List<Consumer<Invoice>> attempts = List.of(
+                invoice -> assertThatThrownBy(invoice::text).isInstanceOf(NoSuchElementException.class),
+                invoice -> assertThatThrownBy(invoice::pay).isInstanceOf(NoSuchElementException.class),
+                invoice -> assertThatThrownBy(invoice::crash).isInstanceOf(ArithmeticException.class),
+                invoice -> assertThat(invoice.find()).isEmpty(),
+                Invoice::payLater);
+        for (Consumer<Invoice> attempt : attempts) {
+            Invoice invoice = supervisor.entity(Invoice.class, id + attempts.indexOf(attempt));
+            runAs("beta", () -> attempt.accept(invoice));
+            runAs("beta", () -> attempt.accept(invoice));
+
+            assertThat(as("acme", invoice::text)).isEqualTo("acme's invoice");
+            assertRefused("beta", invoice::text);
+        }
+    }
+
+    @Test
+    void theNextTenantSeesNothingOfAFailedCreatingCall() {
+        Customer customer = entity("customer");
+        assertFails("beta", IOException.class, () -> customer.fail("bob@beta.example"));
+
+        assertThat(as("acme", customer::email)).isEqualTo("none");
+        assertThat(seenBy(id)).containsExactly("start for beta", "start for acme");
+    }
+
+    @Test
+    void aFailedCallKeepsAnEntityThatHasSavedOrWasStarted() {
+        Customer saved = supervisor.entity("customer", id + "saved", Customer.class);
+        assertFails("acme", IOException.class, () -> saved.failAfterCheckpoint(EMAIL));
+        Customer keyed = supervisor.entity("customer", id + "keyed", Customer.class);
+        assertFails("acme", IOException.class, () -> keyed.failOnce("1"));
+        as("acme", () -> supervisor.getOrStart(name, ChildSpec.of("customer")));
+        Customer started = entity("customer");
+        assertFails("acme", IOException.class, () -> started.fail(EMAIL));
+        Customer woken = supervisor.entity("customer", id + "woken", Customer.class);
+        runAs("acme", () -> woken.change(EMAIL));
+        eventually(() -> assertThat(supervisor.whereis(name + "woken").map(ChildInfo::status))
+                .contains(ChildStatus.PASSIVE));
+        assertFails("acme", IOException.class, () -> woken.fail("other"));
+
+        List.of(saved, keyed, started, woken).forEach(customer -> assertRefused("beta", customer::email));
+        assertThat(woken.email()).isEqualTo(EMAIL);
     }
 
     @Test

@@ -12,8 +12,10 @@ import io.github.distributedsupervisor.ChildStatus;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.boot.applications.Applications;
 import io.github.distributedsupervisor.boot.tenants.Crm.Customer;
+import io.github.distributedsupervisor.boot.tenants.Crm.Invoice;
 import io.github.distributedsupervisor.exception.OtherTenantException;
 import java.util.List;
+import java.util.NoSuchElementException;
 import java.util.Objects;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.FutureTask;
@@ -72,6 +74,26 @@ class TenantsInClusterTest {
         List.of(first, second, client).forEach(each -> assertOwnedByAcme(customer(each, "moving")));
         assertThatThrownBy(() -> as("beta", () -> client.terminateChild("customer:moving")))
                 .isInstanceOf(OtherTenantException.class);
+    }
+
+    @Test
+    void aFailedCallOnAnyNodeLeavesTheIdFreeUnlessTheEntityWasStarted() {
+        List<DistributedSupervisor> all = List.of(start(), start(), start("distributed-supervisor.role=client"));
+        await().until(() -> all.get(0).nodes().size() == 2);
+
+        for (int i = 0; i < 18; i++) {
+            Invoice first = all.get(i % 3).entity(Invoice.class, "free-" + i);
+            assertThatThrownBy(() -> as("beta", first::text)).isInstanceOf(NoSuchElementException.class);
+            assertThat(as("acme", all.get(i / 3 % 3).entity(Invoice.class, "free-" + i)::text))
+                    .isEqualTo("acme's invoice");
+
+            DistributedSupervisor starter = all.get(i % 3);
+            String name = "invoice:started-" + i;
+            as("beta", () -> starter.getOrStart(name, ChildSpec.of("invoice")));
+            Invoice started = all.get(i / 3 % 3).entity(Invoice.class, "started-" + i);
+            assertThatThrownBy(() -> as("beta", started::text)).isInstanceOf(NoSuchElementException.class);
+            assertThatThrownBy(() -> as("acme", started::text)).isInstanceOf(OtherTenantException.class);
+        }
     }
 
     @Test

@@ -1,0 +1,100 @@
+package io.github.distributedsupervisor.boot.webhooks;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.github.distributedsupervisor.ChildContext;
+import io.github.distributedsupervisor.ChildSpec;
+import io.github.distributedsupervisor.DistributedSupervisor;
+import io.github.distributedsupervisor.Due;
+import io.github.distributedsupervisor.EntityChild;
+import io.github.distributedsupervisor.RequestKey;
+import io.github.distributedsupervisor.SupervisedEntity;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.springframework.context.annotation.Scope;
+
+/** A provider repeats the webhook that has ended an entity, on real nodes. */
+@Tag("slow")
+class EndedEntitiesTest extends Nodes {
+
+    public interface Subscription {
+        int renew(@RequestKey String key);
+
+        int close(@RequestKey String key);
+    }
+
+    @Scope("prototype")
+    @SupervisedEntity("subscription")
+    static class SubscriptionEntity extends EntityChild<Integer> implements Subscription {
+
+        SubscriptionEntity() {
+            super(0);
+        }
+
+        @Override
+        public void onStart(ChildContext context) {
+            context.remind("bill", Duration.ofDays(30));
+        }
+
+        @Override
+        public void onSchedule(Due due) {}
+
+        @Override
+        public int renew(String key) {
+            setState(state() + 1);
+            return state();
+        }
+
+        @Override
+        public int close(String key) {
+            context().terminate();
+            return state();
+        }
+    }
+
+    private DistributedSupervisor node() {
+        return start(SubscriptionEntity.class).getBean(DistributedSupervisor.class);
+    }
+
+    private static void awaitEnd(DistributedSupervisor node, String id) {
+        await().until(() -> node.whereis("subscription:" + id).isEmpty());
+    }
+
+    @Test
+    void aRetryLeavesNoNewEntityButANewKeyDoes() {
+        List<DistributedSupervisor> nodes = Stream.generate(this::node).limit(2).toList();
+        for (String id : List.of("a", "b", "c", "d")) {
+            Subscription first = nodes.get(0).entity(Subscription.class, id);
+            first.renew("1");
+            first.renew("2");
+            assertThat(first.close("3")).isEqualTo(2);
+
+            for (DistributedSupervisor node : nodes) {
+                assertThat(node.entity(Subscription.class, id).close("3")).isEqualTo(2);
+                awaitEnd(node, id);
+                assertThat(node.entity(Subscription.class, id).renew("1")).isEqualTo(1);
+                awaitEnd(node, id);
+            }
+
+            assertThat(first.renew("4")).isEqualTo(1);
+            assertThat(first.close("3")).isEqualTo(2);
+            assertThat(first.renew("5")).isEqualTo(2);
+        }
+    }
+
+    @Test
+    void aRetryKeepsAnEntityThatWasStartedAgain() {
+        DistributedSupervisor node = node();
+        node.entity(Subscription.class, "a").close("1");
+        awaitEnd(node, "a");
+        node.getOrStart("subscription:a", ChildSpec.of("subscription"));
+
+        node.entity(Subscription.class, "a").close("1");
+
+        assertThat(node.existingEntity(Subscription.class, "a").renew("2")).isOne();
+    }
+}
