@@ -32,7 +32,8 @@ import java.time.Duration;
  * next one: all listeners still get the events that were due when its attempt began, with their retries. So a listener can repeat
  * itself. Such code is the listener's thread, the children that it calls, and the receivers of the messages and events that these
  * send without a delay. Another thread, a reminder or a request over HTTP is other code, which also withdraws the earlier events.
- * Along such a chain, the nearest 1,000 names are known.
+ * Along such a chain, the nearest 1,000 names are known. If other code has replaced or cancelled the event during the attempt,
+ * the listener's own thread publishes nothing under that name, so a cancellation also ends a listener that repeats itself.
  *
  * <p>Publishers do not lock each other. The earlier row leaves the table and the meters at the next sweep, or at its turn if it
  * is due already. Until then, a node of 0.6.0 would still deliver it.

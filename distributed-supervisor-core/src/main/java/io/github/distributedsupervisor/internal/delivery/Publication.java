@@ -5,6 +5,7 @@ import io.github.distributedsupervisor.internal.calls.content.Tenants;
 import io.github.distributedsupervisor.internal.host.HostedChild;
 import io.github.distributedsupervisor.internal.support.CurrentChild;
 import io.github.distributedsupervisor.internal.support.CurrentChild.InTransaction;
+import io.github.distributedsupervisor.internal.turn.Attempt;
 import io.github.distributedsupervisor.internal.turn.transactions.MessageTable.NewMessage;
 import io.github.distributedsupervisor.internal.turn.transactions.NameRules;
 import java.time.Duration;
@@ -22,6 +23,7 @@ final class Publication {
     private final long sentAt;
     private final List<NewMessage> rows = new ArrayList<>(1);
     private final List<Runnable> afterCommit = new ArrayList<>(1);
+    private final List<String> marked = new ArrayList<>(0);
     private long sparedUntil = NameRules.SPARES_NOTHING;
 
     Publication(SendingNode node) {
@@ -51,6 +53,7 @@ final class Publication {
     private void mark(String receiver, String stored) {
         long until = HandledNames.sparedUntil(stored);
         sparedUntil = Math.max(sparedUntil, until);
+        marked.add(stored);
         add(NewMessage.marker(receiver, stored, until), false);
     }
 
@@ -79,7 +82,7 @@ final class Publication {
 
     /** Inserts the rows in the transaction of this thread, at the end of its turn, or alone. */
     void insert() {
-        if (rows.isEmpty()) {
+        if (rows.isEmpty() || continuesWithdrawn()) {
             return;
         }
         List<Runnable> ofTurn = CurrentChild.outgoing();
@@ -93,6 +96,11 @@ final class Publication {
             }
             afterCommit.forEach(Runnable::run);
         }
+    }
+
+    /** The next round of a withdrawn row would undo its cancellation, or replace its replacement. */
+    private boolean continuesWithdrawn() {
+        return rows.size() > marked.size() && marked.stream().anyMatch(Attempt::runsWithdrawn);
     }
 
     private void insertWithTurn(List<Runnable> ofTurn) {

@@ -37,6 +37,9 @@ public final class Attempt implements Numbered {
 
     private static final String ASKED_FOR_ROLLBACK = "its method has asked for a rollback";
 
+    /** The attempts whose method this thread runs. */
+    private static final ThreadLocal<List<Attempt>> RUNNING = ThreadLocal.withInitial(List::of);
+
     /** The child or listener that the row belongs to. */
     public interface Receiver {
 
@@ -155,7 +158,21 @@ public final class Attempt implements Numbered {
         Map<String, String> common = new MdcHeader(services.codec())
                 .sharedBy(call.stream().map(each -> each.content().headers()).toList());
         HandledNames.together(call.stream().map(Attempt::names).toList()).addTo(common);
-        leaveContext = contexts.restore(common);
+        Runnable leaveSenders = contexts.restore(common);
+        List<Attempt> outer = RUNNING.get();
+        RUNNING.set(call);
+        leaveContext = () -> {
+            RUNNING.set(outer);
+            leaveSenders.run();
+        };
+    }
+
+    /** Whether this thread handles a row with this stored name, and other code has replaced or cancelled that row since. */
+    public static boolean runsWithdrawn(String name) {
+        return RUNNING.get().stream()
+                .filter(each -> name.equals(each.content().headers().get(MessageContent.NAME)))
+                .anyMatch(each -> Objects.requireNonNull(each.transactions.messages())
+                        .isWithdrawn(each.message, name, each.services.time().epochMillis()));
     }
 
     /** The clock of this node may be behind the due time. */

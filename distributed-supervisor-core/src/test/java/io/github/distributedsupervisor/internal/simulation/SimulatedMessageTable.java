@@ -176,7 +176,7 @@ record SimulatedMessageTable(Simulation simulation, SimulatedMessages messages, 
     }
 
     @Override
-    public boolean dropIfWithdrawn(StoredMessage message, String name, long now) {
+    public boolean isWithdrawn(StoredMessage message, String name, long now) {
         throw new UnsupportedOperationException("no message has a name");
     }
 

@@ -14,11 +14,14 @@ import io.github.distributedsupervisor.operations.MessageOperations;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.context.annotation.Scope;
 import org.springframework.transaction.annotation.Transactional;
 
@@ -125,6 +128,19 @@ class NextRoundTest extends Nodes {
             }
         }
 
+        @DurableEventListener(value = "poll", condition = "!#a0.inTransaction")
+        void poll(Poll poll) throws Exception {
+            endpoints.call("poll", 0);
+            supervisor.events().named("poll").after(LONG).publish(poll);
+            supervisor.events().named("result").after(LONG).publish(new Page(3));
+        }
+
+        @Transactional
+        @DurableEventListener(value = "transactional-poll", condition = "#a0.inTransaction")
+        void pollInTransaction(Poll poll) throws Exception {
+            poll(poll);
+        }
+
         @DurableEventListener("late")
         void late(Round round) throws Exception {
             endpoints.call("late " + round.way(), round.number());
@@ -142,6 +158,8 @@ class NextRoundTest extends Nodes {
     }
 
     record Page(int number) {}
+
+    record Poll(boolean inTransaction) {}
 
     private DistributedSupervisor supervisor;
     private DurableEvents events;
@@ -211,6 +229,35 @@ class NextRoundTest extends Nodes {
 
         awaitBacklog(0, 0);
         assertThat(endpoints.acceptedBy("page")).containsExactlyInAnyOrder(0, 1, 2, 3);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aCancellationDuringTheAttemptEndsAListenerThatRepeatsItself(boolean inTransaction) {
+        endpoints.behaviour = (key, number) ->
+                CompletableFuture.runAsync(() -> events.cancel("poll")).join();
+
+        events.named("poll").publish(new Poll(inTransaction));
+
+        awaitBacklog(0, 1);
+        events.cancel("result"); // the rest of the attempt has committed
+        awaitBacklog(0, 0);
+        assertThat(endpoints.acceptedBy("poll")).hasSize(1);
+    }
+
+    @Test
+    void aReplacementDuringTheAttemptOutlastsTheNextRound() {
+        endpoints.behaviour = (key, number) -> {
+            if (key.equals("poll")) {
+                CompletableFuture.runAsync(
+                                () -> events.named("poll").after(LONG).publish(new Round(Way.PUBLISH, 1)))
+                        .join();
+            }
+        };
+
+        events.named("poll").publish(new Poll(true));
+
+        awaitBacklog(0, 4 + 1);
     }
 
     @Test

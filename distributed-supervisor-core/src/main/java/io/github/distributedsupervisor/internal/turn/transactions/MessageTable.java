@@ -157,8 +157,17 @@ public interface MessageTable {
     /** {@linkplain NameRules Settles} some names that have a marker. Returns whether it has left some for the next call. */
     boolean settleNames(long now);
 
-    /** Settles the name of a row, and deletes the row if it is withdrawn. Returns whether it is gone. */
-    boolean dropIfWithdrawn(StoredMessage message, String name, long now);
+    /** Settles the name of a row, and returns whether the row is withdrawn or gone. One that may be in an attempt stays. */
+    boolean isWithdrawn(StoredMessage message, String name, long now);
+
+    /** The same, but it deletes such a row. */
+    default boolean dropIfWithdrawn(StoredMessage message, String name, long now) {
+        boolean withdrawn = isWithdrawn(message, name, now);
+        if (withdrawn) {
+            events().delete(List.of(message));
+        }
+        return withdrawn;
+    }
 
     /** The due messages of a receiver with the lowest ids; none while its type is paused. Ids commit out of order, so nobody may keep a cursor. */
     Batch next(String receiver);

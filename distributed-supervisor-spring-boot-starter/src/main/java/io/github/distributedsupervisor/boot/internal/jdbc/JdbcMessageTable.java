@@ -152,8 +152,8 @@ public final class JdbcMessageTable implements MessageTable {
     }
 
     @Override
-    public boolean dropIfWithdrawn(StoredMessage message, String name, long now) {
-        return names.dropIfWithdrawn(message, name, now);
+    public boolean isWithdrawn(StoredMessage message, String name, long now) {
+        return names.isWithdrawn(message, name, now);
     }
 
     // ---- receivers

@@ -49,17 +49,13 @@ record NamedMessages(DueMessages due, Owner markers, Runnable deleted) {
         return names.size() == NAMES_AT_ONCE || rows.size() == ROWS_AT_ONCE;
     }
 
-    boolean dropIfWithdrawn(StoredMessage message, String name, long now) {
+    boolean isWithdrawn(StoredMessage message, String name, long now) {
         for (int page = 0; page < MOST_PAGES; page++) {
             List<NameRules.Row> rows = rowsOf(Set.of(name));
             List<Long> outdated = settle(rows, now);
             if (rows.size() < ROWS_AT_ONCE) {
-                boolean withdrawn = outdated.contains(message.id())
+                return outdated.contains(message.id())
                         || (rows.stream().noneMatch(row -> row.id() == message.id()) && !wasSpared(message, name));
-                if (withdrawn) {
-                    due.delete(List.of(message));
-                }
-                return withdrawn;
             }
         }
         throw new SupervisorException("its name was published so often that the earlier rows are still being removed");

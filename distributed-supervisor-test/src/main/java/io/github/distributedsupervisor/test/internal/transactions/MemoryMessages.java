@@ -94,8 +94,8 @@ public record MemoryMessages(
     }
 
     @Override
-    public boolean dropIfWithdrawn(StoredMessage message, String name, long now) {
-        return rows.get().dropIfWithdrawn(message.id(), now);
+    public boolean isWithdrawn(StoredMessage message, String name, long now) {
+        return rows.get().isWithdrawn(message.id(), now);
     }
 
     @Override

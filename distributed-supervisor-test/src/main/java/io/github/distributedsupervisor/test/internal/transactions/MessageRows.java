@@ -129,14 +129,9 @@ public final class MessageRows {
         delayed.retainAll(rows.keySet());
     }
 
-    synchronized boolean dropIfWithdrawn(long id, long now) {
+    synchronized boolean isWithdrawn(long id, long now) {
         settle(now);
-        if (names.containsKey(id)) {
-            return false;
-        }
-        rows.remove(id);
-        delayed.remove(id);
-        return true;
+        return !names.containsKey(id);
     }
 
     record Keyed(StoredMessage event, long key, boolean isDue) {}
