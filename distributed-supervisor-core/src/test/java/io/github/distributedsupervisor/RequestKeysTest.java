@@ -204,6 +204,25 @@ class RequestKeysTest {
     }
 
     @Test
+    void aTombstoneThatDoesNotLoadStaysUntilItDoes() {
+        start(database::serve);
+        wallet.credit("paid", 100);
+        cluster.first().terminateChild(NAME);
+        database.receipts.clear();
+        Long due = database.dueAt.get(NAME);
+        database.unloadable = NAME;
+
+        pass(Duration.ofDays(2));
+        await().until(() -> !due.equals(database.dueAt.get(NAME)));
+        database.unloadable = null;
+        pass(Duration.ofDays(2));
+        await().until(() -> !database.children.containsKey(NAME));
+
+        assertThat(wallet.credit("paid", 100)).isEqualTo(100);
+        assertThat(wallet.balance()).isZero();
+    }
+
+    @Test
     void theRecordStaysSmallBesideManyKeysAlsoWhenCallsShareWrites() {
         start(database::serve);
         List<CompletableFuture<Long>> calls = IntStream.range(0, 1_000)

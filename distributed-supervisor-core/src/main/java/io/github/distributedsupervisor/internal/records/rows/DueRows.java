@@ -86,15 +86,20 @@ final class DueRows {
         return !unset.isEmpty();
     }
 
-    /** Deletes the tombstones that have expired, unless one is still the only place of a receipt. */
+    /** Deletes the tombstones that have expired, unless one is still the only place of a receipt, or cannot be read to tell. */
     boolean purge() {
-        List<RowTable.Head> expired =
-                own(Phase.REMOVED, RowRules.NOT_SET + 1, parts.time().epochMillis(), Rows.PAGE).values().stream()
-                        .filter(head -> parts.mayForget(head.incarnation(), head.dueAt() - Records.TOMBSTONE_MILLIS))
-                        .toList();
+        Map<String, RowTable.Head> due =
+                own(Phase.REMOVED, RowRules.NOT_SET + 1, parts.time().epochMillis(), Rows.PAGE);
+        List<RowTable.Head> expired = due.values().stream()
+                .filter(head -> parts.mayForget(head.incarnation(), head.dueAt() - Records.TOMBSTONE_MILLIS))
+                .toList();
         Set<String> needed = new HashSet<>();
         rows.load(expired.stream().map(RowTable.Head::name).toList(), tombstones -> {
             needed.addAll(receipts.saveMissing(tombstones));
+            List<ChildRecord> unread =
+                    tombstones.stream().filter(ChildRecord::unreadable).toList();
+            unread.forEach(record -> needed.add(record.name()));
+            times.correct(Phase.REMOVED, unread, due);
             return true;
         });
         rows.change(
