@@ -9,6 +9,7 @@ import io.github.distributedsupervisor.EntityChild;
 import io.github.distributedsupervisor.Schedule;
 import io.github.distributedsupervisor.SupervisedEntity;
 import io.github.distributedsupervisor.exception.ChildReplyException;
+import io.github.distributedsupervisor.exception.RetryLaterException;
 import io.github.distributedsupervisor.test.ChildProbe;
 import java.time.Duration;
 import java.time.Instant;
@@ -65,6 +66,7 @@ class RecurringRemindersTest {
                     case "nudge" -> context().supervisor().events().named("n").publish("hello");
                     case "calm" -> context().supervisor().events().cancel("n");
                     case "refuse" -> throw new ChildReplyException("as the test says");
+                    case "later" -> throw RetryLaterException.after(Duration.ofMinutes(30), "as the test says");
                     case "crash" -> throw new ArithmeticException("as the test says");
                     default -> {}
                 }
@@ -291,6 +293,24 @@ class RecurringRemindersTest {
         probe.advance(Duration.ofSeconds(3));
 
         assertThat(attempts).containsExactly("1", "2", "3", "4", "5", "6");
+    }
+
+    @Test
+    void aMoveKeepsADelayThatTheRunHasAskedFor() {
+        ChildProbe<PlanEntity> awake = ChildProbe.of(PlanEntity.class, arguments -> new PlanEntity(this))
+                .spec(spec -> spec.name("plan:b").passivateAfter(Duration.ofDays(1)))
+                .start();
+        awake.as(Plan.class).run("once");
+        script.add("later");
+        awake.advance(Duration.ofMinutes(1));
+
+        awake.move();
+        awake.move();
+        awake.advance(Duration.ofMinutes(29));
+        assertThat(attempts).containsExactly("1");
+
+        awake.advance(Duration.ofMinutes(10));
+        assertThat(attempts).containsExactly("1", "2");
     }
 
     @Test

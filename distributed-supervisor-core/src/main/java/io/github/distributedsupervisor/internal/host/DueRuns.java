@@ -124,7 +124,9 @@ public final class DueRuns {
         long delay = RunPlanner.retryDelay(run, failures, asked);
         child.retries = child.retries.isEmpty() ? new HashMap<>() : child.retries;
         child.retries.put(
-                run, new HostedChild.RunRetry(failures + 1, obstacles, time.epochMillis() + delay, firedAt, failure));
+                run,
+                new HostedChild.RunRetry(
+                        failures + 1, obstacles, time.epochMillis() + delay, asked != null, firedAt, failure));
         changed(child, true);
     }
 
@@ -157,6 +159,7 @@ public final class DueRuns {
                                 retry.failures(),
                                 retry.obstacles(),
                                 Math.max(retry.at(), run.next()),
+                                retry.asked(),
                                 retry.firedAt(),
                                 retry.failure()));
             }
@@ -189,7 +192,8 @@ public final class DueRuns {
     /**
      * Notes the last attempts of the runs that wait for a retry now. The result can be used on any thread.
      *
-     * @param keepsDelay false for a move, because the next host may have the code or the connection that this one lacks
+     * @param keepsDelay false for a move, because the next host may have the code or the connection that this one lacks.
+     *     A delay that the application has named stays anyway
      */
     static UnaryOperator<StoredSpec> withAttempts(HostedChild child, boolean keepsDelay) {
         Map<PlannedRun, HostedChild.RunRetry> retries = Map.copyOf(child.retries);
@@ -205,7 +209,7 @@ public final class DueRuns {
 
     private static PlannedRun attempted(PlannedRun run, HostedChild.RunRetry retry, boolean keepsDelay) {
         String text = AttemptCount.withCounts(retry.failure(), retry.obstacles(), failuresOf(run, retry));
-        return run.attempted(retry.firedAt(), text, keepsDelay ? retry.at() : retry.firedAt());
+        return run.attempted(retry.firedAt(), text, keepsDelay || retry.asked() ? retry.at() : retry.firedAt());
     }
 
     /** Those that are noted in the record, and those on this node. */

@@ -44,8 +44,9 @@ public final class HostedChild {
      * How often a run has asked for a retry, when it gets the next one, in epoch millis, and its last attempt.
      *
      * @param obstacles how many of these failures count towards its limit
+     * @param asked whether the application has named the delay
      */
-    record RunRetry(int failures, int obstacles, long at, long firedAt, String failure) {}
+    record RunRetry(int failures, int obstacles, long at, boolean asked, long firedAt, String failure) {}
 
     private static final long NOT_OPEN = Long.MIN_VALUE;
 
