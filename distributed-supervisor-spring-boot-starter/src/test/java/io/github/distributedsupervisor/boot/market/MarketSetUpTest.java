@@ -79,6 +79,16 @@ class MarketSetUpTest {
         void on(String event) {}
     }
 
+    static class WithUnknownVariable {
+        @DurableEventListener(value = "a", batchSize = 10, condition = "#a0 != null && #event instanceof T(String)")
+        void on(List<String> events) {}
+    }
+
+    static class WithBadCondition {
+        @DurableEventListener(value = "a", condition = "#a0 ==")
+        void on(String event) {}
+    }
+
     static class ListWithoutSize {
         @DurableEventListener("a")
         void on(List<String> events) {}
@@ -120,6 +130,8 @@ class MarketSetUpTest {
                 Arguments.of(ForAll.class, "ApplicationEvent"),
                 Arguments.of(WithBadRate.class, "invalid rate '50'"),
                 Arguments.of(WithBadTimeout.class, "invalid timeout '30'"),
+                Arguments.of(WithUnknownVariable.class, "there is no variable #event"),
+                Arguments.of(WithBadCondition.class, "it is no expression"),
                 Arguments.of(ListWithoutSize.class, "has no batchSize"),
                 Arguments.of(ListWithoutType.class, "without the type of its events"),
                 Arguments.of(SizeWithoutList.class, "has the batchSize 10"),

@@ -14,6 +14,7 @@ import java.util.EventObject;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.LongAdder;
@@ -22,16 +23,23 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.boot.convert.DurationStyle;
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.event.EventListener;
+import org.springframework.core.DefaultParameterNameDiscoverer;
 import org.springframework.core.MethodIntrospector;
 import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.expression.ExpressionException;
+import org.springframework.expression.spel.SpelNode;
+import org.springframework.expression.spel.ast.VariableReference;
+import org.springframework.expression.spel.standard.SpelExpressionParser;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.util.ReflectionUtils;
 
@@ -144,6 +152,7 @@ public record BeanListener(
                     "Choose one from 1 to " + MOST_AT_ONCE + ", and give the listener a key.");
         }
         checkBatch();
+        checkCondition();
         checkEvent(eventClass());
     }
 
@@ -164,6 +173,43 @@ public record BeanListener(
                     "has the batchSize " + batchSize(),
                     "Choose one from 1 to " + MOST_AT_ONCE + ", and let the method take a List of its events.");
         }
+    }
+
+    /** Spring takes an unknown variable for null, so such a condition can silently leave out each event. */
+    private void checkCondition() {
+        if (annotation.condition().isBlank()) {
+            return;
+        }
+        try {
+            checkVariables(
+                    new SpelExpressionParser().parseRaw(annotation.condition()).getAST());
+        } catch (ExpressionException e) {
+            throw invalidCondition("it is no expression: " + e.getMessage());
+        }
+    }
+
+    private void checkVariables(SpelNode node) {
+        if (node instanceof VariableReference) {
+            String name = node.toStringAST().substring(1);
+            if (!variables().contains(name) && !name.equals("root") && !name.equals("this")) {
+                throw invalidCondition("there is no variable #" + name);
+            }
+        }
+        IntStream.range(0, node.getChildCount()).mapToObj(node::getChild).forEach(this::checkVariables);
+    }
+
+    /** The names under which Spring's expressions find one event. */
+    Set<String> variables() {
+        String[] parameters = new DefaultParameterNameDiscoverer().getParameterNames(method);
+        return Stream.concat(
+                        Stream.of("a0", "p0"), Stream.ofNullable(parameters).flatMap(Stream::of))
+                .collect(Collectors.toSet());
+    }
+
+    private InvalidSupervisorSetupException invalidCondition(String why) {
+        return refusal(
+                "has the invalid condition '" + annotation.condition() + "', because " + why,
+                "Write #a0 for the event, or the name of the parameter. In a batch, both stand for one event.");
     }
 
     /** What depends on the values is refused when an event is published. */

@@ -7,7 +7,6 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
 import java.lang.reflect.TypeVariable;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.Set;
@@ -15,7 +14,6 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.context.expression.BeanFactoryResolver;
-import org.springframework.core.DefaultParameterNameDiscoverer;
 import org.springframework.core.ResolvableType;
 import org.springframework.expression.ExpressionException;
 import org.springframework.expression.spel.SpelNode;
@@ -42,7 +40,7 @@ final class KeyExpression {
     private final SpelExpression expression;
 
     /** The names under which the expression finds the event. */
-    private final Set<String> variables = new HashSet<>(Set.of("event", "a0", "p0"));
+    private final Set<String> variables = new HashSet<>(Set.of("event"));
 
     /** Keeps what reflection has found. */
     private final StandardEvaluationContext shared = new StandardEvaluationContext();
@@ -55,10 +53,7 @@ final class KeyExpression {
         } catch (ExpressionException | IllegalArgumentException | IllegalStateException e) {
             throw invalid("it is no expression: " + e.getMessage());
         }
-        String[] parameters = new DefaultParameterNameDiscoverer().getParameterNames(listener.method());
-        if (parameters != null) {
-            variables.addAll(Arrays.asList(parameters));
-        }
+        variables.addAll(listener.variables());
         shared.setBeanResolver(new BeanFactoryResolver(beans));
         Class<?> result = typeOf(expression.getAST(), eventType());
         if (result != null
