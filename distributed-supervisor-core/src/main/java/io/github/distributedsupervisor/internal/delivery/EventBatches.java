@@ -90,6 +90,11 @@ final class EventBatches {
         }
     }
 
+    /** Whether an event follows its failed batch. Its row does not say so. */
+    boolean isRetriedAlone(long id) {
+        return alone.contains(id);
+    }
+
     /**
      * Returns the id of the event that is tried alone if this batch is put off, which needs an earlier delay. A bad event has
      * probably failed most often, and so has an earlier scout.
@@ -107,7 +112,7 @@ final class EventBatches {
             case BATCH_FAILED -> alone.addAll(ids);
             case BATCH_PUT_OFF -> sendScout(scoutOf(call), ids);
             case FINISHED, DELETED -> ids.forEach(this::succeeded);
-            case NO_LONGER_DUE, DUE_AGAIN -> ids.forEach(this::tried);
+            case SKIPPED, NO_LONGER_DUE, DUE_AGAIN -> ids.forEach(this::tried);
             case UNCHANGED, UNFIT -> {}
         }
         forgetOldest(alone, 5 * MOST_IN_CALLS);

@@ -127,13 +127,18 @@ final class EventSupply implements Lending.Reader {
             }
             for (Event event : found.events()) {
                 known.put(event.id(), event.key());
-                ready.add(event, now, isSuspect(event) ? null : batches.groupOf(event.row()));
+                ready.add(asQueued(event), now, isSuspect(event) ? null : batches.groupOf(event.row()));
             }
             recalled.forEach(this::forget);
             readAhead.readEnded(began, now);
             hasRead = true;
             reads.pause(found.pause());
         };
+    }
+
+    /** The events of a failed batch count as retries, so that their many calls take turns with the later batches. */
+    private Event asQueued(Event event) {
+        return batches.isRetriedAlone(event.id()) ? new Event(event.row(), event.key(), true) : event;
     }
 
     // ---- attempts
@@ -159,7 +164,7 @@ final class EventSupply implements Lending.Reader {
         batches.ended(call.stream().map(Event::row).toList(), result);
         switch (result) {
             case FINISHED -> {} // it stays known until it is deleted
-            case DELETED, NO_LONGER_DUE -> call.forEach(this::gone);
+            case DELETED, SKIPPED, NO_LONGER_DUE -> call.forEach(this::gone);
             case DUE_AGAIN, BATCH_PUT_OFF -> changes.after(AFTER_CONFLICT, () -> call.forEach(this::readAgain));
             case BATCH_FAILED, UNFIT -> call.forEach(this::readAgain);
             case UNCHANGED -> changes.after(Step.AFTER_FAILURE, () -> call.forEach(this::readAgain));

@@ -33,6 +33,8 @@ record ListenerCall(
         FINISHED,
         /** Its method has returned, and its row is deleted. */
         DELETED,
+        /** Its row was gone or withdrawn, so its method was not called. */
+        SKIPPED,
         NO_LONGER_DUE,
         DUE_AGAIN,
         /** Its row is as before, and it must be tried alone. */
@@ -69,7 +71,7 @@ record ListenerCall(
     private Result runAlone(StoredMessage beginning, boolean suspected, @Nullable Ticket place) {
         StoredMessage event = parts.table().events().whole(beginning);
         if (event == null) {
-            return Result.NO_LONGER_DUE;
+            return Result.SKIPPED;
         }
         Attempt attempt = new Attempt(parts, parts.services(), parts.transactions(), event, suspected);
         if (!attempt.followsLoss()) {
@@ -135,7 +137,7 @@ record ListenerCall(
                 }
             }
             if (attempts.isEmpty()) {
-                return Result.NO_LONGER_DUE;
+                return Result.SKIPPED;
             }
             first = attempts.get(0);
             first.enter(parts.services().calls().contexts(), attempts);

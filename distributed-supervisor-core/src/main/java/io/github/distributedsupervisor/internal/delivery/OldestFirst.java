@@ -36,7 +36,7 @@ final class OldestFirst implements EventReads {
 
     @Override
     public void returned(Event event) {
-        mayHaveUntried |= !event.isRetry();
+        mayHaveUntried |= event.row().failure() == null;
         mayHaveRetries = true;
     }
 

@@ -53,6 +53,9 @@ final class ParallelReader implements QueueOwner.Attempts {
     /** The attempts on this node, by their first ids. Needs no lock. */
     private final Map<Long, List<Event>> runningHere = new ConcurrentHashMap<>();
 
+    /** The first event of the attempt that has begun last, and so has caused the pause of the rate. */
+    private long lastBegun;
+
     private Stage stage = Stage.OPEN;
 
     /** Begins the move that waits for the attempts; null when none waits. */
@@ -189,6 +192,7 @@ final class ParallelReader implements QueueOwner.Attempts {
         List<Event> events = next.events();
         boolean suspected = next.suspected();
         runs.pause(parts.type().interval().toNanos());
+        lastBegun = events.get(0).id();
         events.forEach(event -> begun.put(event.id(), event.row()));
         if (node != null) {
             lending.lend(node, events, suspected, result -> ended(events, result));
@@ -220,6 +224,9 @@ final class ParallelReader implements QueueOwner.Attempts {
             return;
         }
         supply.ended(events, result);
+        if (result == ListenerCall.Result.SKIPPED && events.get(0).id() == lastBegun) {
+            runs.pause(0); // otherwise the rows that are replaced could use up the whole rate
+        }
         if (result == ListenerCall.Result.FINISHED) {
             events.forEach(finished::add);
         }

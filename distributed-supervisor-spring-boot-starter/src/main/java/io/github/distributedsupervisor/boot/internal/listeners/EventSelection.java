@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.boot.internal.listeners;
 
+import io.github.distributedsupervisor.boot.DurableEventListener;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,11 +17,13 @@ import org.springframework.context.event.EventListenerFactory;
 import org.springframework.context.event.EventListenerMethodProcessor;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.core.ResolvableType;
+import org.springframework.core.annotation.AnnotatedElementUtils;
 
 /** Selects the events of a listener by its parameter and its condition, and passes them to an action instead of to the method. */
 final class EventSelection extends ApplicationListenerMethodAdapter {
 
     private final Consumer<Object> action;
+    private final boolean hasKey;
 
     /** Null unless the method takes a list of its events. */
     private final @Nullable ResolvableType element;
@@ -31,6 +34,8 @@ final class EventSelection extends ApplicationListenerMethodAdapter {
                 ? ResolvableType.forMethodParameter(method, 0, type).getGeneric()
                 : null;
         this.action = action;
+        DurableEventListener listener = AnnotatedElementUtils.findMergedAnnotation(method, DurableEventListener.class);
+        this.hasKey = listener != null && !listener.key().isEmpty();
     }
 
     /**
@@ -87,8 +92,14 @@ final class EventSelection extends ApplicationListenerMethodAdapter {
         }
         ResolvableType type = published.getResolvableType().getGeneric();
         boolean fits = element.toClass().isInstance(published.getPayload())
-                && (!element.hasGenerics() || type.hasUnresolvableGenerics() || element.isAssignableFrom(type));
+                && (!element.hasGenerics() || element.isAssignableFrom(type));
         return fits ? new Object[] {published.getPayload()} : null;
+    }
+
+    /** An event with a key is saved before the listeners without an order get it, because those may publish the next one. */
+    @Override
+    public int getOrder() {
+        return hasKey ? Math.min(super.getOrder(), LOWEST_PRECEDENCE - 1) : super.getOrder();
     }
 
     @Override
