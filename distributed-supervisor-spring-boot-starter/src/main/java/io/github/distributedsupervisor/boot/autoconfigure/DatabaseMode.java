@@ -205,11 +205,16 @@ final class DatabaseMode implements CompatibleMembers, AutoCloseable {
         prepare();
         MemberAddress.complete(config, properties.cluster(), sharedUrl);
         try {
-            if (properties.role() != ProcessRole.CLIENT) {
-                members(config.getClusterName()).requireSameSchema();
-            }
-            return discovery.join(
+            requireSameSchema(config);
+            HazelcastInstance joined = discovery.join(
                     config, peers.get(), () -> member.create(config, peers.get()), () -> JoinRefusal.last() != null);
+            try {
+                requireSameSchema(config); // of two nodes that start together, one sees the row of the other by now
+            } catch (RuntimeException e) {
+                joined.shutdown();
+                throw e;
+            }
+            return joined;
         } catch (DataAccessException | StoreBusyException e) {
             Tables tables = database.tables();
             throw new InvalidSupervisorSetupException(
@@ -220,6 +225,12 @@ final class DatabaseMode implements CompatibleMembers, AutoCloseable {
                             : "Connect to the primary database, as a user who may select, insert, update and delete rows of '"
                                     + tables.member() + "' and '" + tables.group() + "'.",
                     e);
+        }
+    }
+
+    private void requireSameSchema(Config config) {
+        if (properties.role() != ProcessRole.CLIENT) {
+            members(config.getClusterName()).requireSameSchema();
         }
     }
 

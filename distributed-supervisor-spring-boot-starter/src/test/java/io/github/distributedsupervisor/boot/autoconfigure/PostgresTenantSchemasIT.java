@@ -9,6 +9,8 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -88,6 +90,27 @@ class PostgresTenantSchemasIT extends TenantSchemasTest {
                 canary.awaitActiveAmong(1);
             }
         }
+    }
+
+    @Test
+    void canaryAndProductionThatStartTogetherDoNotBothRun() {
+        new Replica(withPath(own)).close(); // creates the tables
+
+        List<CompletableFuture<Replica>> starts = Stream.of(own, tenant + "," + own)
+                .map(path -> CompletableFuture.supplyAsync(
+                        () -> new Replica(withPath(path)), task -> new Thread(task).start()))
+                .toList();
+        List<Throwable> failures = starts.stream()
+                .map(start -> start.handle((replica, failure) -> failure).join())
+                .filter(Objects::nonNull)
+                .toList();
+        starts.forEach(start ->
+                start.thenAccept(Replica::close).exceptionally(failure -> null).join());
+
+        assertThat(failures)
+                .isNotEmpty()
+                .allSatisfy(failure ->
+                        assertThat(failure).hasStackTraceContaining("search path begins with another schema"));
     }
 
     @Test
