@@ -35,7 +35,8 @@ public final class OtherNode {
      */
     public void take(String name) {
         ChildRecord row = row(name);
-        ChildRecord taken = row.quarantined(RestartHistory.NONE, row.changedAt()).withRevision(row.revision() + Records.LEAP);
+        ChildRecord taken =
+                row.quarantined(RestartHistory.NONE, row.changedAt()).withRevision(row.revision() + Records.LEAP);
         var unused = database.run(access, supervisor, rows -> rows.children.put(name, RecordFormat.toStored(taken)));
     }
 }
