@@ -41,7 +41,7 @@ record ListenerCall(
         BATCH_FAILED,
         /** Its batch has asked for a retry. Its row has the delay, unless it is the {@linkplain EventBatches#scoutOf scout}. */
         BATCH_PUT_OFF,
-        /** The borrowing node cannot read it, probably because it runs another version. It has saved no failure. */
+        /** The borrowing node cannot read it or take its batch, probably because it runs another version. It has saved no failure. */
         UNFIT,
         /** A stop or an outage has come in between. */
         UNCHANGED;
@@ -65,6 +65,9 @@ record ListenerCall(
      * @param place what it has got at the gate of the pool; null if it needs none
      */
     Result run(List<StoredMessage> events, boolean suspected, @Nullable Ticket place) {
+        if (events.size() > Math.max(1, parts.listener().batchSize())) {
+            return Result.UNFIT; // the version of the lending node has larger batches
+        }
         return events.size() == 1 ? runAlone(events.get(0), suspected, place) : runBatch(events);
     }
 

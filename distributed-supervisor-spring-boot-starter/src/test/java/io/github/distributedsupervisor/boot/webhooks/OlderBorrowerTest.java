@@ -5,10 +5,13 @@ import static io.github.distributedsupervisor.boot.webhooks.Endpoints.upTo;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.distributedsupervisor.boot.DurableEventListener;
+import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /** During a deployment, a node may have the listener without being able to read its new events. */
@@ -41,6 +44,59 @@ class OlderBorrowerTest extends Nodes {
         void on(NewMail mail) throws Exception {
             endpoints.call("mail", mail.number());
         }
+    }
+
+    record Single(Endpoints endpoints) {
+        @DurableEventListener("booking")
+        void on(OldMail mail) throws Exception {
+            endpoints.call("booking", mail.number());
+        }
+    }
+
+    record Pairs(Endpoints endpoints) {
+        @DurableEventListener(value = "booking", batchSize = 2)
+        void on(List<OldMail> mails) throws Exception {
+            endpoints.call("size", mails.size());
+            for (OldMail mail : mails) {
+                endpoints.call("booking", mail.number());
+            }
+        }
+    }
+
+    record Batches(Endpoints endpoints) {
+        @DurableEventListener(value = "booking", batchSize = 5)
+        void on(List<OldMail> mails) throws Exception {
+            for (OldMail mail : mails) {
+                endpoints.call("booking", mail.number());
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(classes = {Single.class, Pairs.class})
+    void itTakesNoBatchThatIsLargerThanItsOwn(Class<?> oldVersion) {
+        ConfigurableApplicationContext node = start(Batches.class);
+        CountDownLatch end = new CountDownLatch(1);
+        endpoints.behaviour = (key, number) -> {
+            if (number == 0) {
+                end.await(); // keeps the listener here, and makes the other node the idlest
+            }
+            Thread.sleep(20);
+        };
+        try {
+            node.publishEvent(new OldMail(0));
+            await().until(() -> endpoints.open() == 1);
+            start(oldVersion);
+
+            publish(node, upTo(300).stream().map(number -> new OldMail(1 + number)));
+
+            await().until(() -> messages(node).backlog().due() == 1);
+        } finally {
+            end.countDown();
+        }
+        await().until(() -> messages(node).backlog().due() == 0);
+        assertThat(endpoints.acceptedBy("booking")).containsExactlyInAnyOrderElementsOf(upTo(301));
+        assertThat(endpoints.acceptedBy("size")).allMatch(size -> size <= 2);
     }
 
     @Test
