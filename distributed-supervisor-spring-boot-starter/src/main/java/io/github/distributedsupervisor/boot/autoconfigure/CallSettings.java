@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.boot.autoconfigure;
 import io.github.distributedsupervisor.DistributedSupervisorBuilder;
 import io.github.distributedsupervisor.boot.internal.context.OutsideCallers;
 import io.github.distributedsupervisor.boot.internal.context.PrincipalPropagator;
+import io.github.distributedsupervisor.boot.internal.context.Routers;
 import io.github.distributedsupervisor.boot.internal.context.SecurityPropagator;
 import io.github.distributedsupervisor.boot.internal.context.TenantCheck;
 import io.github.distributedsupervisor.boot.internal.context.TenantResolvers;
@@ -39,6 +40,7 @@ final class CallSettings {
     private static final String AUTHENTICATION = "org.springframework.security.core.Authentication";
     private static final String REGISTRY = "io.micrometer.context.ContextRegistry";
     private static final String HIBERNATE = "org.hibernate.SessionFactory";
+    private static final String ROUTER = "org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource";
     private static final String ALL = "all";
 
     private final ConfigurableListableBeanFactory beanFactory;
@@ -109,7 +111,7 @@ final class CallSettings {
         }
     }
 
-    /** Refuses the accessors that come too late, and the sessions of Hibernate whose tenant has stayed behind. */
+    /** Refuses the accessors that come too late, and the sessions and transactions whose tenant has stayed behind. */
     private void refuseLosses(
             DistributedSupervisorBuilder builder,
             Collection<ContextPropagator> found,
@@ -120,11 +122,20 @@ final class CallSettings {
             checks.add(late::check);
             builder.propagate(new CarriedContext(late, Travel.ALWAYS, Role.NONE));
         }
-        if (isPresent(HIBERNATE) && !excepted.contains(TenantCheck.NAME) && !excepted.contains(tenant)) {
-            TenantResolvers resolvers = new TenantResolvers(beanFactory);
-            checks.add(resolvers::findFactories);
-            builder.propagate(new CarriedContext(resolvers.check(), Travel.AS_CHECK, Role.NONE));
+        if (isPresent(ROUTER) && !excepted.contains(TenantCheck.NAME) && !excepted.contains(tenant)) {
+            builder.propagate(new CarriedContext(tenantCheck(), Travel.AS_CHECK, Role.NONE));
         }
+    }
+
+    private TenantCheck tenantCheck() {
+        Routers routers = new Routers();
+        checks.add(() -> routers.find(beanFactory));
+        if (!isPresent(HIBERNATE)) {
+            return new TenantCheck(List.of(routers));
+        }
+        TenantResolvers resolvers = new TenantResolvers(beanFactory);
+        checks.add(resolvers::findFactories);
+        return new TenantCheck(List.of(routers, resolvers::resolvers));
     }
 
     private List<String> applicationPackages() {

@@ -10,6 +10,7 @@ import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.RuntimeHintsRegistrar;
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.jdbc.datasource.ConnectionProxy;
+import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 
 /** Keeps the scripts of the store, and the settings that it reads from a data source, in a native image. */
 final class StoreRuntimeHints implements RuntimeHintsRegistrar {
@@ -19,6 +20,7 @@ final class StoreRuntimeHints implements RuntimeHintsRegistrar {
         hints.proxies().registerJdkProxy(Connection.class).registerJdkProxy(Statement.class);
         hints.proxies().registerJdkProxy(ConnectionProxy.class);
         hints.reflection().registerType(ConnectionHolder.class, MemberCategory.INVOKE_DECLARED_METHODS);
+        hints.reflection().registerType(AbstractRoutingDataSource.class, MemberCategory.INVOKE_DECLARED_METHODS);
         hints.resources().registerPattern(SchemaScript.FOLDER + "*.sql");
         for (String type : List.of(
                 "com.zaxxer.hikari.HikariDataSource",

@@ -142,7 +142,7 @@ class CallerContextsTest {
 
         assertThat(tenants.in(ofKey("tenant", null, "tenantId").capture("a"))).isNull();
         assertThat(tenants.in(ofKey("com.example.Tenant", null).capture("a"))).isNull();
-        assertThat(tenants.in(Map.of("context:tenantCode", "AA==", "context:hibernate-tenant", "AA==")))
+        assertThat(tenants.in(Map.of("context:tenantCode", "AA==", "context:database-tenant", "AA==")))
                 .isNull();
     }
 

@@ -39,7 +39,7 @@ public final class CheckedResolver implements CurrentTenantIdentifierResolver<Ob
     public @Nullable Object resolveCurrentTenantIdentifier() {
         Object tenant = resolver.resolveCurrentTenantIdentifier();
         if (ASKING.get() == null) {
-            TenantCheck.require(this, textOf(tenant));
+            TenantCheck.require(this, TenantCheck.textOf(tenant));
         }
         return tenant;
     }
@@ -51,7 +51,7 @@ public final class CheckedResolver implements CurrentTenantIdentifierResolver<Ob
         }
         ASKING.set(true);
         try {
-            return textOf(resolver.resolveCurrentTenantIdentifier());
+            return TenantCheck.textOf(resolver.resolveCurrentTenantIdentifier());
         } catch (RuntimeException e) {
             return null; // Hibernate would get the same exception
         } finally {
@@ -59,13 +59,9 @@ public final class CheckedResolver implements CurrentTenantIdentifierResolver<Ob
         }
     }
 
-    /** Null also for the text of {@link Object#toString}, which differs for equal tenants. */
-    private static @Nullable String textOf(@Nullable Object tenant) {
-        if (tenant == null) {
-            return null;
-        }
-        String text = tenant.toString();
-        return text.startsWith(tenant.getClass().getName() + "@") ? null : text;
+    @Override
+    public String subject() {
+        return "Hibernate's tenant";
     }
 
     @Override

@@ -3,20 +3,25 @@ package io.github.distributedsupervisor.boot.internal.context;
 import io.github.distributedsupervisor.exception.LostTenantException;
 import io.github.distributedsupervisor.spi.ContextPropagator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries the answers of Hibernate's tenant resolvers, and notices on the receiving thread that one has changed. The work still
- * begins, because it may not need the tenant or may set it itself. It fails when Hibernate gets the wrong answer.
+ * Carries the answers of Hibernate's tenant resolvers and of routing data sources, and notices on the receiving thread that one has changed. The work still
+ * begins, because it may not need the tenant or may set it itself. It fails when a session or a transaction would use the wrong answer.
  */
 public final class TenantCheck implements ContextPropagator {
 
-    public static final String NAME = "hibernate-tenant";
+    public static final String NAME = "database-tenant";
 
     /** A resolver of the application. */
-    interface Resolver {
+    public interface Resolver {
+
+        /** Begins a sentence about its answer. */
+        String subject();
 
         /** Its answer for the current thread, as a text; null if it has none. */
         @Nullable
@@ -28,20 +33,37 @@ public final class TenantCheck implements ContextPropagator {
     /** Null if nothing is lost. */
     private static final ThreadLocal<@Nullable Map<Resolver, Loss>> LOSSES = new ThreadLocal<>();
 
-    private final Supplier<Map<String, Resolver>> resolvers;
+    private final List<Supplier<Map<String, Resolver>>> resolvers;
 
-    /** @param resolvers by the name of their factory's bean */
-    TenantCheck(Supplier<Map<String, Resolver>> resolvers) {
-        this.resolvers = resolvers;
+    /** @param resolvers each gives some, by the name of their bean */
+    public TenantCheck(List<Supplier<Map<String, Resolver>>> resolvers) {
+        this.resolvers = List.copyOf(resolvers);
+    }
+
+    private void forEachResolver(BiConsumer<String, Resolver> action) {
+        resolvers.forEach(some -> some.get().forEach(action));
+    }
+
+    /** Null also for the text of {@link Object#toString}, which differs for equal tenants. */
+    static @Nullable String textOf(@Nullable Object tenant) {
+        if (tenant == null) {
+            return null;
+        }
+        String text = tenant.toString();
+        return text.startsWith(tenant.getClass().getName() + "@") ? null : text;
+    }
+
+    static boolean anyLost() {
+        return LOSSES.get() != null;
     }
 
     /** Throws an exception if this is still the answer that the thread had in place of its sender's. */
     static void require(Resolver resolver, @Nullable String answer) {
         Loss loss = lossOf(resolver, answer);
         if (loss != null) {
-            throw new LostTenantException("Hibernate's tenant is '" + answer + "' here, but was '" + loss.ofSender()
-                    + "' for the sender, so no session is opened. Keep the tenant's id in a ThreadLocal that the"
-                    + " CurrentTenantIdentifierResolver reads, and define a ThreadLocalAccessor bean with the key"
+            throw new LostTenantException(resolver.subject() + " is '" + answer + "' here, but was '" + loss.ofSender()
+                    + "' for the sender, so it is not used. Keep the tenant's id in a ThreadLocal that the"
+                    + " CurrentTenantIdentifierResolver or the router reads, and define a ThreadLocalAccessor bean with the key"
                     + " 'tenant' for it. If the difference is intended, add '" + NAME
                     + "' to distributed-supervisor.propagate-except");
         }
@@ -68,7 +90,7 @@ public final class TenantCheck implements ContextPropagator {
     @Override
     public @Nullable Object capture() {
         Map<String, String> answers = new HashMap<>();
-        resolvers.get().forEach((factory, resolver) -> {
+        forEachResolver((factory, resolver) -> {
             String answer = resolver.answer();
             if (answer != null) {
                 Loss loss = lossOf(resolver, answer);
@@ -84,7 +106,7 @@ public final class TenantCheck implements ContextPropagator {
             return enter(null);
         }
         Map<Resolver, Loss> losses = new HashMap<>();
-        resolvers.get().forEach((factory, resolver) -> {
+        forEachResolver((factory, resolver) -> {
             if (ofSender.get(factory) instanceof String expected) {
                 String answer = resolver.answer();
                 if (answer != null && !answer.equals(expected)) {

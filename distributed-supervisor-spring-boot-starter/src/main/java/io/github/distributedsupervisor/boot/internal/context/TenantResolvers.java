@@ -21,10 +21,6 @@ public final class TenantResolvers {
         this.beanFactory = beanFactory;
     }
 
-    public TenantCheck check() {
-        return new TenantCheck(this::resolvers);
-    }
-
     /** Called when all beans exist. A factory is read at the first message, because it may still be starting in the background. */
     public void findFactories() {
         found = new Found(Map.of(), List.of(beanFactory.getBeanNamesForType(EntityManagerFactory.class, false, false)));
@@ -37,7 +33,7 @@ public final class TenantResolvers {
     }
 
     /** Threads that read the same factory at once get the same result. */
-    private Map<String, TenantCheck.Resolver> resolvers() {
+    public Map<String, TenantCheck.Resolver> resolvers() {
         Found now = found;
         for (String bean : now.unreadFactories()) {
             if (beanFactory.containsSingleton(bean)) {

@@ -69,7 +69,7 @@ import org.springframework.util.unit.DataSize;
  * @param propagate 'mdc', or keys of ThreadLocalAccessors, whose values must travel
  *     with each message, even if they are large or look like credentials. A call fails if one cannot.
  * @param propagateExcept Context that stays with the caller: 'security', 'security-principal', 'mdc', 'locale',
- *     'hibernate-tenant', the key of a ThreadLocalAccessor, or 'all' that 'propagate' does not list.
+ *     'database-tenant', the key of a ThreadLocalAccessor, or 'all' that 'propagate' does not list.
  * @param tenantKey Key of the ThreadLocalAccessor that holds the tenant. By default a key such as 'tenant' or 'tenantId'.
  * @param children Declared children, which start with the application.
  * @param supervisors Further supervisors by bean name. They inherit the properties of the first one except children,

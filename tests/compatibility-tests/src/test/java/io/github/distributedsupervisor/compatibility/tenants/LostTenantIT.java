@@ -359,7 +359,7 @@ class LostTenantIT {
 
     @Test
     void aPropertyAllowsTheDifference() {
-        try (ConfigurableApplicationContext other = start("distributed-supervisor.propagate-except=hibernate-tenant")) {
+        try (ConfigurableApplicationContext other = start("distributed-supervisor.propagate-except=database-tenant")) {
             PLAIN.set("acme");
 
             other.getBean(DistributedSupervisor.class).entity(Shop.class, "1").note("allowed");

@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.boot.internal.jdbc.transactions;
 
+import io.github.distributedsupervisor.boot.internal.context.Routers;
 import io.github.distributedsupervisor.boot.internal.jdbc.pool.SilentConnections;
 import io.github.distributedsupervisor.internal.turn.transactions.CurrentEvent;
 import java.sql.Connection;
@@ -40,6 +41,7 @@ public record ManagerListener(ConfigurableTransactionManager manager) implements
 
     @Override
     public void beforeBegin(TransactionExecution transaction) {
+        Routers.requireTargetOfSender(() -> TransactionManagers.dataSourceOf(manager));
         CurrentEvent.services().ifPresent(services -> services.begins(transaction, manager));
         SkippedCleanup.begins(transaction);
         if (!TransactionSynchronizationManager.isSynchronizationActive()) {

@@ -47,8 +47,8 @@ public record SendingTransaction(TransactionManagers managers) implements JdbcMe
             }
         }
         // All databases of a MySQL server reach the tables. The message belongs to the innermost transaction.
-        DataSource innermost = open.size() > 1 ? Sends.current().dataSource() : null;
-        if (!open.isEmpty()) {
+        DataSource innermost = Sends.current().dataSource();
+        if (!open.isEmpty() && (innermost == null || managers.mayHaveTables(innermost))) {
             return open.contains(innermost) ? innermost : open.get(0);
         }
         throw refusal(

@@ -214,7 +214,7 @@ public final class TransactionManagers {
                     who
                             + " must commit together with the supervisor's tables, but its transaction manager has another DataSource than the"
                             + " table '" + table + "' of the supervisor, which leads to another database.",
-                    "Keep the supervisor's tables in the database of that transaction manager, or remove transactional = true.");
+                    "Keep the supervisor's tables in the database of that transaction manager, or use that manager only in a bean that this code calls.");
         }
         requireSafe(who, usable);
         withTables.add(dataSource);

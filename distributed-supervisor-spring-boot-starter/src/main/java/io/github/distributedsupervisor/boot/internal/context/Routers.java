@@ -1,0 +1,91 @@
+package io.github.distributedsupervisor.boot.internal.context;
+
+import java.lang.reflect.Method;
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.util.ReflectionUtils;
+
+/** Lets the {@link TenantCheck} compare the choices of the application's routing data sources. Loaded only with Spring JDBC. */
+public final class Routers implements Supplier<Map<String, TenantCheck.Resolver>> {
+
+    private static final Method KEY = hook("determineCurrentLookupKey");
+    private static final Method TARGET = hook("determineTargetDataSource");
+
+    private volatile Map<String, TenantCheck.Resolver> found = Map.of();
+
+    private static Method hook(String name) {
+        Method method = Objects.requireNonNull(ReflectionUtils.findMethod(AbstractRoutingDataSource.class, name));
+        ReflectionUtils.makeAccessible(method);
+        return method;
+    }
+
+    /** Called when all beans exist. Creates no lazy one. */
+    public void find(ConfigurableListableBeanFactory beanFactory) {
+        Map<String, TenantCheck.Resolver> routers = new HashMap<>();
+        for (String bean : beanFactory.getBeanNamesForType(DataSource.class, false, false)) {
+            if (beanFactory.getSingleton(bean) instanceof DataSource source) {
+                Router.behind(source).ifPresent(router -> routers.put(bean, router));
+            }
+        }
+        found = Map.copyOf(routers);
+    }
+
+    @Override
+    public Map<String, TenantCheck.Resolver> get() {
+        return found;
+    }
+
+    /** Refuses a transaction that would go elsewhere than those of the thread's sender, because the key has stayed behind. */
+    public static void requireTargetOfSender(Supplier<@Nullable DataSource> ofTransaction) {
+        if (TenantCheck.anyLost()) {
+            Optional.ofNullable(ofTransaction.get())
+                    .flatMap(Router::behind)
+                    .ifPresent(router -> TenantCheck.require(router, router.answer()));
+        }
+    }
+
+    private record Router(AbstractRoutingDataSource router) implements TenantCheck.Resolver {
+
+        static Optional<Router> behind(DataSource source) {
+            try {
+                return source.isWrapperFor(AbstractRoutingDataSource.class)
+                        ? Optional.ofNullable(source.unwrap(AbstractRoutingDataSource.class))
+                                .map(Router::new)
+                        : Optional.empty();
+            } catch (SQLException e) {
+                return Optional.empty();
+            }
+        }
+
+        @Override
+        public String subject() {
+            return "The target of the routing DataSource";
+        }
+
+        /** Asks for the target of a write, because a read-only transaction of the sender may go to a replica. */
+        @Override
+        public @Nullable String answer() {
+            boolean readOnly = TransactionSynchronizationManager.isCurrentTransactionReadOnly();
+            TransactionSynchronizationManager.setCurrentTransactionReadOnly(false);
+            try {
+                return Objects.equals(
+                                ReflectionUtils.invokeMethod(TARGET, router), router.getResolvedDefaultDataSource())
+                        ? "the default"
+                        : TenantCheck.textOf(ReflectionUtils.invokeMethod(KEY, router));
+            } catch (RuntimeException e) {
+                return null; // a transaction would get the same exception
+            } finally {
+                TransactionSynchronizationManager.setCurrentTransactionReadOnly(readOnly);
+            }
+        }
+    }
+}

@@ -1,0 +1,183 @@
+package io.github.distributedsupervisor.boot.webhooks;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.github.distributedsupervisor.DistributedSupervisor;
+import io.github.distributedsupervisor.EntityChild;
+import io.github.distributedsupervisor.SupervisedEntity;
+import io.github.distributedsupervisor.boot.DurableEventListener;
+import io.github.distributedsupervisor.exception.LostTenantException;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
+import org.springframework.context.annotation.Primary;
+import org.springframework.context.annotation.Scope;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
+import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
+import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/** An application routes between two databases by a thread local that no accessor carries. */
+@Tag("slow")
+class SeveralDatabasesTest extends Nodes {
+
+    private static final ThreadLocal<String> TENANT = new ThreadLocal<>();
+
+    public interface Notebook {
+        void write(String text);
+
+        int count();
+    }
+
+    @Scope("prototype")
+    @SupervisedEntity("notebook")
+    static class NotebookEntity extends EntityChild<Integer> implements Notebook {
+        private final JdbcTemplate jdbc;
+
+        NotebookEntity(JdbcTemplate jdbc) {
+            super(0);
+            this.jdbc = jdbc;
+        }
+
+        @Override
+        @Transactional
+        public void write(String text) {
+            jdbc.update("insert into note values (?)", text);
+            setState(state() + 1);
+        }
+
+        @Override
+        @Transactional(readOnly = true)
+        public int count() {
+            return state();
+        }
+    }
+
+    record Noted(int number) {}
+
+    record Listener(Endpoints endpoints) {
+
+        @DurableEventListener("noted")
+        void on(Noted event) throws Exception {
+            endpoints.call("noted", event.number());
+        }
+    }
+
+    @Import({NotebookEntity.class, Listener.class})
+    static class Databases {
+        final DataSource first = database();
+        final DataSource second = database();
+
+        private static DataSource database() {
+            DataSource source = new DriverManagerDataSource("jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1");
+            new JdbcTemplate(source).execute("create table note (text varchar(20))");
+            return source;
+        }
+
+        @Bean
+        DataSource dataSource() {
+            AbstractRoutingDataSource router = new AbstractRoutingDataSource() {
+                @Override
+                protected Object determineCurrentLookupKey() {
+                    boolean reads = TransactionSynchronizationManager.isCurrentTransactionReadOnly();
+                    return reads && TENANT.get() == null ? "replica" : TENANT.get();
+                }
+            };
+            router.setTargetDataSources(
+                    Map.of("north", first, "south", second, "replica", new LazyConnectionDataSourceProxy(first)));
+            router.setDefaultTargetDataSource(first);
+            router.afterPropertiesSet();
+            return router;
+        }
+
+        @Bean
+        @Primary
+        JdbcTransactionManager transactionManager(DataSource dataSource) {
+            return new JdbcTransactionManager(dataSource);
+        }
+
+        @Bean
+        JdbcTransactionManager reporting() {
+            return new JdbcTransactionManager(second);
+        }
+    }
+
+    private ConfigurableApplicationContext node;
+
+    private Notebook notebook(String... properties) {
+        node = start(Databases.class, properties);
+        return node.getBean(DistributedSupervisor.class).entity(Notebook.class, "a");
+    }
+
+    private List<String> notesOfFirst() {
+        return new JdbcTemplate(node.getBean(Databases.class).first)
+                .queryForList("select text from note", String.class);
+    }
+
+    private TransactionTemplate transaction(String manager) {
+        return new TransactionTemplate(node.getBean(manager, JdbcTransactionManager.class));
+    }
+
+    @AfterEach
+    void leaveTenant() {
+        TENANT.remove();
+    }
+
+    @Test
+    void anEntityUsesNoOtherTargetThanItsCaller() {
+        Notebook notebook = notebook();
+        TransactionTemplate reading = transaction("transactionManager");
+        reading.setReadOnly(true);
+
+        TENANT.set("south");
+        assertThatThrownBy(() -> notebook.write("south"))
+                .isInstanceOf(LostTenantException.class)
+                .hasMessageContainingAll("routing DataSource", "'south'", "ThreadLocalAccessor");
+        assertThatThrownBy(() -> reading.execute(status -> notebook.count())).isInstanceOf(LostTenantException.class);
+        TENANT.set("north");
+        notebook.write("north");
+        TENANT.remove();
+        notebook.write("default");
+
+        assertThat(reading.<Integer>execute(status -> notebook.count())).isEqualTo(2);
+        assertThat(notesOfFirst()).containsExactlyInAnyOrder("north", "default");
+    }
+
+    @Test
+    void theApplicationMayIntendTheDifference() {
+        Notebook notebook = notebook("distributed-supervisor.propagate-except=database-tenant");
+
+        TENANT.set("south");
+        notebook.write("south");
+
+        assertThat(notesOfFirst()).containsExactly("south");
+    }
+
+    @Test
+    void anEventOfAnInnerTransactionOfAnotherDatabaseIsRefused() {
+        node = start(Databases.class);
+
+        transaction("transactionManager").executeWithoutResult(outer -> {
+            assertThatThrownBy(() ->
+                            transaction("reporting").executeWithoutResult(inner -> node.publishEvent(new Noted(1))))
+                    .hasMessageContaining("belongs to another DataSource");
+            node.publishEvent(new Noted(2));
+        });
+
+        await().until(() -> messages(node).backlog().due() == 0);
+        assertThat(endpoints.acceptedBy("noted")).containsExactly(2);
+    }
+}
