@@ -18,6 +18,12 @@ public final class Futures {
         } catch (RuntimeException e) {
             stage = CompletableFuture.failedStage(e);
         }
+        passOn(stage, answer);
+        return answer;
+    }
+
+    /** Ends a future like a stage, on the thread that ends the stage. */
+    public static <T> void passOn(CompletionStage<? extends T> stage, CompletableFuture<T> answer) {
         stage.whenCompleteAsync(
                 (value, failure) -> {
                     if (failure == null) {
@@ -27,6 +33,5 @@ public final class Futures {
                     }
                 },
                 Runnable::run);
-        return answer;
     }
 }

@@ -54,7 +54,7 @@ final class HintQueue {
         }
         for (Copy other : line.waiting) {
             if (ChildRecord.same(other.record(), copy.record())) {
-                return List.of(() -> follow(other.end(), copy));
+                return List.of(() -> Futures.passOn(other.end(), copy.end()));
             }
             if (rules.isAhead(other.record(), copy.record())) {
                 return List.of(() -> refuse(copy, other));
@@ -71,7 +71,7 @@ final class HintQueue {
         CompletableFuture<Outcome> answer = Futures.answerOf(copy.put());
         String name = copy.record().name();
         var unused = answer.whenCompleteAsync((outcome, failure) -> next(name).run(), Runnable::run);
-        follow(answer, copy);
+        Futures.passOn(answer, copy.end());
     }
 
     private synchronized Runnable next(String name) {
@@ -84,19 +84,6 @@ final class HintQueue {
             lines.remove(name);
         }
         return () -> {};
-    }
-
-    private static void follow(CompletableFuture<Outcome> answer, Copy copy) {
-        CompletableFuture<Outcome> result = copy.end();
-        var unused = answer.whenCompleteAsync(
-                (outcome, failure) -> {
-                    if (failure == null) {
-                        result.complete(outcome);
-                    } else {
-                        result.completeExceptionally(failure);
-                    }
-                },
-                Runnable::run);
     }
 
     private static void refuse(Copy earlier, Copy later) {
