@@ -12,15 +12,13 @@ import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import javax.sql.DataSource;
-import org.springframework.core.InfrastructureProxy;
-import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jdbc.support.JdbcUtils;
 
 /**
  * Borrows connections on threads that have no context. An unknown data source may route by the tenant or the transaction of the
- * thread that asks, which can be a sender or a child. For Spring's transactions, this is the same data source as its target.
+ * thread that asks, which can be a sender or a child.
  */
-public final class Borrower extends DelegatingDataSource implements InfrastructureProxy {
+public final class Borrower extends SameDataSource {
 
     /** Its threads end by themselves, so nobody has to close it. */
     private final ExecutorService threads = new ThreadPoolExecutor(
@@ -42,12 +40,6 @@ public final class Borrower extends DelegatingDataSource implements Infrastructu
 
     static boolean isPlainPool(DataSource given) {
         return given.getClass().getName().equals("com.zaxxer.hikari.HikariDataSource");
-    }
-
-    @Override
-    public Object getWrappedObject() {
-        DataSource target = obtainTargetDataSource();
-        return target instanceof InfrastructureProxy proxy ? proxy.getWrappedObject() : target;
     }
 
     @Override

@@ -6,9 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
-import org.springframework.core.InfrastructureProxy;
 import org.springframework.jdbc.core.JdbcTemplate;
-import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 import org.springframework.jdbc.support.JdbcUtils;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -68,16 +66,10 @@ public final class Pools {
         }
     }
 
-    private static final class Lender extends DelegatingDataSource implements InfrastructureProxy {
+    private static final class Lender extends SameDataSource {
 
         Lender(DataSource target) {
             super(target);
-        }
-
-        @Override
-        public Object getWrappedObject() {
-            DataSource target = obtainTargetDataSource();
-            return target instanceof InfrastructureProxy proxy ? proxy.getWrappedObject() : target;
         }
 
         @Override

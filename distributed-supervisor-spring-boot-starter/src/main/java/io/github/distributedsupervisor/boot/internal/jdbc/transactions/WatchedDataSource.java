@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.boot.internal.jdbc.transactions;
 
+import io.github.distributedsupervisor.boot.internal.jdbc.SameDataSource;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
@@ -10,14 +11,12 @@ import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
-import org.springframework.core.InfrastructureProxy;
-import org.springframework.jdbc.datasource.DelegatingDataSource;
 
 /**
  * Notices the writes that a {@code JdbcTemplate} or MyBatis makes outside a transaction, because only then does it ask its data source
- * for a connection. For Spring's transactions, this is the same data source as its target.
+ * for a connection.
  */
-final class WatchedDataSource extends DelegatingDataSource implements InfrastructureProxy {
+final class WatchedDataSource extends SameDataSource {
 
     private static final Pattern WRITES = Pattern.compile(
             "(?>\\s++|/\\*.*?\\*/|--[^\\n]*+)*+(WITH\\b.*?[()]\\s*)?(INSERT|UPDATE|DELETE|MERGE|TRUNCATE|REPLACE(?!\\s*\\())\\b",
@@ -31,12 +30,6 @@ final class WatchedDataSource extends DelegatingDataSource implements Infrastruc
         super(target);
         this.watches = watches;
         this.written = written;
-    }
-
-    @Override
-    public Object getWrappedObject() {
-        DataSource target = obtainTargetDataSource();
-        return target instanceof InfrastructureProxy proxy ? proxy.getWrappedObject() : target;
     }
 
     @Override
