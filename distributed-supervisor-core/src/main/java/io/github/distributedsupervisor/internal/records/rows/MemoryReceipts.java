@@ -5,10 +5,14 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** The statements on the receipts of {@link MemoryRows}. */
 record MemoryReceipts(MemoryRows.Access access) implements ReceiptTable {
+
+    private static final UUID LOWEST = new UUID(Long.MIN_VALUE, Long.MIN_VALUE);
 
     @Override
     public List<Optional<StoredReceipt>> find(List<Key> keys) {
@@ -19,8 +23,7 @@ record MemoryReceipts(MemoryRows.Access access) implements ReceiptTable {
 
     @Override
     public List<StoredReceipt> recent(String child, long now, int skipped, int limit) {
-        return access.run(tables -> tables.receipts.entrySet().stream()
-                .filter(row -> row.getKey().child().equals(child))
+        return access.run(tables -> rowsOf(tables, child)
                 .map(Map.Entry::getValue)
                 .filter(receipt -> receipt.recentUntil() > now)
                 .sorted(Comparator.comparingLong(StoredReceipt::recentUntil)
@@ -33,21 +36,26 @@ record MemoryReceipts(MemoryRows.Access access) implements ReceiptTable {
 
     @Override
     public int deleteExpired(long now, int limit) {
-        return delete(row -> row.getValue().expiresAt() <= now, limit);
+        return delete(
+                tables -> tables.receipts.entrySet().stream()
+                        .filter(row -> row.getValue().expiresAt() <= now),
+                limit);
     }
 
     @Override
     public int deleteOf(String child, int limit) {
-        return delete(row -> row.getKey().child().equals(child), limit);
+        return delete(tables -> rowsOf(tables, child), limit);
     }
 
-    private int delete(Predicate<Map.Entry<Key, StoredReceipt>> condition, int limit) {
+    private static Stream<Map.Entry<Key, StoredReceipt>> rowsOf(MemoryRows.Tables tables, String child) {
+        return tables.receipts.tailMap(new Key(child, LOWEST)).entrySet().stream()
+                .takeWhile(row -> row.getKey().child().equals(child));
+    }
+
+    private int delete(Function<MemoryRows.Tables, Stream<Map.Entry<Key, StoredReceipt>>> rows, int limit) {
         return access.run(tables -> {
-            List<Key> keys = tables.receipts.entrySet().stream()
-                    .filter(condition)
-                    .limit(limit)
-                    .map(Map.Entry::getKey)
-                    .toList();
+            List<Key> keys =
+                    rows.apply(tables).limit(limit).map(Map.Entry::getKey).toList();
             keys.forEach(tables.receipts::remove);
             return keys.size();
         });

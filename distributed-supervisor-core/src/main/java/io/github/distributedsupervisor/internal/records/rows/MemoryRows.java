@@ -13,9 +13,11 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.BiConsumer;
 import java.util.function.BinaryOperator;
 import java.util.function.Function;
@@ -38,12 +40,13 @@ public class MemoryRows implements RowTable {
     /** The tables of one supervisor. */
     public static class Tables {
 
-        public final Map<String, StoredChild> children = new ConcurrentHashMap<>();
+        public final NavigableMap<String, StoredChild> children = new ConcurrentSkipListMap<>();
 
         /** A row that is missing here has no due time. */
         public final Map<String, Long> dueAt = new ConcurrentHashMap<>();
 
-        public final Map<ReceiptTable.Key, StoredReceipt> receipts = new ConcurrentHashMap<>();
+        public final NavigableMap<ReceiptTable.Key, StoredReceipt> receipts = new ConcurrentSkipListMap<>(
+                Comparator.comparing(ReceiptTable.Key::child).thenComparing(ReceiptTable.Key::hash));
 
         public volatile Group list = Group.NONE;
 
@@ -154,7 +157,8 @@ public class MemoryRows implements RowTable {
 
     @Override
     public List<Head> heads(Phase phase, Head after, long dueBy, int limit) {
-        return access.run(tables -> inPhase(tables, phase)
+        return access.run(tables -> tables.children.values().stream()
+                .filter(child -> child.phase().equals(phase.name()))
                 .map(child -> headOf(tables, child))
                 .filter(head -> BY_DUE_TIME.compare(head, after) > 0 && head.dueAt() <= dueBy)
                 .sorted(BY_DUE_TIME)
@@ -164,8 +168,10 @@ public class MemoryRows implements RowTable {
 
     @Override
     public List<Head> sleepingHeads(List<String> names) {
-        return access.run(tables -> inPhase(tables, Phase.PASSIVE)
-                .filter(child -> names.contains(child.name()))
+        return access.run(tables -> names.stream()
+                .distinct()
+                .flatMap(name -> Stream.ofNullable(tables.children.get(name)))
+                .filter(child -> child.phase().equals(Phase.PASSIVE.name()))
                 .map(child -> headOf(tables, child))
                 .toList());
     }
@@ -176,10 +182,6 @@ public class MemoryRows implements RowTable {
                 child.incarnation(),
                 child.revision(),
                 tables.dueAt.getOrDefault(child.name(), RowRules.NOT_SET));
-    }
-
-    private static Stream<StoredChild> inPhase(Tables tables, Phase phase) {
-        return tables.children.values().stream().filter(child -> child.phase().equals(phase.name()));
     }
 
     @Override
@@ -226,17 +228,16 @@ public class MemoryRows implements RowTable {
     }
 
     private List<StoredChild> select(SleepingChildren.Filter filter, String after, int limit) {
-        return access.run(tables -> tables.children.values().stream()
+        String first = after.compareTo(filter.prefix()) > 0 ? after : filter.prefix();
+        return access.run(tables -> tables.children.tailMap(first).values().stream()
+                .takeWhile(child -> child.name().startsWith(filter.prefix()))
                 .filter(child ->
                         filter.alsoAwake() ? !child.removed() : child.phase().equals(Phase.PASSIVE.name()))
-                .filter(child -> child.name().compareTo(after) > 0
-                        && child.name().startsWith(filter.prefix())
-                        && NamePart.isIn(child.name(), filter.contains()))
+                .filter(child -> child.name().compareTo(after) > 0 && NamePart.isIn(child.name(), filter.contains()))
                 .filter(child -> filter.type() == null || filter.type().equals(child.type()))
                 .filter(child -> filter.status() == null
                         || filter.status()
                                 == RowTable.statusOf(headOf(tables, child).dueAt()))
-                .sorted(Comparator.comparing(StoredChild::name))
                 .limit(limit)
                 .toList());
     }
