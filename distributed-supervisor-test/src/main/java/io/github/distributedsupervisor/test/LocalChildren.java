@@ -5,7 +5,6 @@ import io.github.distributedsupervisor.exception.ChildDeclinedException;
 import io.github.distributedsupervisor.exception.ChildStartException;
 import io.github.distributedsupervisor.exception.UnknownChildTypeException;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
-import io.github.distributedsupervisor.internal.host.HostedChild;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.StartIds;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
@@ -59,6 +58,11 @@ final class LocalChildren {
         return List.copyOf(lives.values());
     }
 
+    /** Unlike {@link #find}, this starts no child, and also returns one that has ended. */
+    Optional<ProbedLife> known(String name) {
+        return Optional.ofNullable(lives.get(name));
+    }
+
     boolean isEmpty() {
         return lives.isEmpty() && stored.isEmpty();
     }
@@ -80,13 +84,12 @@ final class LocalChildren {
         if (spec != null && !lives.containsKey(name) && types.kindOf(spec.type()) != TypeKind.JOB) {
             start(spec);
         }
-        return Optional.ofNullable(lives.get(name)).filter(life -> life.record().live());
+        return known(name).filter(life -> life.record().live());
     }
 
     /** Returns a child that {@link #find} has missed because it has ended. */
     Optional<ProbedLife> ended(String name) {
-        return Optional.ofNullable(lives.get(name))
-                .filter(life -> !life.record().live());
+        return known(name).filter(life -> !life.record().live());
     }
 
     /** Starts the children of the fixture and the declared ones. */
@@ -159,14 +162,11 @@ final class LocalChildren {
         } while (world.agenda().busy().stream().anyMatch(life -> life.thread.canRun()));
     }
 
-    /** The times at which a timer is due, or a child may sleep or expire. Some may be in the past. */
+    /** The next times at which a timer is due, or a child may sleep or expire. The first may be in the past. */
     LongStream deadlines() {
-        long began = world.time().epochMillis() - world.time().millis();
-        return LongStream.concat(
-                LongStream.of(world.time().nextMillis()), all().stream().mapToLong(life -> {
-                    HostedChild hosted = life.host.find(life.name());
-                    return hosted == null ? life.record().expiresAt() : began + hosted.sleepsAtMillis();
-                }));
+        return LongStream.of(
+                world.time().nextMillis(),
+                world.agenda().nextSweepAfter(world.time().epochMillis()));
     }
 
     Set<String> jobs() {

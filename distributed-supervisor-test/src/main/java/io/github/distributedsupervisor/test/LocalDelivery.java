@@ -19,6 +19,7 @@ import io.github.distributedsupervisor.internal.turn.transactions.StoredMessage;
 import io.github.distributedsupervisor.operations.FailedMessage;
 import io.github.distributedsupervisor.test.internal.transactions.MessageRows;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -49,7 +50,7 @@ record LocalDelivery(LocalChildren children, ChildTypes types, MessageRows rows,
 
     /** Whether there is no child and no message that depends on the time. */
     boolean isEmpty() {
-        return children.isEmpty() && rows.all().isEmpty();
+        return children.isEmpty() && rows.isEmpty();
     }
 
     void advance(Duration duration) {
@@ -57,19 +58,13 @@ record LocalDelivery(LocalChildren children, ChildTypes types, MessageRows rows,
         long end = now() + duration.toMillis();
         deliver();
         while (now() < end) {
-            long next = LongStream.concat(
-                            children.deadlines(), rows.all().stream().mapToLong(LocalDelivery::dueAt))
+            long next = LongStream.concat(children.deadlines(), LongStream.of(rows.nextTimeAfter(now())))
                     .filter(time -> time > now())
                     .reduce(end, Math::min);
             children.pass(Duration.ofMillis(next - now()));
             deliver();
-            children.all().forEach(ProbedLife::sweep);
+            children.world.agenda().toSweep(now()).forEach(ProbedLife::sweep);
         }
-    }
-
-    private static long dueAt(StoredMessage message) {
-        MessageFailure failure = message.failure();
-        return failure == null ? message.dueSince() : failure.retryAt();
     }
 
     /** Returns the receivers that have not taken a message which is due. */
@@ -85,10 +80,10 @@ record LocalDelivery(LocalChildren children, ChildTypes types, MessageRows rows,
             if (receivers.isEmpty() || pauses > MOST_PAUSES) {
                 return receivers;
             }
-            List<StoredMessage> before = rows.all();
+            long before = rows.changes();
             children.pass(pauses > 0 ? PAUSE : Duration.ZERO);
             receivers.forEach(this::hint);
-            pauses = rows.all().equals(before) ? pauses + 1 : 0;
+            pauses = rows.changes() == before ? pauses + 1 : 0;
         }
         throw new AssertionError("the durable messages to " + dueReceivers() + " cause further ones without end");
     }
@@ -96,10 +91,12 @@ record LocalDelivery(LocalChildren children, ChildTypes types, MessageRows rows,
     private List<String> dueReceivers() {
         table().releaseDelayed(now());
         Set<String> paused = table().pausedTypes();
-        return table().heads("", Integer.MAX_VALUE).stream()
-                .filter(head -> !paused.contains(MessageTable.typeOf(head.receiver())))
-                .filter(head -> head.retryAt() <= now() && types.knows(MessageTable.typeOf(head.receiver())))
+        return types.known().stream()
+                .filter(type -> !paused.contains(type))
+                .flatMap(type -> rows.headsOf(type).stream())
+                .filter(head -> head.retryAt() <= now())
                 .map(MessageTable.Head::receiver)
+                .sorted()
                 .filter(receiver -> !hasOnlyHeldEvents(receiver))
                 .toList();
     }
@@ -162,8 +159,8 @@ record LocalDelivery(LocalChildren children, ChildTypes types, MessageRows rows,
     }
 
     List<FailedMessage> failed() {
-        return rows.all().stream()
-                .filter(row -> row.failure() != null)
+        return table().failed(null, MessageTable.Position.FIRST, Integer.MAX_VALUE).stream()
+                .sorted(Comparator.comparingLong(StoredMessage::id))
                 .map(row -> MessageParts.describe(types, row, Objects.requireNonNull(row.failure())))
                 .toList();
     }

@@ -24,7 +24,8 @@ import io.github.distributedsupervisor.test.internal.transactions.MessageRows;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -34,7 +35,7 @@ final class LocalNode implements LocalSending {
     final CallingThreads threads;
     final NodePlan plan;
     final CallerTransactions callers;
-    final List<SentMessage> sent = new CopyOnWriteArrayList<>();
+    final Queue<SentMessage> sent = new ConcurrentLinkedQueue<>();
     private final Application application;
     private final ChildTypes types;
     private final EventDispatcher events;
@@ -86,6 +87,7 @@ final class LocalNode implements LocalSending {
                     plan.name(),
                     first.time().copy(),
                     new Agenda(),
+                    new Roster(),
                     threads::newThread,
                     plan.codec(),
                     plan.calls(),

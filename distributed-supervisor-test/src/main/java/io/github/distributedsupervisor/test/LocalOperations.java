@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.test;
 
-import io.github.distributedsupervisor.ChildInfo;
 import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.ChildStatus;
 import io.github.distributedsupervisor.EntityName;
@@ -22,6 +21,7 @@ import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.support.CurrentChild;
 import io.github.distributedsupervisor.internal.time.RunPlanner;
+import io.github.distributedsupervisor.internal.turn.transactions.DurableListener;
 import io.github.distributedsupervisor.internal.turn.transactions.StoredMessage;
 import io.github.distributedsupervisor.operations.ChildCounts;
 import io.github.distributedsupervisor.operations.ChildPage;
@@ -94,18 +94,13 @@ record LocalOperations(LocalSupervisor supervisor, LocalNode node) implements Su
 
     /** Starts no declared child, because meters and health checks ask at any time. */
     private ChildCounts counts() {
-        return new ChildCounts(node.threads.get(() -> node.used().stream()
-                .flatMap(children -> children.all().stream())
-                .map(ProbedLife::record)
-                .filter(ChildRecord::live)
-                .collect(Collectors.groupingBy(
-                        record -> record.spec().type(),
-                        Collectors.groupingBy(record -> ChildDescriptions.statusOf(record), Collectors.counting())))));
+        return node.threads.get(() ->
+                node.used().map(children -> children.world.roster().counts()).orElse(new ChildCounts(Map.of())));
     }
 
     @Override
     public SupervisorOverview overview() {
-        long running = supervisor.localChildren().size();
+        long running = children(ChildQuery.ALL.node(NODE.id()).limit(1)).total();
         return new SupervisorOverview(Map.of(NODE, running), Map.of(), counts(), List.of());
     }
 
@@ -115,24 +110,23 @@ record LocalOperations(LocalSupervisor supervisor, LocalNode node) implements Su
         if (query.node() != null && !NODE.isCalled(query.node())) {
             throw new NodeUnavailableException("there is no node '" + query.node() + "'");
         }
-        List<ChildInfo> all = (query.node() == null ? supervisor.children() : supervisor.localChildren())
-                .values().stream()
-                        .filter(child -> query.type() == null || query.type().equals(child.type()))
-                        .filter(child -> query.status() == null || query.status() == child.status())
-                        .toList();
-        NameSearch search = NameSearch.of(
-                query, literal -> all.stream().map(ChildInfo::name).anyMatch(literal::matches));
-        List<ChildInfo> matching =
-                all.stream().filter(child -> search.matches(child.name())).toList();
-        List<ChildInfo> left = matching.stream()
-                .filter(child -> child.name().compareTo(after) > 0)
-                .toList();
+        node.threads.run(() -> node.children().startDeclared());
+        return node.threads.get(() -> page(query, after));
+    }
+
+    private ChildPage page(ChildQuery query, String after) {
+        Roster roster = node.children().world.roster();
+        NameSearch search =
+                NameSearch.of(query, literal -> roster.find(query, literal, "").total() > 0);
+        Roster.Found found = roster.find(query, search, after);
         return new ChildPage(
-                left.stream().limit(query.limit()).map(WrittenNames::in).toList(),
-                left.size() > query.limit()
-                        ? Cursor.at(left.get(query.limit() - 1).name())
-                        : null,
-                matching.size(),
+                found.names().stream()
+                        .limit(query.limit())
+                        .flatMap(name -> node.children().known(name).stream())
+                        .map(life -> WrittenNames.in(LocalSupervisor.describe(life.record())))
+                        .toList(),
+                found.names().size() > query.limit() ? Cursor.at(found.names().get(query.limit() - 1)) : null,
+                found.total(),
                 List.of());
     }
 
@@ -376,8 +370,10 @@ record LocalOperations(LocalSupervisor supervisor, LocalNode node) implements Su
             boolean found = eraseSent(child);
             found |= messagesOfNode().deleteAll(child);
             found |= node.children().erase(child);
-            for (ProbedLife life : node.children().all()) {
-                var unused = life.host.recallEvents(life.record().spec().type(), child);
+            for (String type : node.types().known()) {
+                var unused = node.children()
+                        .known(type + ":" + DurableListener.ID)
+                        .map(life -> life.host.recallEvents(type, child));
             }
             return found;
         });

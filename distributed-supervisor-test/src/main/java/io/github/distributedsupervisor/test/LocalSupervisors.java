@@ -26,7 +26,9 @@ import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
@@ -53,7 +55,7 @@ final class LocalSupervisors
     final RunningTests tests;
     private final CallingThreads threads;
     private final List<LocalNode> nodes = new CopyOnWriteArrayList<>();
-    private final List<Object> events = new CopyOnWriteArrayList<>();
+    private final Queue<Object> events = new ConcurrentLinkedQueue<>();
     private volatile Supplier<Transactions> application = () -> WITHOUT_SQL;
 
     private final AtomicBoolean started = new AtomicBoolean();

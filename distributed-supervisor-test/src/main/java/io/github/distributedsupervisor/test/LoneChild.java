@@ -61,6 +61,7 @@ final class LoneChild implements InstanceMaker {
                 "",
                 time,
                 new Agenda(),
+                new Roster(),
                 added -> new TestThread(),
                 codec,
                 calls,

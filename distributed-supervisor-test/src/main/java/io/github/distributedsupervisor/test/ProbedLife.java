@@ -85,6 +85,7 @@ final class ProbedLife implements RecordSaves, MemoryTransactions.RowLocks {
         this.streams = ProbedStreams.of(world.codec(), thread, time);
         this.transactions = new MemoryTransactions(world.application().get(), this, world.messages());
         this.host = ProbedHost.of(world, this, makers);
+        world.roster().replace(null, first);
         world.agenda().changed(this);
     }
 
@@ -126,6 +127,7 @@ final class ProbedLife implements RecordSaves, MemoryTransactions.RowLocks {
     }
 
     private void setRecord(ChildRecord next) {
+        world.roster().replace(record, next);
         record = next;
         world.agenda().changed(this);
     }
@@ -251,6 +253,14 @@ final class ProbedLife implements RecordSaves, MemoryTransactions.RowLocks {
 
     boolean takesMessages() {
         return record.live() && record.phase() != Phase.QUARANTINED;
+    }
+
+    /** From when {@link #sweep} may have something to do, in epoch millis. */
+    long sweepAt() {
+        HostedChild hosted = host.find(name);
+        return hosted == null || hosted.record().spec().passivateMillis() <= 0
+                ? record.expiresAt()
+                : time.epochMillis() - time.millis() + hosted.sleepsAtMillis();
     }
 
     /** Lets an idle child sleep, and a sleeping one expire. */

@@ -32,6 +32,7 @@ record ProbedWorld(
         String name,
         HandTime time,
         Agenda agenda,
+        Roster roster,
         Function<Runnable, TestThread> threads,
         MessageCodec codec,
         CallRules calls,

@@ -19,7 +19,7 @@ public record NameSearch(String prefix, String contains) {
     private static final Pattern ESCAPED = Pattern.compile("(?:[\\w.:@-]|~[0-9A-F]{2})++");
 
     /** Conditions on stored names. Some of the names that they select may not match. */
-    record Candidates(String prefix, String contains) {}
+    public record Candidates(String prefix, String contains) {}
 
     /** Reads escaped texts like {@link WrittenNames#resolve}, and refuses them if they also have a match as they are. */
     public static NameSearch of(ChildQuery query, Predicate<NameSearch> hasMatch) {
@@ -46,7 +46,7 @@ public record NameSearch(String prefix, String contains) {
     }
 
     /** The escaped texts do not find ids in Base64, which therefore get a search of their own. */
-    List<Candidates> candidates() {
+    public List<Candidates> candidates() {
         Candidates escaped = new Candidates(EntityName.escaped(prefix), EntityName.escaped(contains));
         int colon = prefix.indexOf(':');
         byte[] ofId = colon < 0 ? new byte[0] : prefix.substring(colon + 1).getBytes(StandardCharsets.UTF_8);

@@ -1,15 +1,23 @@
 package io.github.distributedsupervisor.boot.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.SoftAssertions.assertSoftly;
 
 import com.sun.management.ThreadMXBean;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.Due;
 import io.github.distributedsupervisor.EntityChild;
 import io.github.distributedsupervisor.SupervisedEntity;
+import io.github.distributedsupervisor.boot.DurableEventListener;
+import io.github.distributedsupervisor.operations.ChildQuery;
+import io.github.distributedsupervisor.operations.SupervisorOperations;
 import io.github.distributedsupervisor.test.AutoConfigureTestSupervisor;
+import io.github.distributedsupervisor.test.TestSupervisor;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -30,7 +38,18 @@ class CrowdInTheKitTest {
 
     @Profile("crowd")
     @EnableAutoConfiguration
-    static class Application {}
+    static class Application {
+
+        @DurableEventListener("invitations")
+        public void on(Invitation event) {}
+
+        @DurableEventListener(value = "replies", key = "#event.guest")
+        public void on(Reply event) {}
+    }
+
+    record Invitation(String guest) {}
+
+    record Reply(String guest) {}
 
     interface Guest {
         void visit();
@@ -59,6 +78,9 @@ class CrowdInTheKitTest {
     @Autowired
     DistributedSupervisor supervisor;
 
+    @Autowired
+    TestSupervisor kit;
+
     @Test
     void aCallCostsTheSameBesideManyEntitiesWithReminders() {
         Guest guest = supervisor.entity(Guest.class, "measured");
@@ -68,6 +90,70 @@ class CrowdInTheKitTest {
                 .forEach(i -> supervisor.entity(Guest.class, "" + i).visit());
 
         assertThat(bytesOf(guest::visit)).isLessThan(alone + CROWD);
+    }
+
+    @Test
+    void deliveriesAndOperationsCostTheSameBesideManyEntitiesAndMessages() {
+        Map<String, Runnable> uses = uses();
+        IntStream.range(0, ChildQuery.ALL.limit() + 1).forEach(i -> invite("few-" + i));
+        Map<String, Long> alone = new HashMap<>();
+        uses.forEach((name, use) -> alone.put(name, bytesOf(use)));
+
+        IntStream.range(0, CROWD).forEach(i -> invite("many-" + i));
+
+        // a copy of a list takes four bytes for each element
+        assertSoftly(softly -> uses.forEach((name, use) ->
+                softly.assertThat(bytesOf(use) - alone.get(name)).as(name).isLessThan(3L * CROWD)));
+    }
+
+    private void invite(String guest) {
+        supervisor.entity(Guest.class, guest).visit();
+        supervisor.messages().after(Duration.ofDays(1)).to(Guest.class, guest).visit();
+        supervisor.events().named(guest).after(Duration.ofDays(1)).publish(new Reply(guest));
+    }
+
+    private Map<String, Runnable> uses() {
+        SupervisorOperations operations = supervisor.operations();
+        Map<String, Runnable> uses = new LinkedHashMap<>();
+        uses.put("message", () -> {
+            supervisor.messages().to(Guest.class, "measured").visit();
+            kit.deliver();
+        });
+        uses.put("events", () -> {
+            supervisor.events().publish(new Invitation("measured"));
+            supervisor.events().named("now").publish(new Reply("measured"));
+            kit.deliver();
+        });
+        uses.put("cancellation", () -> {
+            supervisor.events().named("later").after(Duration.ofDays(1)).publish(new Reply("measured"));
+            supervisor.events().cancel("later");
+        });
+        uses.put("advance", () -> kit.advance(Duration.ofMillis(1)));
+        uses.put("purge", () -> {
+            supervisor.entity(Guest.class, "purged").visit();
+            assertThat(operations.purge("guest:purged")).isTrue();
+        });
+        uses.put("overview", () -> assertThat(operations.overview()).isNotNull());
+        uses.put(
+                "page",
+                () -> assertThat(operations.children(ChildQuery.ALL).after()).isNotNull());
+        uses.put(
+                "prefix",
+                () -> assertThat(operations
+                                .children(ChildQuery.ALL.prefix("guest:few-1"))
+                                .total())
+                        .isEqualTo(11));
+        uses.put(
+                "backlog",
+                () -> assertThat(operations.messages().backlog().delayed()).isPositive());
+        uses.put(
+                "backlog of one",
+                () -> assertThat(operations
+                                .messages()
+                                .backlogOf("replies:events")
+                                .delayed())
+                        .isPositive());
+        return uses;
     }
 
     /** The least of several runs, because the first ones load classes. */

@@ -2,7 +2,6 @@ package io.github.distributedsupervisor.test.internal.transactions;
 
 import io.github.distributedsupervisor.internal.records.rows.RowTable.Head;
 import io.github.distributedsupervisor.internal.transport.Batch;
-import io.github.distributedsupervisor.internal.turn.transactions.DurableListener;
 import io.github.distributedsupervisor.internal.turn.transactions.EventRows;
 import io.github.distributedsupervisor.internal.turn.transactions.KeyRows;
 import io.github.distributedsupervisor.internal.turn.transactions.MessageFailure;
@@ -12,9 +11,7 @@ import io.github.distributedsupervisor.internal.turn.transactions.MessageTable.N
 import io.github.distributedsupervisor.internal.turn.transactions.StoredChild;
 import io.github.distributedsupervisor.internal.turn.transactions.StoredMessage;
 import io.github.distributedsupervisor.internal.turn.transactions.Transactions;
-import io.github.distributedsupervisor.operations.FailedMessage;
 import io.github.distributedsupervisor.operations.MessageBacklog;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -24,8 +21,6 @@ import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -100,7 +95,7 @@ public record MemoryMessages(
 
     @Override
     public Batch next(String receiver) {
-        List<StoredMessage> next = rows.get().next(receiver, batchSize);
+        List<StoredMessage> next = rows.get().next(receiver, any -> true, batchSize);
         return Batch.limited(next, next.size() == batchSize);
     }
 
@@ -109,7 +104,7 @@ public record MemoryMessages(
         boolean owned = incarnation == ANY_INCARNATION
                 || children == null
                 || hasReceiver(message, child -> child.incarnation() == incarnation);
-        return owned && rows.get().fail(message, failure);
+        return owned && rows.get().fail(message, failure, false);
     }
 
     private boolean hasReceiver(StoredMessage message, Predicate<StoredChild> condition) {
@@ -124,10 +119,8 @@ public record MemoryMessages(
 
     @Override
     public List<StoredMessage> due(String receiver, Set<Long> except, boolean withRetries, int limit) {
-        return rows.get().next(receiver, Integer.MAX_VALUE).stream()
-                .filter(row -> !except.contains(row.id()) && (withRetries || row.failure() == null))
-                .limit(limit)
-                .toList();
+        return rows.get()
+                .next(receiver, row -> !except.contains(row.id()) && (withRetries || row.failure() == null), limit);
     }
 
     @Override
@@ -142,7 +135,7 @@ public record MemoryMessages(
 
     @Override
     public boolean putOff(StoredMessage event, MessageFailure failure, long now) {
-        return rows.get().putOff(event, failure, failure.dueAt(now) > 0);
+        return rows.get().fail(event, failure, failure.dueAt(now) > 0);
     }
 
     @Override
@@ -188,22 +181,12 @@ public record MemoryMessages(
 
     @Override
     public Map<String, Long> retrying() {
-        return retries()
-                .collect(Collectors.groupingBy(row -> MessageTable.typeOf(row.receiver()), Collectors.counting()));
+        return rows.get().retrying();
     }
 
     @Override
     public Map<Long, Long> nextAttempts(List<Long> ids) {
-        return retries()
-                .filter(row -> ids.contains(row.id()))
-                .collect(Collectors.toMap(
-                        StoredMessage::id,
-                        row -> Math.max(Objects.requireNonNull(row.failure()).retryAt(), row.dueSince())));
-    }
-
-    private Stream<StoredMessage> retries() {
-        return failed(null, Position.FIRST, Integer.MAX_VALUE).stream()
-                .filter(row -> Objects.requireNonNull(row.failure()).status() == FailedMessage.Status.RETRYING);
+        return rows.get().nextAttempts(ids);
     }
 
     @Override
@@ -213,13 +196,10 @@ public record MemoryMessages(
 
     @Override
     public List<Long> failedIds(String type, boolean alsoNoted, long after, int limit) {
-        return failed(type, Position.FIRST, Integer.MAX_VALUE).stream()
-                .filter(row ->
-                        alsoNoted || Objects.requireNonNull(row.failure()).retryAt() != 0)
+        Predicate<StoredMessage> wanted =
+                row -> alsoNoted || Objects.requireNonNull(row.failure()).retryAt() != 0;
+        return rows.get().failedById(type, after, wanted, limit).stream()
                 .map(StoredMessage::id)
-                .filter(id -> id > after)
-                .sorted()
-                .limit(limit)
                 .toList();
     }
 
@@ -256,7 +236,7 @@ public record MemoryMessages(
 
     @Override
     public Set<String> withMessages(List<String> receivers, boolean alsoDelayed) {
-        return rows.get().withMessages(Set.copyOf(receivers), alsoDelayed);
+        return rows.get().withMessages(receivers, alsoDelayed);
     }
 
     @Override
@@ -281,16 +261,12 @@ public record MemoryMessages(
 
     @Override
     public List<StoredMessage> search(byte[] text, byte[] markOfEvents, long after, int limit) {
-        return rows.get().all().stream()
-                .filter(row -> row.id() > after)
-                .filter(row -> contains(row, text)
-                        || (row.receiver().endsWith(":" + DurableListener.ID) && !contains(row, markOfEvents)))
-                .limit(limit)
-                .toList();
+        Predicate<StoredMessage> wanted =
+                row -> contains(row, text) || (MessageRow.mayBeEvent(row) && !contains(row, markOfEvents));
+        return rows.get().search(text, after, wanted, limit);
     }
 
     private static boolean contains(StoredMessage row, byte[] text) {
-        return new String(row.content(), StandardCharsets.ISO_8859_1)
-                .contains(new String(text, StandardCharsets.ISO_8859_1));
+        return MessageRow.textOf(row.content()).contains(MessageRow.textOf(text));
     }
 }
