@@ -24,7 +24,7 @@ import java.time.Duration;
  *   <caption>When the transaction of a replacement or a cancellation commits</caption>
  *   <tr><th>The earlier event <th>Result, for each of its listeners
  *   <tr><td>waits for its time, a place or a retry, or is a dead letter <td>it never runs again
- *   <tr><td>is in an attempt <td>that attempt goes on and can commit, but is not retried. The replacement runs as well
+ *   <tr><td>is in an attempt <td>that attempt goes on and can commit, unless its isolation level notices the change, but is not retried. The replacement runs as well
  *   <tr><td>comes from a transaction that overlaps <td>either may win. Both run if one has become due before the other commits
  * </table>
  *
