@@ -31,7 +31,7 @@ final class ChannelFailures {
         return refusal == null
                 ? new ChildNotFoundException("there is no child '" + name
                         + "'; check the name. An entity has ended or never existed, and entity() would create it."
-                        + " Start a worker first, for example with getOrStart. Declared children"
+                        + " If it is a worker, start it first, for example with getOrStart. Declared children"
                         + " (ChildSpec beans and properties) start in the background: wait until whereis finds them")
                 : new ChildUnavailableException("child '" + name + "' " + refusal);
     }

@@ -15,6 +15,7 @@ import io.github.distributedsupervisor.internal.placement.decisions.SpecChanges;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.RestartHistory;
+import io.github.distributedsupervisor.internal.records.SpecNotes;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.support.FailureText;
 import io.github.distributedsupervisor.internal.support.LogText;
@@ -286,7 +287,7 @@ final class ChildLife {
     /** An update may have given it a spec of its own since its turn. */
     private static boolean wasCreatedInVain(HostedChild child) {
         return child.process().instanceEnd().kind() == InstanceEnd.Kind.CREATED_IN_VAIN
-                && !CrashRestarts.hasMuchToLose(child.record().withSpec(child.writer.plannedSpec()));
+                && child.writer.plannedSpec().notes().origin() == SpecNotes.Origin.TEMPLATE;
     }
 
     private void remove(HostedChild child, @Nullable ChildFailure failure, NodeReply toStarters) {

@@ -169,6 +169,7 @@ final class ChildInstance {
         state.inspect();
         needsCapture = !child.isDurable() && child.get() instanceof Stateful;
         commitReminders();
+        turns.first.started();
     }
 
     /** Such a child loads its rows here. So an exception can be an answer, or come from an outage. */

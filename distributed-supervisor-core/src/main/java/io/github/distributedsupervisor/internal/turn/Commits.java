@@ -36,6 +36,8 @@ final class Commits {
     /** The commit of the termination, for which the last answers wait; null until one does. */
     private @Nullable CompletableFuture<Checkpoint> termination;
 
+    private long saves;
+
     Commits(InstanceParts parts, TurnChanges changes) {
         this.parts = parts;
         this.ending = parts.ending();
@@ -100,6 +102,7 @@ final class Commits {
 
     /** Notes a change that the host or a transaction saves, after all earlier ones. */
     void committedElsewhere(ChildChange change, CompletableFuture<Checkpoint> done) {
+        saves++;
         committed = change;
         ahead = null;
         last = done;
@@ -126,6 +129,7 @@ final class Commits {
     /** Saves a change ahead of its turn. It stays, whatever becomes of the turn. */
     CompletableFuture<Checkpoint> saveAhead(ChildChange change) {
         CompletableFuture<Checkpoint> save = parts.owner().save(change, Confirmation.CLUSTER);
+        saves++;
         ahead = parts.child().isDurable() ? save : null;
         return save;
     }
@@ -175,9 +179,9 @@ final class Commits {
         held.giveUp(failure);
     }
 
-    /** Whether this durable instance has saved anything, or has begun to. */
-    boolean any() {
-        return !last.equals(NOTHING_TO_SAVE) || ahead != null;
+    /** How many saves this durable instance has begun. */
+    long count() {
+        return saves;
     }
 
     /** Whether the reminders and the ends of runs that were committed are saved. */

@@ -8,14 +8,15 @@ import io.github.distributedsupervisor.internal.turn.TurnRules.Saved;
 import io.github.distributedsupervisor.internal.turn.TurnRules.WorkKind;
 import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Ends a child that a call has created in vain. The retry of a call to a child that has ended must not leave a new one behind, with the
- * reminders of its {@code onStart}.
+ * Removes a child that a call has created in vain, with what its {@code onStart} has saved. One that was started explicitly stays.
+ * Used on the child's thread only.
  *
- * <p>It also removes an entity whose creating call has failed or found nothing, so that its id stays free for the tenant that has the
- * data. The owner is in the record from its creation to its removal, so nothing is ever saved without it, and the next
- * tenant gets a new entity. One that was started explicitly stays. Used on the child's thread only.
+ * <p>The retry of a call to a child that has ended must not leave a new one behind, whose reminders would run. And if the creating
+ * call of a tenant fails or finds nothing, the id must stay free for the tenant that has the data. The owner is in the record from its
+ * creation to its removal, so nothing is ever saved without it, and the next tenant gets a new entity.
  */
 final class FirstTurn {
 
@@ -23,8 +24,10 @@ final class FirstTurn {
     private final Commits commits;
     private final EntityOwner owner;
 
-    /** How many turns have begun, up to two, without those of timers. */
-    private int begun;
+    /** How many messages and runs it has taken, up to two. */
+    private int taken;
+
+    private long savesOfStart;
 
     FirstTurn(InstanceParts parts, Commits commits, EntityOwner owner) {
         this.parts = parts;
@@ -32,32 +35,31 @@ final class FirstTurn {
         this.owner = owner;
     }
 
-    void count(Work work) {
-        if (work.kind() != WorkKind.TIMER) {
-            begun = Math.min(2, begun + 1);
+    void started() {
+        savesOfStart = commits.count();
+    }
+
+    /** A timer counts only if it saves something, and a call only if it is not refused. */
+    void count(Work work, Work.Admission admission) {
+        if (work.kind().isStored() || (work.kind() != WorkKind.TIMER && admission != Work.Admission.SKIPPED)) {
+            taken = Math.min(2, taken + 1);
         }
     }
 
-    /** Called for work that is answered without its method. A durable message leaves that to its {@link OrderedReader}. */
-    void endIfOnlyRepeated(Work work) {
-        if (begun == 0 && work.delivery() != null && parts.child().isDurable() && isNew()) {
-            parts.ending().terminate();
-        }
-    }
-
-    private boolean isNew() {
+    /** Whether a message has created the child, and this call is all that has happened since the start. */
+    boolean isOnly(Work work) {
         ProcessOwner host = parts.owner().owner();
-        return host.isFirst(parts.name(), parts.owner().incarnation()) && host.wasCreatedOnDemand(parts.name());
-    }
-
-    /** Whether the entity was created for the message of a tenant, and has neither saved nor done anything else. */
-    boolean hasCreated(Work work) {
-        return begun == 1
+        return taken == 1
                 && work.delivery() != null
                 && work.kind().isSent()
-                && owner.exists()
-                && !commits.any()
-                && isNew();
+                && parts.child().isDurable()
+                && commits.count() == savesOfStart
+                && host.isFirst(parts.name(), parts.owner().incarnation())
+                && host.wasCreatedOnDemand(parts.name());
+    }
+
+    boolean isOnlyOfTenant(Work work) {
+        return owner.exists() && isOnly(work);
     }
 
     /** Whether a turn has rolled back for good, and leaves no receipt. */
@@ -78,9 +80,8 @@ final class FirstTurn {
     }
 
     /** Ends the instance as after a rollback, so that {@code onStop} does not take this for a termination. */
-    void removeEntity(Work work, EndOfTurn turn) {
-        Throwable cause = Objects.requireNonNullElseGet(
-                turn.failure(), () -> new SupervisorException("its first call has found nothing"));
+    void removeChild(Work work, @Nullable Throwable failure) {
+        Throwable cause = failure != null ? failure : new SupervisorException("its first call has had no effect");
         parts.ending().end(cause, new InstanceEnd(InstanceEnd.Kind.CREATED_IN_VAIN, InstanceEnd.Warning.NONE));
         work.notSaved(cause);
         work.finished();

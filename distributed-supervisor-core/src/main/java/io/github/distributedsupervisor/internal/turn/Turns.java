@@ -34,13 +34,13 @@ final class Turns {
     final OpenTurns open;
     final TransactionQueue queue;
     final SharedCommit shared;
+    final FirstTurn first;
 
     private final InstanceParts parts;
     private final TurnEnds ends;
     private final ChildObject child;
     private final Ending ending;
     private final Reminders reminders;
-    private final FirstTurn first;
 
     /** Inserts the durable messages that were sent without a transaction. They stay while their turn is open. */
     private final List<Runnable> sent = new ArrayList<>(0);
@@ -85,11 +85,16 @@ final class Turns {
         CurrentChild current = CurrentChild.enter(
                 child.name, delivery == null ? List.of() : delivery.envelope().callers());
         try {
-            switch (work.admit()) {
+            Work.Admission admission = work.admit();
+            first.count(work, admission);
+            switch (admission) {
                 case RUN -> run(work, transactions);
                 case ANSWERED -> {
-                    first.endIfOnlyRepeated(work);
-                    save(work);
+                    if (first.isOnly(work)) {
+                        first.removeChild(work, null);
+                    } else {
+                        save(work);
+                    }
                 }
                 case SKIPPED -> {}
             }
@@ -118,7 +123,6 @@ final class Turns {
 
     private void run(Work work, @Nullable Transactions transactions) {
         running = work;
-        first.count(work);
         changes.begin(work);
         if (transactions != null) {
             CurrentChild.collect(sent);
@@ -244,10 +248,10 @@ final class Turns {
             turn = endOf(work, null, e, outcome);
             work.ended(turn);
         }
-        if (first.hasCreated(work) && (FirstTurn.hasFailed(work, turn) || hasOnlySearched(work, turn))) {
+        if (first.isOnlyOfTenant(work) && (FirstTurn.hasFailed(work, turn) || hasOnlySearched(work, turn))) {
             sent.clear();
             ends.warnOf(work, turn);
-            first.removeEntity(work, turn);
+            first.removeChild(work, turn.failure());
         } else {
             carryOut(work, turn);
         }

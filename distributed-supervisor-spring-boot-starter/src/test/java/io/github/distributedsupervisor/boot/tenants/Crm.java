@@ -319,8 +319,14 @@ class Crm {
 
         @Override
         public void onStart(ChildContext context) {
+            if (context.name().contains("reminding")) {
+                context.remind("dun", Duration.ofDays(30));
+            }
             row = "acme".equals(TENANT.get()) ? "acme's invoice" : null;
         }
+
+        @Override
+        public void onSchedule(Due due) {}
 
         @Override
         public String text() {

@@ -28,6 +28,8 @@ import java.util.UUID;
 import java.util.function.Consumer;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.test.context.ContextConfiguration;
@@ -247,8 +249,9 @@ abstract class TenantContract {
         runAs(tenant, () -> assertThatThrownBy(call).isInstanceOf(type));
     }
 
-    @Test
-    void aCreatingCallThatFailsOrFindsNothingLeavesTheIdFree() {
+    @ParameterizedTest
+    @ValueSource(strings = {"", "reminding"})
+    void aCreatingCallThatFailsOrFindsNothingLeavesTheIdFree(String kind) {
         List<Consumer<Invoice>> attempts = List.of(
                 invoice -> assertThatThrownBy(invoice::text).isInstanceOf(NoSuchElementException.class),
                 invoice -> assertThatThrownBy(invoice::pay).isInstanceOf(NoSuchElementException.class),
@@ -256,7 +259,7 @@ abstract class TenantContract {
                 invoice -> assertThat(invoice.find()).isEmpty(),
                 Invoice::payLater);
         for (Consumer<Invoice> attempt : attempts) {
-            Invoice invoice = supervisor.entity(Invoice.class, id + attempts.indexOf(attempt));
+            Invoice invoice = supervisor.entity(Invoice.class, id + kind + attempts.indexOf(attempt));
             runAs("beta", () -> attempt.accept(invoice));
             runAs("beta", () -> attempt.accept(invoice));
 

@@ -9,6 +9,7 @@ import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.Due;
 import io.github.distributedsupervisor.EntityChild;
 import io.github.distributedsupervisor.RequestKey;
+import io.github.distributedsupervisor.StopReason;
 import io.github.distributedsupervisor.SupervisedEntity;
 import java.time.Duration;
 import java.util.List;
@@ -30,9 +31,18 @@ class EndedEntitiesTest extends Nodes {
     @Scope("prototype")
     @SupervisedEntity("subscription")
     static class SubscriptionEntity extends EntityChild<Integer> implements Subscription {
+        private final Endpoints endpoints;
 
-        SubscriptionEntity() {
+        SubscriptionEntity(Endpoints endpoints) {
             super(0);
+            this.endpoints = endpoints;
+        }
+
+        @Override
+        public void onStop(StopReason reason) throws Exception {
+            if (reason == StopReason.TERMINATED) {
+                endpoints.call("farewell " + id(), state());
+            }
         }
 
         @Override
@@ -79,6 +89,7 @@ class EndedEntitiesTest extends Nodes {
                 assertThat(node.entity(Subscription.class, id).renew("1")).isEqualTo(1);
                 awaitEnd(node, id);
             }
+            assertThat(endpoints.acceptedBy("farewell " + id)).containsExactly(2);
 
             assertThat(first.renew("4")).isEqualTo(1);
             assertThat(first.close("3")).isEqualTo(2);
