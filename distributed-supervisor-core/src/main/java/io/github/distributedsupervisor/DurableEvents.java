@@ -34,6 +34,7 @@ import java.time.Duration;
  * send without a delay. Another thread, a reminder or a request over HTTP is other code, which also withdraws the earlier events.
  * Along such a chain, the nearest 1,000 names are known. If other code has replaced or cancelled the event during the attempt,
  * the listener's own thread publishes nothing under that name, so a cancellation also ends a listener that repeats itself.
+ * If that thread has published already, its transaction rolls back. Only a cancellation that overlaps with the commit can lose.
  *
  * <p>Publishers do not lock each other. The earlier row leaves the table and the meters at the next sweep, or at its turn if it
  * is due already. Until then, a node of 0.6.0 would still deliver it.

@@ -133,7 +133,7 @@ final class ListenerMethod implements TransactionDriver.Party {
         if (wasInterrupted()) {
             throw new NotCommittedException("it was interrupted before its commit");
         }
-        attempts.forEach(attempt -> attempt.deleteIn(open));
+        Attempt.deleteIn(open, attempts);
         open.writeWithoutRow(parts.name());
     }
 

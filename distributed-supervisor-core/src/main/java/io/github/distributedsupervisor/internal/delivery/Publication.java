@@ -5,6 +5,7 @@ import io.github.distributedsupervisor.internal.calls.content.Tenants;
 import io.github.distributedsupervisor.internal.host.HostedChild;
 import io.github.distributedsupervisor.internal.support.CurrentChild;
 import io.github.distributedsupervisor.internal.support.CurrentChild.InTransaction;
+import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.turn.Attempt;
 import io.github.distributedsupervisor.internal.turn.transactions.MessageTable.NewMessage;
 import io.github.distributedsupervisor.internal.turn.transactions.NameRules;
@@ -12,9 +13,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
 
 /** The rows of one send, which commit together. With a name, its {@linkplain NameRules markers} come first. Used by one thread. */
 final class Publication {
+
+    private static final Logger LOG = LogText.logger(Publication.class);
 
     /** As in the table; null for none. */
     final @Nullable String name;
@@ -100,7 +104,13 @@ final class Publication {
 
     /** The next round of a withdrawn row would undo its cancellation, or replace its replacement. */
     private boolean continuesWithdrawn() {
-        return rows.size() > marked.size() && marked.stream().anyMatch(Attempt::runsWithdrawn);
+        if (rows.size() == marked.size() || marked.stream().allMatch(Attempt::mayContinue)) {
+            return false;
+        }
+        LOG.info(
+                "nothing is sent to '{}', because its name was replaced or cancelled during the attempt that uses it again",
+                rows.get(0).receiver());
+        return true;
     }
 
     private void insertWithTurn(List<Runnable> ofTurn) {

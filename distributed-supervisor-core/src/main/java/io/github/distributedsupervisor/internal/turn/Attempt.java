@@ -71,6 +71,12 @@ public final class Attempt implements Numbered {
     private Runnable leaveContext = () -> {};
     private MessageObserver.@Nullable Handling observer;
 
+    /** The name of its row, if its method has used that for the next one. */
+    private @Nullable String continued;
+
+    /** Whether its transaction has deleted its row. Callbacks may still follow. */
+    private boolean deleted;
+
     /** @param hostWasLost whether an attempt at this row may have been running when the receiver lost its host */
     public Attempt(
             Receiver receiver,
@@ -167,12 +173,25 @@ public final class Attempt implements Numbered {
         };
     }
 
-    /** Whether this thread handles a row with this stored name, and other code has replaced or cancelled that row since. */
-    public static boolean runsWithdrawn(String name) {
-        return RUNNING.get().stream()
-                .filter(each -> name.equals(each.content().headers().get(MessageContent.NAME)))
-                .anyMatch(each -> Objects.requireNonNull(each.transactions.messages())
-                        .isWithdrawn(each.message, name, each.services.time().epochMillis()));
+    /**
+     * Whether this thread may use a stored name again. It may not if it handles a row with that name which other code has replaced or
+     * cancelled since.
+     */
+    public static boolean mayContinue(String name) {
+        List<Attempt> own = RUNNING.get().stream()
+                .filter(each ->
+                        !each.deleted && name.equals(each.content().headers().get(MessageContent.NAME)))
+                .toList();
+        if (own.stream().anyMatch(each -> each.isWithdrawnAs(name))) {
+            return false;
+        }
+        own.forEach(each -> each.continued = name);
+        return true;
+    }
+
+    private boolean isWithdrawnAs(String name) {
+        return Objects.requireNonNull(transactions.messages())
+                .isWithdrawn(message, name, services.time().epochMillis());
     }
 
     /** The clock of this node may be behind the due time. */
@@ -190,10 +209,22 @@ public final class Attempt implements Numbered {
 
     // ---- in the transaction
 
-    /** Lets a transaction commit only together with the deletion of the row, so that its effect happens once. */
-    public void deleteIn(Transaction transaction) {
-        if (!transaction.delete(message)) {
-            throw new NotCommittedException("its durable message was delivered or discarded meanwhile");
+    /**
+     * Lets a transaction commit only together with the deletion of the rows, so that its effect happens once. The names are settled
+     * first, because another connection does that, and would wait for a deleted row.
+     */
+    public static void deleteIn(Transaction transaction, List<Attempt> attempts) {
+        for (Attempt each : attempts) {
+            if (each.continued != null && each.isWithdrawnAs(each.continued)) {
+                throw new NotCommittedException(
+                        "it has used its name again, which was replaced or cancelled meanwhile");
+            }
+        }
+        for (Attempt each : attempts) {
+            if (!transaction.delete(each.message)) {
+                throw new NotCommittedException("its durable message was delivered or discarded meanwhile");
+            }
+            each.deleted = true;
         }
     }
 

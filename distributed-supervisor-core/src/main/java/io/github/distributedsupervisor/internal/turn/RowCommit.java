@@ -52,7 +52,7 @@ class RowCommit implements TransactionDriver.Party {
 
     @Override
     public void write(Transaction open) {
-        received.forEach(attempt -> attempt.deleteIn(open));
+        Attempt.deleteIn(open, received);
         change = collect();
         record = hold();
         replaced = !record.write(change, open);

@@ -24,6 +24,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.context.annotation.Scope;
 import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /** Code that handles an event uses its name again, on a real node. */
 @Tag("slow")
@@ -141,6 +143,27 @@ class NextRoundTest extends Nodes {
             poll(poll);
         }
 
+        @Transactional
+        @DurableEventListener("early")
+        void publishFirst(Early event) throws Exception {
+            supervisor.events().named("early").after(LONG).publish(event);
+            endpoints.call("early", 0);
+        }
+
+        @Transactional
+        @DurableEventListener("after-commit")
+        void publishAfterCommit(Late event) throws Exception {
+            TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+                @Override
+                public void afterCommit() {
+                    if (event.number() < 3) {
+                        supervisor.events().named("after-commit").publish(new Late(event.number() + 1));
+                    }
+                }
+            });
+            endpoints.call("after-commit", event.number());
+        }
+
         @DurableEventListener("late")
         void late(Round round) throws Exception {
             endpoints.call("late " + round.way(), round.number());
@@ -160,6 +183,10 @@ class NextRoundTest extends Nodes {
     record Page(int number) {}
 
     record Poll(boolean inTransaction) {}
+
+    record Early() {}
+
+    record Late(int number) {}
 
     private DistributedSupervisor supervisor;
     private DurableEvents events;
@@ -243,6 +270,34 @@ class NextRoundTest extends Nodes {
         events.cancel("result"); // the rest of the attempt has committed
         awaitBacklog(0, 0);
         assertThat(endpoints.acceptedBy("poll")).hasSize(1);
+    }
+
+    @Test
+    void aCancellationBetweenThePublicationAndItsCommitEndsItToo() {
+        endpoints.behaviour = (key, number) -> {
+            if (key.equals("early")) {
+                CompletableFuture.runAsync(() -> {
+                            events.cancel("early");
+                            events.named("early").publish(new Late(3)); // its attempt deletes the markers
+                            await().until(() ->
+                                    !endpoints.acceptedBy("after-commit").isEmpty());
+                        })
+                        .join();
+            }
+        };
+
+        events.named("early").publish(new Early());
+
+        await().until(() -> endpoints.acceptedBy("early").size() == 1);
+        awaitBacklog(0, 0);
+        assertThat(endpoints.acceptedBy("early")).hasSize(1);
+    }
+
+    @Test
+    void aListenerRepeatsItselfFromACallbackAfterItsCommit() {
+        events.named("after-commit").publish(new Late(1));
+
+        await().until(() -> endpoints.acceptedBy("after-commit").equals(List.of(1, 2, 3)));
     }
 
     @Test
