@@ -23,7 +23,7 @@ import org.springframework.core.ResolvableTypeProvider;
 @Tag("slow")
 class FairCallsTest extends Nodes {
 
-    private static final int BATCH = 40;
+    private static final int BATCH = 100;
 
     record Sync(int version) {}
 
@@ -59,7 +59,7 @@ class FairCallsTest extends Nodes {
             endpoints.call("sync", event.version());
         }
 
-        @DurableEventListener(value = "readings", batchSize = BATCH, concurrency = 1, rate = "10/s")
+        @DurableEventListener(value = "readings", batchSize = BATCH, concurrency = 1, rate = "5/s")
         void upload(List<Reading> events) throws Exception {
             endpoints.call("size", events.size());
             if (events.contains(new Reading(0))) {
@@ -122,12 +122,13 @@ class FairCallsTest extends Nodes {
 
     @Test
     void theEventsOfAFailedBatchTakeTurnsWithLaterBatches() {
-        publish(node, IntStream.range(0, 2 * BATCH).mapToObj(Reading::new));
+        publish(node, IntStream.range(0, BATCH).mapToObj(Reading::new));
+        await().until(() -> endpoints.acceptedBy("size").size() > 1);
 
-        await().until(() -> endpoints.acceptedBy("size").size() >= BATCH + 2);
-        List<Integer> sizes = endpoints.acceptedBy("size");
-        assertThat(sizes.get(0)).isEqualTo(BATCH);
-        assertThat(sizes.lastIndexOf(BATCH)).isBetween(1, BATCH - 1);
+        publish(node, IntStream.range(BATCH, 2 * BATCH).mapToObj(Reading::new));
+
+        await().until(() -> endpoints.acceptedBy("size").stream().skip(1).anyMatch(size -> size > 1));
+        assertThat(endpoints.acceptedBy("size")).startsWith(BATCH).hasSizeLessThan(BATCH);
     }
 
     @Test
