@@ -11,7 +11,8 @@ import java.io.Serial;
  * differently on the receiving thread, it is refused for as long as it gives that answer. So code that uses no session, or that
  * sets the tenant before it opens one, is not affected. A transaction of a {@code JpaTransactionManager} always opens one.
  *
- * <p>The target of an {@code AbstractRoutingDataSource} is compared in the same way, when a transaction begins. A replica that is
+ * <p>The target of an {@code AbstractRoutingDataSource} is compared in the same way in the database set-up, when a transaction
+ * begins, also if it borrows its connection later. A replica that is
  * chosen for read-only transactions makes no difference. SQL without a transaction is not checked.
  *
  * <p>Nothing is compared if a derived value or the owner of an entity replaces that of the caller, or if the resolver throws an

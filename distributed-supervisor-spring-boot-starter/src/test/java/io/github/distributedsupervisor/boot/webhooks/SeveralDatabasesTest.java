@@ -12,6 +12,7 @@ import io.github.distributedsupervisor.exception.LostTenantException;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -154,6 +155,50 @@ class SeveralDatabasesTest extends Nodes {
 
         assertThat(reading.<Integer>execute(status -> notebook.count())).isEqualTo(2);
         assertThat(notesOfFirst()).containsExactlyInAnyOrder("north", "default");
+    }
+
+    static class Booking {
+        private final Endpoints endpoints;
+
+        Booking(Endpoints endpoints) {
+            this.endpoints = endpoints;
+        }
+
+        @Transactional
+        @DurableEventListener("booking")
+        void on(Noted event) throws Exception {
+            endpoints.call("booking", event.number());
+        }
+    }
+
+    @Import(Booking.class)
+    static class PrimaryAndReplica {
+
+        @Bean
+        DataSource dataSource() {
+            DataSource primary = Databases.database();
+            AbstractRoutingDataSource router = new AbstractRoutingDataSource() {
+                @Override
+                protected Object determineCurrentLookupKey() {
+                    return TransactionSynchronizationManager.isActualTransactionActive()
+                            && !TransactionSynchronizationManager.isCurrentTransactionReadOnly();
+                }
+            };
+            router.setTargetDataSources(Map.of(true, primary, false, new LazyConnectionDataSourceProxy(primary)));
+            router.setDefaultTargetDataSource(primary);
+            router.afterPropertiesSet();
+            return new LazyConnectionDataSourceProxy(router);
+        }
+    }
+
+    @Test
+    void aRouterThatFollowsTheTransactionHasNoTenant() {
+        node = start(PrimaryAndReplica.class);
+
+        publish(node, Stream.of(new Noted(1)));
+        node.publishEvent(new Noted(2));
+
+        await().until(() -> endpoints.accepted() == 2);
     }
 
     @Test

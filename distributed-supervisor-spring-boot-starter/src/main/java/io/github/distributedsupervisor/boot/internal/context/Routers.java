@@ -71,11 +71,13 @@ public final class Routers implements Supplier<Map<String, TenantCheck.Resolver>
             return "The target of the routing DataSource";
         }
 
-        /** Asks for the target of a write, because a read-only transaction of the sender may go to a replica. */
+        /** Asks for the target of a writing transaction, because any other work may go to a replica. */
         @Override
         public @Nullable String answer() {
             boolean readOnly = TransactionSynchronizationManager.isCurrentTransactionReadOnly();
+            boolean active = TransactionSynchronizationManager.isActualTransactionActive();
             TransactionSynchronizationManager.setCurrentTransactionReadOnly(false);
+            TransactionSynchronizationManager.setActualTransactionActive(true);
             try {
                 return Objects.equals(
                                 ReflectionUtils.invokeMethod(TARGET, router), router.getResolvedDefaultDataSource())
@@ -85,6 +87,7 @@ public final class Routers implements Supplier<Map<String, TenantCheck.Resolver>
                 return null; // a transaction would get the same exception
             } finally {
                 TransactionSynchronizationManager.setCurrentTransactionReadOnly(readOnly);
+                TransactionSynchronizationManager.setActualTransactionActive(active);
             }
         }
     }
