@@ -34,9 +34,10 @@ final class ExhaustedPools implements DistributedSupervisorCustomizer, SmartInit
 
         String describe() {
             return "the connection pool " + nameOfPool() + "of the bean '" + bean + "' is exhausted: all "
-                    + metadata.getMax() + " connections are in use. A child that needs one waits for callers that hold"
-                    + " theirs while they wait for it. Call children outside transactions."
-                    + " A larger pool helps only if it has more connections than there are callers";
+                    + metadata.getMax()
+                    + " connections are in use. Look for slow transactions or too much load, and for"
+                    + " callers that hold a connection while they wait for a child."
+                    + " Call children outside transactions, because a larger pool may not help against that";
         }
 
         /** HikariCP has it only after its start. */

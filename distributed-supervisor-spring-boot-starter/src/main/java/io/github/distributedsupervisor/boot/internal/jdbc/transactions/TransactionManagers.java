@@ -70,8 +70,8 @@ public final class TransactionManagers {
         void noteWait(String child, Duration waited) {
             if (waited.compareTo(LONG_WAIT) > 0 && !warned.getAndSet(true)) {
                 LOGGER.warn(
-                        "{} has waited {} ms for a connection. If the database is up, its pool is exhausted, probably by"
-                                + " requests that call a child while they hold a connection. Call children outside transactions."
+                        "{} has waited {} ms for a connection. If the database is up, its pool is exhausted: by slow transactions,"
+                                + " or by requests that call a child while they hold a connection. Call children outside transactions."
                                 + " This is logged only once.",
                         StringUtils.capitalize(CurrentEvent.listener().orElse("child '" + child + "'")),
                         waited.toMillis());
