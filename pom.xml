@@ -93,7 +93,8 @@
     <skipUnitTests>${skipTests}</skipUnitTests>
 
     <!-- JVM options of the test JVMs. They live for minutes: what the second compiler makes faster comes too late. -->
-    <argLine>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
+    <!-- With only the first compiler, the code cache would have 48 MB, which the tests of one JVM can fill. -->
+    <argLine>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</argLine>
     <!-- Tests with the tag "slow" run with the profile of that name. -->
     <excludedGroups>slow</excludedGroups>
 

@@ -158,7 +158,7 @@
               <!-- The jar of Spring Boot has them where only its launcher finds them. -->
               <classesDirectory>${project.build.outputDirectory}</classesDirectory>
               <!-- Three nodes with 100,000 children. -->
-              <argLine>-Xmx2g -XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
+              <argLine>-Xmx2g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</argLine>
             </configuration>
             <executions>
               <execution>
