@@ -294,11 +294,10 @@ final class ChildInstance {
             inbox.decideAtNextRead();
             return false;
         }
-        boolean unused = !used
-                && parts.owner().owner().isFirst(parts.name(), parts.owner().incarnation());
+        boolean unused = !used && turns.first.isOfNewChild();
         used = true;
         if (unused) {
-            turns.take(Work.of(context::terminate));
+            turns.first.removeChild(new SupervisorException("its first message was handled before"));
         }
         return unused;
     }

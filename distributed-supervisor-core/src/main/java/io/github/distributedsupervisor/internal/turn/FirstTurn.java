@@ -11,7 +11,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Removes a child that a call has created in vain, with what its {@code onStart} has saved. One that was started explicitly stays.
+ * Removes a child that a call or a durable message has created in vain, with what its {@code onStart} has saved. One that was started explicitly stays.
  * Used on the child's thread only.
  *
  * <p>The retry of a call to a child that has ended must not leave a new one behind, whose reminders would run. And if the creating
@@ -48,14 +48,18 @@ final class FirstTurn {
 
     /** Whether a message has created the child, and this call is all that has happened since the start. */
     boolean isOnly(Work work) {
-        ProcessOwner host = parts.owner().owner();
         return taken == 1
                 && work.delivery() != null
                 && work.kind().isSent()
                 && parts.child().isDurable()
                 && commits.count() == savesOfStart
-                && host.isFirst(parts.name(), parts.owner().incarnation())
-                && host.wasCreatedOnDemand(parts.name());
+                && isOfNewChild();
+    }
+
+    /** Whether a message has created the child, and this is its first instance. */
+    boolean isOfNewChild() {
+        ProcessOwner host = parts.owner().owner();
+        return host.isFirst(parts.name(), parts.owner().incarnation()) && host.wasCreatedOnDemand(parts.name());
     }
 
     boolean isOnlyOfTenant(Work work) {
@@ -79,11 +83,15 @@ final class FirstTurn {
                 && (turn.result() == null || (turn.result() instanceof Optional<?> found && found.isEmpty()));
     }
 
-    /** Ends the instance as after a rollback, so that {@code onStop} does not take this for a termination. */
     void removeChild(Work work, @Nullable Throwable failure) {
         Throwable cause = failure != null ? failure : new SupervisorException("its first call has had no effect");
-        parts.ending().end(cause, new InstanceEnd(InstanceEnd.Kind.CREATED_IN_VAIN, InstanceEnd.Warning.NONE));
+        removeChild(cause);
         work.notSaved(cause);
         work.finished();
+    }
+
+    /** Ends the instance as after a rollback, so that {@code onStop} does not take this for a termination. */
+    void removeChild(Throwable cause) {
+        parts.ending().end(cause, new InstanceEnd(InstanceEnd.Kind.CREATED_IN_VAIN, InstanceEnd.Warning.NONE));
     }
 }

@@ -28,7 +28,7 @@ public record InstanceEnd(Kind kind, Warning warning) {
         ROLLBACK_OF_CALL,
         /** The same after a conflict or an outage, so the next start is delayed. */
         TRANSIENT_FAILURE,
-        /** No instance follows. The call that has created the child has had no effect; see {@link FirstTurn}. */
+        /** No instance follows. The call or message that has created the child has had no effect; see {@link FirstTurn}. */
         CREATED_IN_VAIN
     }
 

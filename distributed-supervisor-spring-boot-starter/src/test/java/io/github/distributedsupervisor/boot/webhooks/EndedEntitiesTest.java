@@ -26,6 +26,8 @@ class EndedEntitiesTest extends Nodes {
         int renew(@RequestKey String key);
 
         int close(@RequestKey String key);
+
+        void cancel(@RequestKey String key);
     }
 
     @Scope("prototype")
@@ -64,6 +66,12 @@ class EndedEntitiesTest extends Nodes {
             context().terminate();
             return state();
         }
+
+        @Override
+        public void cancel(String key) {
+            setState(state() + 1);
+            context().terminate();
+        }
     }
 
     private DistributedSupervisor node() {
@@ -95,6 +103,37 @@ class EndedEntitiesTest extends Nodes {
             assertThat(first.close("3")).isEqualTo(2);
             assertThat(first.renew("5")).isEqualTo(2);
         }
+    }
+
+    private static void cancel(DistributedSupervisor node, String id) {
+        node.messages().to(Subscription.class, id).cancel("1");
+        await().until(() -> node.operations().messages().backlog().due() == 0);
+    }
+
+    @Test
+    void aRepeatedMessageLeavesNoNewEntityAndIsNoSecondTermination() {
+        List<DistributedSupervisor> nodes = Stream.generate(this::node).limit(2).toList();
+        for (String id : List.of("a", "b", "c", "d")) {
+            for (int node : List.of(0, 1, 0)) {
+                cancel(nodes.get(node), id);
+                awaitEnd(nodes.get(node), id);
+            }
+            assertThat(endpoints.acceptedBy("farewell " + id)).containsExactly(1);
+        }
+    }
+
+    @Test
+    void aRepeatedMessageKeepsAnEntityThatWasStartedAgain() {
+        DistributedSupervisor node = node();
+        cancel(node, "a");
+        awaitEnd(node, "a");
+        node.getOrStart("subscription:a", ChildSpec.of("subscription"));
+
+        cancel(node, "a");
+
+        await().during(Duration.ofMillis(500))
+                .until(() -> node.whereis("subscription:a").isPresent());
+        assertThat(node.existingEntity(Subscription.class, "a").renew("2")).isOne();
     }
 
     @Test
