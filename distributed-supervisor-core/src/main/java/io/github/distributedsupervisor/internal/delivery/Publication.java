@@ -6,7 +6,7 @@ import io.github.distributedsupervisor.internal.host.HostedChild;
 import io.github.distributedsupervisor.internal.support.CurrentChild;
 import io.github.distributedsupervisor.internal.support.CurrentChild.InTransaction;
 import io.github.distributedsupervisor.internal.support.LogText;
-import io.github.distributedsupervisor.internal.turn.Attempt;
+import io.github.distributedsupervisor.internal.turn.OwnName;
 import io.github.distributedsupervisor.internal.turn.transactions.MessageTable.NewMessage;
 import io.github.distributedsupervisor.internal.turn.transactions.NameRules;
 import java.time.Duration;
@@ -104,7 +104,7 @@ final class Publication {
 
     /** The next round of a withdrawn row would undo its cancellation, or replace its replacement. */
     private boolean continuesWithdrawn() {
-        if (rows.size() == marked.size() || marked.stream().allMatch(Attempt::mayContinue)) {
+        if (rows.size() == marked.size() || marked.stream().allMatch(OwnName::mayUse)) {
             return false;
         }
         LOG.info(

@@ -37,9 +37,6 @@ public final class Attempt implements Numbered {
 
     private static final String ASKED_FOR_ROLLBACK = "its method has asked for a rollback";
 
-    /** The attempts whose method this thread runs. */
-    private static final ThreadLocal<List<Attempt>> RUNNING = ThreadLocal.withInitial(List::of);
-
     /** The child or listener that the row belongs to. */
     public interface Receiver {
 
@@ -71,11 +68,8 @@ public final class Attempt implements Numbered {
     private Runnable leaveContext = () -> {};
     private MessageObserver.@Nullable Handling observer;
 
-    /** The name of its row, if its method has used that for the next one. */
-    private @Nullable String continued;
-
-    /** Whether its transaction has deleted its row. Callbacks may still follow. */
-    private boolean deleted;
+    /** Null unless its row has a name. Known after {@link #read}. */
+    private @Nullable OwnName ownName;
 
     /** @param hostWasLost whether an attempt at this row may have been running when the receiver lost its host */
     public Attempt(
@@ -126,6 +120,13 @@ public final class Attempt implements Numbered {
     /** Returns the arguments. Runs user code. */
     public @Nullable Object[] read() throws IOException {
         content = MessageContent.of(message.content());
+        String name = content.headers().get(MessageContent.NAME);
+        ownName = name == null
+                ? null
+                : new OwnName(
+                        name,
+                        () -> Objects.requireNonNull(transactions.messages())
+                                .isWithdrawn(message, name, services.time().epochMillis()));
         return content.decode(services.codec());
     }
 
@@ -165,33 +166,18 @@ public final class Attempt implements Numbered {
                 .sharedBy(call.stream().map(each -> each.content().headers()).toList());
         HandledNames.together(call.stream().map(Attempt::names).toList()).addTo(common);
         Runnable leaveSenders = contexts.restore(common);
-        List<Attempt> outer = RUNNING.get();
-        RUNNING.set(call);
+        Runnable leaveNames = OwnName.enter(ownNames(call));
         leaveContext = () -> {
-            RUNNING.set(outer);
+            leaveNames.run();
             leaveSenders.run();
         };
     }
 
-    /**
-     * Whether this thread may use a stored name again. It may not if it handles a row with that name which other code has replaced or
-     * cancelled since.
-     */
-    public static boolean mayContinue(String name) {
-        List<Attempt> own = RUNNING.get().stream()
-                .filter(each ->
-                        !each.deleted && name.equals(each.content().headers().get(MessageContent.NAME)))
+    private static List<OwnName> ownNames(List<Attempt> attempts) {
+        return attempts.stream()
+                .map(each -> each.ownName)
+                .filter(Objects::nonNull)
                 .toList();
-        if (own.stream().anyMatch(each -> each.isWithdrawnAs(name))) {
-            return false;
-        }
-        own.forEach(each -> each.continued = name);
-        return true;
-    }
-
-    private boolean isWithdrawnAs(String name) {
-        return Objects.requireNonNull(transactions.messages())
-                .isWithdrawn(message, name, services.time().epochMillis());
     }
 
     /** The clock of this node may be behind the due time. */
@@ -214,18 +200,14 @@ public final class Attempt implements Numbered {
      * first, because another connection does that, and would wait for a deleted row.
      */
     public static void deleteIn(Transaction transaction, List<Attempt> attempts) {
-        for (Attempt each : attempts) {
-            if (each.continued != null && each.isWithdrawnAs(each.continued)) {
-                throw new NotCommittedException(
-                        "it has used its name again, which was replaced or cancelled meanwhile");
-            }
-        }
+        List<OwnName> names = ownNames(attempts);
+        names.forEach(OwnName::checkBeforeCommit);
         for (Attempt each : attempts) {
             if (!transaction.delete(each.message)) {
                 throw new NotCommittedException("its durable message was delivered or discarded meanwhile");
             }
-            each.deleted = true;
         }
+        names.forEach(OwnName::rowDeleted);
     }
 
     // ---- after the method
