@@ -24,7 +24,6 @@ import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.support.AopUtils;
@@ -181,21 +180,24 @@ public record BeanListener(
             return;
         }
         try {
-            checkVariables(
-                    new SpelExpressionParser().parseRaw(annotation.condition()).getAST());
+            SpelNode condition =
+                    new SpelExpressionParser().parseRaw(annotation.condition()).getAST();
+            checkVariables(condition, variables(), this::invalidCondition);
         } catch (ExpressionException e) {
             throw invalidCondition("it is no expression: " + e.getMessage());
         }
     }
 
-    private void checkVariables(SpelNode node) {
+    static void checkVariables(SpelNode node, Set<String> known, Function<String, RuntimeException> refusal) {
         if (node instanceof VariableReference) {
             String name = node.toStringAST().substring(1);
-            if (!variables().contains(name) && !name.equals("root") && !name.equals("this")) {
-                throw invalidCondition("there is no variable #" + name);
+            if (!known.contains(name) && !name.equals("root") && !name.equals("this")) {
+                throw refusal.apply("there is no variable #" + name);
             }
         }
-        IntStream.range(0, node.getChildCount()).mapToObj(node::getChild).forEach(this::checkVariables);
+        for (int i = 0; i < node.getChildCount(); i++) {
+            checkVariables(node.getChild(i), known, refusal);
+        }
     }
 
     /** The names under which Spring's expressions find one event. */

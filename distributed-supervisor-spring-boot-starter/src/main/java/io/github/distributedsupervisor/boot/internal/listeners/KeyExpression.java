@@ -54,6 +54,7 @@ final class KeyExpression {
             throw invalid("it is no expression: " + e.getMessage());
         }
         variables.addAll(listener.variables());
+        BeanListener.checkVariables(expression.getAST(), variables, this::invalid);
         shared.setBeanResolver(new BeanFactoryResolver(beans));
         Class<?> result = typeOf(expression.getAST(), eventType());
         if (result != null
@@ -86,7 +87,7 @@ final class KeyExpression {
             return type;
         }
         if (node instanceof VariableReference) {
-            return typeOfVariable(node.toStringAST().substring(1));
+            return node.toStringAST().equals("#this") ? null : eventType();
         }
         for (int i = 0; i < node.getChildCount(); i++) {
             boolean hasOtherRoot = node instanceof Projection || node instanceof Selection || node instanceof Indexer;
@@ -106,13 +107,6 @@ final class KeyExpression {
             throw invalid(type.getName() + " has no public method '" + call.getName() + "'");
         }
         return null;
-    }
-
-    private @Nullable Class<?> typeOfVariable(String name) {
-        if (!variables.contains(name) && !name.equals("root") && !name.equals("this")) {
-            throw invalid("there is no variable #" + name);
-        }
-        return name.equals("this") ? null : eventType();
     }
 
     private @Nullable Class<?> typeOfProperty(Class<?> type, String name) {
