@@ -4,16 +4,17 @@ import java.io.Serial;
 
 /**
  * A child or a durable listener would have used the database for another tenant than that of its caller, because the tenant has not
- * travelled with the call, message or event. No session or transaction has begun, and the work has failed as after any other
+ * travelled with the call, message or event. No session, transaction or statement has begun, and the work has failed as after any other
  * exception. A transaction manager may have wrapped this one.
  *
  * <p>The starter sends the answer of the application's {@code CurrentTenantIdentifierResolver} along. If the resolver answers
  * differently on the receiving thread, it is refused for as long as it gives that answer. So code that uses no session, or that
  * sets the tenant before it opens one, is not affected. A transaction of a {@code JpaTransactionManager} always opens one.
  *
- * <p>The target of an {@code AbstractRoutingDataSource} is compared in the same way in the database set-up, when a transaction
- * begins, also if it borrows its connection later. A replica that is
- * chosen for read-only transactions makes no difference. SQL without a transaction is not checked.
+ * <p>The target of an {@code AbstractRoutingDataSource} is compared in the same way when a transaction begins, also if it borrows
+ * its connection later. Without a transaction, it is compared for each statement of Hibernate, and of the beans of Spring JDBC,
+ * jOOQ and MyBatis. A connection that your code takes from the data source itself is not checked. A replica that is chosen for
+ * read-only transactions makes no difference.
  *
  * <p>Nothing is compared if a derived value or the owner of an entity replaces that of the caller, or if the resolver throws an
  * exception or returns null. Work without a caller, such as a reminder, and the threads that your code starts are not checked.

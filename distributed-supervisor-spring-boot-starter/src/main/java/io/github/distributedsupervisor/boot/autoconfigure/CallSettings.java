@@ -7,6 +7,7 @@ import io.github.distributedsupervisor.boot.internal.context.Routers;
 import io.github.distributedsupervisor.boot.internal.context.SecurityPropagator;
 import io.github.distributedsupervisor.boot.internal.context.TenantCheck;
 import io.github.distributedsupervisor.boot.internal.context.TenantResolvers;
+import io.github.distributedsupervisor.boot.internal.jdbc.transactions.RoutedSql;
 import io.github.distributedsupervisor.boot.internal.setup.InvalidSupervisorSetupException;
 import io.github.distributedsupervisor.boot.internal.setup.SupervisorProperties;
 import io.github.distributedsupervisor.internal.turn.transactions.CarriedContext;
@@ -129,7 +130,12 @@ final class CallSettings {
 
     private TenantCheck tenantCheck() {
         Routers routers = new Routers();
-        checks.add(() -> routers.find(beanFactory));
+        checks.add(() -> {
+            routers.find(beanFactory);
+            if (!routers.get().isEmpty()) {
+                RoutedSql.guard(beanFactory);
+            }
+        });
         if (!isPresent(HIBERNATE)) {
             return new TenantCheck(List.of(routers));
         }

@@ -17,6 +17,8 @@ import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
@@ -27,7 +29,11 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
 import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.support.AbstractPlatformTransactionManager;
+import org.springframework.transaction.support.DefaultTransactionStatus;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
@@ -114,6 +120,28 @@ class SeveralDatabasesTest extends Nodes {
         JdbcTransactionManager reporting() {
             return new JdbcTransactionManager(second);
         }
+
+        @Bean
+        WithoutJdbc documents() {
+            return new WithoutJdbc();
+        }
+    }
+
+    /** Like the transaction manager of MongoDB. */
+    static class WithoutJdbc extends AbstractPlatformTransactionManager {
+        @Override
+        protected Object doGetTransaction() {
+            return new Object();
+        }
+
+        @Override
+        protected void doBegin(Object transaction, TransactionDefinition definition) {}
+
+        @Override
+        protected void doCommit(DefaultTransactionStatus status) {}
+
+        @Override
+        protected void doRollback(DefaultTransactionStatus status) {}
     }
 
     private ConfigurableApplicationContext node;
@@ -129,7 +157,7 @@ class SeveralDatabasesTest extends Nodes {
     }
 
     private TransactionTemplate transaction(String manager) {
-        return new TransactionTemplate(node.getBean(manager, JdbcTransactionManager.class));
+        return new TransactionTemplate(node.getBean(manager, PlatformTransactionManager.class));
     }
 
     @AfterEach
@@ -211,13 +239,14 @@ class SeveralDatabasesTest extends Nodes {
         assertThat(notesOfFirst()).containsExactly("south");
     }
 
-    @Test
-    void anEventOfAnInnerTransactionOfAnotherDatabaseIsRefused() {
+    @ParameterizedTest
+    @ValueSource(strings = {"reporting", "documents"})
+    void anEventOfAnInnerTransactionOfAnotherDatabaseIsRefused(String manager) {
         node = start(Databases.class);
 
         transaction("transactionManager").executeWithoutResult(outer -> {
-            assertThatThrownBy(() ->
-                            transaction("reporting").executeWithoutResult(inner -> node.publishEvent(new Noted(1))))
+            assertThatThrownBy(
+                            () -> transaction(manager).executeWithoutResult(inner -> node.publishEvent(new Noted(1))))
                     .hasMessageContaining("belongs to another DataSource");
             node.publishEvent(new Noted(2));
         });

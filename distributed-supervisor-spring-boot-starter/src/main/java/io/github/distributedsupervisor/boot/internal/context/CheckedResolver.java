@@ -4,8 +4,10 @@ import org.hibernate.boot.SessionFactoryBuilder;
 import org.hibernate.boot.spi.MetadataImplementor;
 import org.hibernate.boot.spi.SessionFactoryBuilderFactory;
 import org.hibernate.boot.spi.SessionFactoryBuilderImplementor;
+import org.hibernate.boot.spi.SessionFactoryOptions;
 import org.hibernate.context.spi.CurrentTenantIdentifierResolver;
 import org.jspecify.annotations.Nullable;
+import org.springframework.util.ClassUtils;
 
 /** Stands between Hibernate and the application's resolver, for the {@link TenantCheck}. Loaded only with Hibernate. */
 public final class CheckedResolver implements CurrentTenantIdentifierResolver<Object>, TenantCheck.Resolver {
@@ -22,12 +24,17 @@ public final class CheckedResolver implements CurrentTenantIdentifierResolver<Ob
     /** Hibernate finds it through {@code META-INF/services}, so it sees the resolver however that was configured. */
     public static final class Installer implements SessionFactoryBuilderFactory {
 
+        private static final String ROUTER = "org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource";
+
         /** Returns null, which leaves the choice of a builder to other libraries. */
         @Override
         public @Nullable SessionFactoryBuilder getSessionFactoryBuilder(
                 MetadataImplementor metadata, SessionFactoryBuilderImplementor builder) {
-            CurrentTenantIdentifierResolver<Object> resolver =
-                    builder.buildSessionFactoryOptions().getCurrentTenantIdentifierResolver();
+            SessionFactoryOptions options = builder.buildSessionFactoryOptions();
+            if (ClassUtils.isPresent(ROUTER, Installer.class.getClassLoader())) {
+                RoutedQueries.guard(builder, options);
+            }
+            CurrentTenantIdentifierResolver<Object> resolver = options.getCurrentTenantIdentifierResolver();
             if (resolver != null) {
                 builder.applyCurrentTenantIdentifierResolver(new CheckedResolver(resolver));
             }

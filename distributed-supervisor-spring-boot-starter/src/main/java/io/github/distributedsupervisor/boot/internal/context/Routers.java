@@ -1,11 +1,10 @@
 package io.github.distributedsupervisor.boot.internal.context;
 
+import io.github.distributedsupervisor.boot.internal.jdbc.Pools;
 import java.lang.reflect.Method;
-import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -33,7 +32,7 @@ public final class Routers implements Supplier<Map<String, TenantCheck.Resolver>
         Map<String, TenantCheck.Resolver> routers = new HashMap<>();
         for (String bean : beanFactory.getBeanNamesForType(DataSource.class, false, false)) {
             if (beanFactory.getSingleton(bean) instanceof DataSource source) {
-                Router.behind(source).ifPresent(router -> routers.put(bean, router));
+                Pools.routerBehind(source).ifPresent(router -> routers.put(bean, new Router(router)));
             }
         }
         found = Map.copyOf(routers);
@@ -44,27 +43,23 @@ public final class Routers implements Supplier<Map<String, TenantCheck.Resolver>
         return found;
     }
 
-    /** Refuses a transaction that would go elsewhere than those of the thread's sender, because the key has stayed behind. */
-    public static void requireTargetOfSender(Supplier<@Nullable DataSource> ofTransaction) {
+    /** Refuses SQL that would go elsewhere than that of the thread's sender, because the key has stayed behind. */
+    public static void requireTargetOfSender(DataSource source) {
         if (TenantCheck.anyLost()) {
-            Optional.ofNullable(ofTransaction.get())
-                    .flatMap(Router::behind)
+            Pools.routerBehind(source)
+                    .map(Router::new)
                     .ifPresent(router -> TenantCheck.require(router, router.answer()));
         }
     }
 
-    private record Router(AbstractRoutingDataSource router) implements TenantCheck.Resolver {
-
-        static Optional<Router> behind(DataSource source) {
-            try {
-                return source.isWrapperFor(AbstractRoutingDataSource.class)
-                        ? Optional.ofNullable(source.unwrap(AbstractRoutingDataSource.class))
-                                .map(Router::new)
-                        : Optional.empty();
-            } catch (SQLException e) {
-                return Optional.empty();
-            }
+    /** Inside a transaction, the target was chosen and checked at its beginning. */
+    public static void checkStatement(DataSource source) {
+        if (!TransactionSynchronizationManager.isActualTransactionActive()) {
+            requireTargetOfSender(source);
         }
+    }
+
+    private record Router(AbstractRoutingDataSource router) implements TenantCheck.Resolver {
 
         @Override
         public String subject() {

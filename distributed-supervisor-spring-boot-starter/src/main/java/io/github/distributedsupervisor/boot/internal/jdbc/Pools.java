@@ -16,15 +16,21 @@ public final class Pools {
 
     private Pools() {}
 
+    /** Also finds a router inside wrappers, such as a lazy proxy. */
+    public static Optional<AbstractRoutingDataSource> routerBehind(DataSource given) {
+        try {
+            return given.isWrapperFor(AbstractRoutingDataSource.class)
+                    ? Optional.ofNullable(given.unwrap(AbstractRoutingDataSource.class))
+                    : Optional.empty();
+        } catch (SQLException e) {
+            return Optional.empty();
+        }
+    }
+
     /** Returns the data sources to which this one routes, or itself. */
     public static List<DataSource> targetsOf(DataSource given) {
-        AbstractRoutingDataSource router;
-        try {
-            if (!given.isWrapperFor(AbstractRoutingDataSource.class)) {
-                return List.of(given);
-            }
-            router = given.unwrap(AbstractRoutingDataSource.class);
-        } catch (SQLException e) {
+        AbstractRoutingDataSource router = routerBehind(given).orElse(null);
+        if (router == null) {
             return List.of(given);
         }
         return Stream.concat(

@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.boot.internal.jdbc.transactions;
 
-import io.github.distributedsupervisor.boot.internal.context.Routers;
 import io.github.distributedsupervisor.boot.internal.jdbc.pool.SilentConnections;
 import io.github.distributedsupervisor.internal.turn.transactions.CurrentEvent;
 import java.sql.Connection;
@@ -21,8 +20,17 @@ import org.springframework.transaction.TransactionExecutionListener;
 import org.springframework.transaction.support.DefaultTransactionStatus;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
-/** Tells the library when a transaction manager of the application begins, commits or ends a transaction. */
-public record ManagerListener(ConfigurableTransactionManager manager) implements TransactionExecutionListener {
+/**
+ * Tells the library when a transaction manager of the application begins, commits or ends a transaction.
+ *
+ * @param source null for a manager without JDBC, such as that of MongoDB
+ */
+public record ManagerListener(
+        ConfigurableTransactionManager manager, @Nullable DataSource source) implements TransactionExecutionListener {
+
+    ManagerListener(ConfigurableTransactionManager manager) {
+        this(manager, TransactionManagers.dataSourceOf(manager));
+    }
 
     /** Called at the start, before anything can be sent. */
     public static void addToAll(BeanFactory beanFactory) {
@@ -41,7 +49,6 @@ public record ManagerListener(ConfigurableTransactionManager manager) implements
 
     @Override
     public void beforeBegin(TransactionExecution transaction) {
-        Routers.requireTargetOfSender(() -> TransactionManagers.dataSourceOf(manager));
         CurrentEvent.services().ifPresent(services -> services.begins(transaction, manager));
         SkippedCleanup.begins(transaction);
         if (!TransactionSynchronizationManager.isSynchronizationActive()) {
@@ -59,14 +66,13 @@ public record ManagerListener(ConfigurableTransactionManager manager) implements
             }
             LatestReads.begun(manager, transaction);
             if (hasSynchronizations(transaction) && !transaction.isReadOnly()) {
-                Sends.current().begunBy(manager);
+                Sends.current().begunBy(this);
             }
         }
     }
 
     /** Empty if the transaction borrows it later, because the application may not have chosen its tenant yet. */
     Optional<Connection> borrowedConnection() throws SQLException {
-        DataSource source = TransactionManagers.dataSourceOf(manager);
         if (source == null
                 || source.isWrapperFor(LazyConnectionDataSourceProxy.class)
                 || !(TransactionSynchronizationManager.getResource(source) instanceof ConnectionHolder holder)) {

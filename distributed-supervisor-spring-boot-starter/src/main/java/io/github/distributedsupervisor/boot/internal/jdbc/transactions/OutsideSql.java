@@ -19,8 +19,6 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.springframework.beans.factory.BeanFactory;
-import org.springframework.jdbc.core.JdbcTemplate;
-import org.springframework.jdbc.core.namedparam.NamedParameterJdbcTemplate;
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
 import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
@@ -101,19 +99,10 @@ final class OutsideSql {
     /** Called once, before the first transactional child starts. */
     static OutsideSql of(BeanFactory beanFactory) {
         OutsideSql outside = new OutsideSql();
-        beanFactory.getBeanProvider(JdbcTemplate.class).forEach(outside::listenTo);
-        for (NamedParameterJdbcTemplate named : beanFactory.getBeanProvider(NamedParameterJdbcTemplate.class)) {
-            if (named.getJdbcOperations() instanceof JdbcTemplate template
-                    && !(template.getDataSource() instanceof WatchedDataSource)) {
-                outside.listenTo(template);
-            }
-        }
+        SqlClients.wrapDataSources(beanFactory, outside::watched);
         beanFactory.getBeanProvider(ConfigurableTransactionManager.class).forEach(outside::listenTo);
         if (Libraries.JOOQ) {
             WithJooq.watch(beanFactory, outside::beforeStatement);
-        }
-        if (Libraries.MYBATIS) {
-            WithMyBatis.watch(beanFactory, outside::watched);
         }
         return outside;
     }
@@ -129,14 +118,6 @@ final class OutsideSql {
             }
         } catch (SQLException e) {
             LOGGER.debug("Cannot ask whether a connection has a transaction", e); // then the statement fails too
-        }
-    }
-
-    /** Spring Boot's {@code JdbcClient} uses this bean too. */
-    private void listenTo(JdbcTemplate template) {
-        DataSource given = template.getDataSource();
-        if (given != null) {
-            template.setDataSource(watched(given));
         }
     }
 

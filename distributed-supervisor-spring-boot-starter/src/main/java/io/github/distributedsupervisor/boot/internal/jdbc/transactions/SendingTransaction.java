@@ -47,8 +47,9 @@ public record SendingTransaction(TransactionManagers managers) implements JdbcMe
             }
         }
         // All databases of a MySQL server reach the tables. The message belongs to the innermost transaction.
-        DataSource innermost = Sends.current().dataSource();
-        if (!open.isEmpty() && (innermost == null || managers.mayHaveTables(innermost))) {
+        Sends sends = Sends.current();
+        DataSource innermost = sends.dataSource();
+        if (!open.isEmpty() && (innermost == null ? !sends.isWatched() : managers.mayHaveTables(innermost))) {
             return open.contains(innermost) ? innermost : open.get(0);
         }
         throw refusal(

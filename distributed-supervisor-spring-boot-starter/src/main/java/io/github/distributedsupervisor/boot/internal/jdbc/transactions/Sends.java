@@ -29,7 +29,7 @@ final class Sends implements TransactionSynchronization, PriorityOrdered {
     private final Map<Object, Mark> savepoints = new WeakHashMap<>(0);
 
     /** Null unless it tells of the commit. */
-    private @Nullable Object manager;
+    private @Nullable ManagerListener manager;
 
     /** A send has failed in a database whose transactions go on after an error. */
     private @Nullable RuntimeException failure;
@@ -72,13 +72,13 @@ final class Sends implements TransactionSynchronization, PriorityOrdered {
         TransactionSynchronizationManager.unbindResourceIfPossible(Sends.class);
     }
 
-    void begunBy(Object listenedTo) {
+    void begunBy(ManagerListener listenedTo) {
         manager = listenedTo;
     }
 
     @Nullable
     DataSource dataSource() {
-        return manager == null ? null : TransactionManagers.dataSourceOf(manager);
+        return manager == null ? null : manager.source();
     }
 
     void insert(DataSource dataSource, MessageInserts inserts, MessageTable.NewMessage message, Runnable hint) {

@@ -2,8 +2,11 @@ package io.github.distributedsupervisor.boot.internal.jdbc.transactions;
 
 import java.sql.Connection;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import javax.sql.DataSource;
 import org.jooq.DSLContext;
 import org.jooq.ExecuteListener;
+import org.jooq.impl.DataSourceConnectionProvider;
 import org.springframework.beans.factory.BeanFactory;
 
 /** Loaded only with jOOQ. */
@@ -23,5 +26,15 @@ final class WithJooq {
         beanFactory
                 .getBeanProvider(DSLContext.class)
                 .forEach(jooq -> jooq.configuration().setAppending(listener));
+    }
+
+    /** Shows the data source of each such statement before it runs. */
+    static void watchSources(BeanFactory beanFactory, Consumer<DataSource> sources) {
+        for (DSLContext jooq : beanFactory.getBeanProvider(DSLContext.class)) {
+            if (jooq.configuration().connectionProvider() instanceof DataSourceConnectionProvider provider) {
+                jooq.configuration()
+                        .setAppending(ExecuteListener.onExecuteStart(unused -> sources.accept(provider.dataSource())));
+            }
+        }
     }
 }
