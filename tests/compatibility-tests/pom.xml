@@ -19,6 +19,7 @@
   <!--
     ./mvnw -Pcompatibility -pl tests/compatibility-tests -am -DskipUnitTests verify
     With -Dapplication.spring-boot=4.0.7 or 3.5.9, only the applications have that version; the starter is built as always.
+    It refuses 3.5, so only SpringBootVersionIT can pass with that.
     The tests with JPA use H2, or the PostgreSQL that .ci/postgresql starts for that command. Those of transactional children
     run only with that PostgreSQL, and need PgBouncer. The contract against plain Spring also runs behind .ci/mariadb.
   -->

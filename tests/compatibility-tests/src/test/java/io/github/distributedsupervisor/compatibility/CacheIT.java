@@ -1,19 +1,16 @@
 package io.github.distributedsupervisor.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.github.distributedsupervisor.compatibility.cache.CacheApplication;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.springframework.boot.SpringBootVersion;
 
 /** Adding the starter does not change the cache of an application. */
 class CacheIT {
@@ -23,11 +20,6 @@ class CacheIT {
 
     @RegisterExtension
     final Processes processes = new Processes();
-
-    @BeforeEach
-    void needsSpringBoot4() {
-        assumeFalse(SpringBootVersion.getVersion().startsWith("3."));
-    }
 
     private String cacheWithout(String files, String... arguments) throws IOException {
         String output = processes.start(

@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.UUID;
 import org.hibernate.Hibernate;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.context.SpringBootTest;
@@ -26,7 +25,6 @@ import org.springframework.data.jpa.repository.config.EnableJpaRepositories;
 import org.springframework.test.annotation.DirtiesContext;
 
 /** The events of Spring Data's aggregates reach a durable listener, unless they contain an entity. */
-@DisabledIfSystemProperty(named = "application.spring-boot", matches = "3\\..*")
 @DirtiesContext
 @AutoConfigureTestSupervisor
 @SpringBootTest(classes = DomainEventsIT.Application.class, webEnvironment = SpringBootTest.WebEnvironment.NONE)

@@ -10,12 +10,10 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The state and the table agree after a node has died between the commit of a method and the save of its state. */
-@DisabledIfSystemProperty(named = "application.spring-boot", matches = "3\\..*")
 class OnceInSqlIT {
 
     private final CompletableFuture<Boolean> testEnded = new CompletableFuture<>();

@@ -21,11 +21,9 @@ import org.javamoney.moneta.FastMoney;
 import org.javamoney.moneta.Money;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 
 /** The setting that the refusal of an amount names is all that it needs. */
-@DisabledIfSystemProperty(named = "application.spring-boot", matches = "3\\..*")
 class MoneyIT {
 
     private static final Pattern SETTING = Pattern.compile("distributed-supervisor\\.message-packages=\\S+");

@@ -3,12 +3,10 @@ package io.github.distributedsupervisor.compatibility.plainspring;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
-import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** Plain Spring is the oracle for transactional children and durable messages. Runs on H2, or with {@code .ci/postgresql} or {@code .ci/mariadb}. */
-@DisabledIfSystemProperty(named = "application.spring-boot", matches = "3\\..*")
 class PlainSpringIT {
 
     private static final String ON_MYSQL =

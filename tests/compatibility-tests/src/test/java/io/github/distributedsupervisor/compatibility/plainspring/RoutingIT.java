@@ -16,7 +16,6 @@ import org.aspectj.lang.annotation.Aspect;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -34,7 +33,6 @@ import org.springframework.transaction.interceptor.TransactionAspectSupport;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /** One {@code DataSource} that leads to a replica, to the schemas of tenants, and to their databases. */
-@DisabledIfSystemProperty(named = "application.spring-boot", matches = "3\\..*")
 @ExtendWith(OutputCaptureExtension.class)
 class RoutingIT {
 

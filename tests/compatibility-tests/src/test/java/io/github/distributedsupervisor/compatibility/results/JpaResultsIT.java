@@ -18,7 +18,6 @@ import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.hibernate.Hibernate;
-import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -33,7 +32,6 @@ import org.springframework.test.annotation.DirtiesContext;
 import org.springframework.transaction.annotation.Transactional;
 
 /** A call of an entity that fails on something of JPA saves neither its state nor its rows. */
-@DisabledIfSystemProperty(named = "application.spring-boot", matches = "3\\..*")
 @DirtiesContext
 @AutoConfigureTestSupervisor
 @SpringBootTest(classes = JpaResultsIT.Application.class, webEnvironment = SpringBootTest.WebEnvironment.NONE)

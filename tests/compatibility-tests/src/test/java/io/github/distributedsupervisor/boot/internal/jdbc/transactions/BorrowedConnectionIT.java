@@ -9,7 +9,6 @@ import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
@@ -22,7 +21,6 @@ import org.springframework.transaction.TransactionStatus;
 import org.springframework.transaction.support.AbstractPlatformTransactionManager;
 
 /** The library looks at the connection of a listener's transaction, but must not borrow it earlier than Spring does. */
-@DisabledIfSystemProperty(named = "application.spring-boot", matches = "3\\..*")
 class BorrowedConnectionIT {
 
     private final HikariDataSource pool = new HikariDataSource();
