@@ -285,7 +285,7 @@ final class ChildLife {
     }
 
     /** An update may have given it a spec of its own since its turn. */
-    private static boolean wasCreatedInVain(HostedChild child) {
+    static boolean wasCreatedInVain(HostedChild child) {
         return child.process().instanceEnd().kind() == InstanceEnd.Kind.CREATED_IN_VAIN
                 && child.writer.plannedSpec().notes().origin() == SpecNotes.Origin.TEMPLATE;
     }

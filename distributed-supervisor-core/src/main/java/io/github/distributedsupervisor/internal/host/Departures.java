@@ -174,7 +174,7 @@ final class Departures {
         StopReason end = child.process().ownEnd();
         boolean finished =
                 end != null && !RestartDelay.isRestarted(child.record().spec().restart(), end);
-        return finished ? removed(null) : change;
+        return finished || ChildLife.wasCreatedInVain(child) ? removed(null) : change;
     }
 
     private UnaryOperator<ChildRecord> abandonment(long ranMillis) {

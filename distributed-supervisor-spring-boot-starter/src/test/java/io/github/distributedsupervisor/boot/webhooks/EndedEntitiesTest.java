@@ -13,6 +13,8 @@ import io.github.distributedsupervisor.StopReason;
 import io.github.distributedsupervisor.SupervisedEntity;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -44,6 +46,8 @@ class EndedEntitiesTest extends Nodes {
         public void onStop(StopReason reason) throws Exception {
             if (reason == StopReason.TERMINATED) {
                 endpoints.call("farewell " + id(), state());
+            } else {
+                endpoints.call("stop", state());
             }
         }
 
@@ -103,6 +107,26 @@ class EndedEntitiesTest extends Nodes {
             assertThat(first.close("3")).isEqualTo(2);
             assertThat(first.renew("5")).isEqualTo(2);
         }
+    }
+
+    @Test
+    void aRetryLeavesNoNewEntityIfItsNodeIsDrainedMeanwhile() {
+        DistributedSupervisor node =
+                Stream.generate(this::node).limit(2).toList().get(0);
+        node.entity(Subscription.class, "a").close("1");
+        awaitEnd(node, "a");
+        CountDownLatch drained = new CountDownLatch(1);
+        endpoints.behaviour = (key, number) -> drained.await();
+
+        CompletableFuture<Integer> retry = CompletableFuture.supplyAsync(
+                () -> node.entity(Subscription.class, "a").close("1"));
+        await().until(() -> endpoints.open() == 1);
+        node.operations().drain(node.whereis("subscription:a").orElseThrow().node());
+        await().during(Duration.ofSeconds(1)).until(() -> endpoints.open() == 1); // the hand-off begins
+        drained.countDown();
+
+        assertThat(retry).succeedsWithin(Duration.ofMinutes(1)).isEqualTo(0);
+        awaitEnd(node, "a");
     }
 
     private static void cancel(DistributedSupervisor node, String id) {
