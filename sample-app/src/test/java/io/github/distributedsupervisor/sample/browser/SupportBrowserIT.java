@@ -223,7 +223,7 @@ class SupportBrowserIT {
         assertThat(browser.text("#entities")).contains("The oldest has been due for");
 
         actOnType("Resume", "is resumed");
-        browser.awaitText("#entities", "103 messages are dead letters");
+        browser.awaitText("#verdict", "103 messages to cart are dead letters");
         browser.click("#failed-next");
         await().until(() -> browser.run("return document.querySelectorAll('#failed-messages li').length")
                         .asInt()
