@@ -12,8 +12,9 @@ import java.io.Serial;
  * sets the tenant before it opens one, is not affected. A transaction of a {@code JpaTransactionManager} always opens one.
  *
  * <p>The target of an {@code AbstractRoutingDataSource} is compared in the same way when a transaction begins, also if it borrows
- * its connection later. Without a transaction, it is compared for each statement of Hibernate, and of the beans of Spring JDBC,
- * jOOQ and MyBatis. A connection that your code takes from the data source itself is not checked. A replica that is chosen for
+ * its connection later. Without a transaction, it is compared for each statement of Hibernate, and of singleton beans of
+ * {@code JdbcTemplate}, jOOQ and MyBatis, including Spring Boot's {@code JdbcClient}. Other code that takes a connection from the data
+ * source is not checked, such as {@code JdbcClient.create(dataSource)}. A replica that is chosen for
  * read-only transactions makes no difference.
  *
  * <p>Nothing is compared if a derived value or the owner of an entity replaces that of the caller, or if the resolver throws an

@@ -131,8 +131,9 @@ final class CallSettings {
     private TenantCheck tenantCheck() {
         Routers routers = new Routers();
         checks.add(() -> {
+            boolean guarded = !routers.get().isEmpty(); // a context can be started again
             routers.find(beanFactory);
-            if (!routers.get().isEmpty()) {
+            if (!guarded && !routers.get().isEmpty()) {
                 RoutedSql.guard(beanFactory);
             }
         });

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
@@ -119,6 +120,12 @@ class SeveralDatabasesTest extends Nodes {
         @Bean
         JdbcTransactionManager reporting() {
             return new JdbcTransactionManager(second);
+        }
+
+        /** As tracing wraps it. */
+        @Bean
+        PlatformTransactionManager proxied(DataSource dataSource) {
+            return (PlatformTransactionManager) new ProxyFactory(new JdbcTransactionManager(dataSource)).getProxy();
         }
 
         @Bean
@@ -237,6 +244,20 @@ class SeveralDatabasesTest extends Nodes {
         notebook.write("south");
 
         assertThat(notesOfFirst()).containsExactly("south");
+    }
+
+    @Test
+    void anEventFollowsTheTransactionOfAManagerBehindAProxy() {
+        node = start(Databases.class);
+
+        transaction("proxied").executeWithoutResult(status -> {
+            node.publishEvent(new Noted(1));
+            status.setRollbackOnly();
+        });
+        transaction("proxied").executeWithoutResult(status -> node.publishEvent(new Noted(2)));
+
+        await().until(() -> messages(node).backlog().due() == 0);
+        assertThat(endpoints.acceptedBy("noted")).containsExactly(2);
     }
 
     @ParameterizedTest

@@ -9,6 +9,7 @@ import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
 import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.ReflectionUtils;
@@ -52,9 +53,10 @@ public final class Routers implements Supplier<Map<String, TenantCheck.Resolver>
         }
     }
 
-    /** Inside a transaction, the target was chosen and checked at its beginning. */
+    /** Inside a transaction of this data source, the target was checked at the beginning. */
     public static void checkStatement(DataSource source) {
-        if (!TransactionSynchronizationManager.isActualTransactionActive()) {
+        DataSource key = source instanceof TransactionAwareDataSourceProxy proxy ? proxy.getTargetDataSource() : source;
+        if (TenantCheck.anyLost() && key != null && !TransactionSynchronizationManager.hasResource(key)) {
             requireTargetOfSender(source);
         }
     }

@@ -19,7 +19,7 @@ import org.jooq.SQLDialect;
 import org.jooq.impl.DSL;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.mybatis.spring.SqlSessionFactoryBean;
 import org.mybatis.spring.SqlSessionTemplate;
 import org.springframework.beans.factory.BeanFactory;
@@ -28,11 +28,14 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Scope;
+import org.springframework.context.annotation.ScopedProxyMode;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
 import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
+import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** A router reads a tenant that does not travel, and falls back to the database of another one. */
@@ -47,7 +50,8 @@ class LostRouteIT {
         JOOQ,
         MYBATIS,
         JPA,
-        TRANSACTION
+        TRANSACTION,
+        BESIDE_OTHER_TRANSACTION
     }
 
     interface Owners {
@@ -106,6 +110,9 @@ class LostRouteIT {
                         .getSingleResult();
             case TRANSACTION ->
                 beans.getBean(TransactionTemplate.class).execute(status -> ownerOfDatabase(beans, Way.JPA));
+            case BESIDE_OTHER_TRANSACTION ->
+                new TransactionTemplate(new JdbcTransactionManager(Application.databaseOf("other")))
+                        .execute(status -> ownerOfDatabase(beans, Way.JOOQ));
         };
     }
 
@@ -129,6 +136,13 @@ class LostRouteIT {
             router.setTargetDataSources(Map.of("south", databaseOf("south")));
             router.setDefaultTargetDataSource(databaseOf("north"));
             return router;
+        }
+
+        /** It cannot be created at the start. */
+        @Bean(defaultCandidate = false)
+        @Scope(value = "request", proxyMode = ScopedProxyMode.TARGET_CLASS)
+        JdbcTemplate ofRequest(DataSource dataSource) {
+            return new JdbcTemplate(dataSource);
         }
 
         @Bean
@@ -156,14 +170,15 @@ class LostRouteIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"database", "network"})
-    void aChildNeverReadsAnotherDatabaseThanItsCaller(String setUp) {
+    @CsvSource({"database, false", "network, false", "network, true"})
+    void aChildNeverReadsAnotherDatabaseThanItsCaller(String setUp, boolean lazy) {
         try (ConfigurableApplicationContext context = new SpringApplicationBuilder(Application.class)
                 .web(WebApplicationType.NONE)
                 .registerShutdownHook(false)
                 .properties(
                         "spring.jpa.properties.hibernate.session_factory.statement_inspector="
                                 + Inspector.class.getName(),
+                        "spring.main.lazy-initialization=" + lazy,
                         "distributed-supervisor.cluster.type=" + setUp,
                         "distributed-supervisor.cluster.name=" + UUID.randomUUID(),
                         "distributed-supervisor.cluster.port="

@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.boot.internal.jdbc.transactions;
 
+import io.github.distributedsupervisor.boot.internal.context.Routers;
 import io.github.distributedsupervisor.boot.internal.jdbc.pool.SilentConnections;
 import io.github.distributedsupervisor.internal.turn.transactions.CurrentEvent;
 import java.sql.Connection;
@@ -34,7 +35,7 @@ public record ManagerListener(
 
     /** Called at the start, before anything can be sent. */
     public static void addToAll(BeanFactory beanFactory) {
-        beanFactory.getBeanProvider(ConfigurableTransactionManager.class).forEach(ManagerListener::addTo);
+        SqlClients.managers(beanFactory).forEach(ManagerListener::addTo);
     }
 
     /** Puts it behind all other listeners, which may still run SQL. Other threads may be reading the old list. */
@@ -49,6 +50,9 @@ public record ManagerListener(
 
     @Override
     public void beforeBegin(TransactionExecution transaction) {
+        if (source != null) {
+            Routers.requireTargetOfSender(source);
+        }
         CurrentEvent.services().ifPresent(services -> services.begins(transaction, manager));
         SkippedCleanup.begins(transaction);
         if (!TransactionSynchronizationManager.isSynchronizationActive()) {

@@ -100,7 +100,7 @@ final class OutsideSql {
     static OutsideSql of(BeanFactory beanFactory) {
         OutsideSql outside = new OutsideSql();
         SqlClients.wrapDataSources(beanFactory, outside::watched);
-        beanFactory.getBeanProvider(ConfigurableTransactionManager.class).forEach(outside::listenTo);
+        SqlClients.managers(beanFactory).forEach(outside::listenTo);
         if (Libraries.JOOQ) {
             WithJooq.watch(beanFactory, outside::beforeStatement);
         }

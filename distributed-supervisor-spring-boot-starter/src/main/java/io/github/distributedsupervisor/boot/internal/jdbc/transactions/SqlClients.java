@@ -3,20 +3,40 @@ package io.github.distributedsupervisor.boot.internal.jdbc.transactions;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
+import org.springframework.aop.scope.ScopedObject;
 import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.core.namedparam.NamedParameterJdbcTemplate;
+import org.springframework.transaction.ConfigurableTransactionManager;
+import org.springframework.transaction.TransactionManager;
 
-/** The application's beans that ask their data source for a connection only outside a transaction. */
+/** Finds the application's beans that run SQL or transactions. */
 final class SqlClients {
 
     private SqlClients() {}
 
-    /** Covers the templates, on which Spring Boot's {@code JdbcClient} is built too, and MyBatis. */
+    /** Also creates the lazy ones. A bean of a request or of another scope may not exist on this thread. */
+    static <T> Stream<T> singletons(BeanFactory beanFactory, Class<T> type) {
+        return beanFactory.getBeanProvider(type).stream(ObjectProvider.UNFILTERED, false)
+                .filter(bean -> !(bean instanceof ScopedObject));
+    }
+
+    /** Until a lazy bean exists, Spring knows only its declared type. */
+    static Stream<ConfigurableTransactionManager> managers(BeanFactory beanFactory) {
+        return singletons(beanFactory, TransactionManager.class)
+                .filter(ConfigurableTransactionManager.class::isInstance)
+                .map(ConfigurableTransactionManager.class::cast);
+    }
+
+    /**
+     * Covers the templates, on which Spring Boot's {@code JdbcClient} is built too, and MyBatis. They ask their data source for a
+     * connection only outside a transaction.
+     */
     static void wrapDataSources(BeanFactory beanFactory, UnaryOperator<DataSource> wrapper) {
         Stream.concat(
-                        beanFactory.getBeanProvider(JdbcTemplate.class).stream(),
-                        beanFactory.getBeanProvider(NamedParameterJdbcTemplate.class).stream()
+                        singletons(beanFactory, JdbcTemplate.class),
+                        singletons(beanFactory, NamedParameterJdbcTemplate.class)
                                 .map(NamedParameterJdbcTemplate::getJdbcOperations))
                 .distinct()
                 .forEach(operations -> {

@@ -25,6 +25,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
+import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.beans.BeanWrapper;
 import org.springframework.beans.BeanWrapperImpl;
 import org.springframework.beans.BeansException;
@@ -167,6 +168,10 @@ public final class TransactionManagers {
 
     /** By its property, so that JPA need not be there. */
     static @Nullable DataSource dataSourceOf(Object manager) {
+        Object behindProxy = AopProxyUtils.getSingletonTarget(manager);
+        if (behindProxy != null) {
+            return dataSourceOf(behindProxy);
+        }
         if (manager instanceof DataSourceTransactionManager jdbc) {
             return jdbc.getDataSource();
         }

@@ -23,17 +23,17 @@ final class WithJooq {
                 }
             }
         });
-        beanFactory
-                .getBeanProvider(DSLContext.class)
+        SqlClients.singletons(beanFactory, DSLContext.class)
                 .forEach(jooq -> jooq.configuration().setAppending(listener));
     }
 
-    /** Shows the data source of each such statement before it runs. */
+    /** Shows the data source of each such statement before it takes a connection. */
     static void watchSources(BeanFactory beanFactory, Consumer<DataSource> sources) {
-        for (DSLContext jooq : beanFactory.getBeanProvider(DSLContext.class)) {
+        for (DSLContext jooq :
+                SqlClients.singletons(beanFactory, DSLContext.class).toList()) {
             if (jooq.configuration().connectionProvider() instanceof DataSourceConnectionProvider provider) {
                 jooq.configuration()
-                        .setAppending(ExecuteListener.onExecuteStart(unused -> sources.accept(provider.dataSource())));
+                        .setAppending(ExecuteListener.onStart(unused -> sources.accept(provider.dataSource())));
             }
         }
     }

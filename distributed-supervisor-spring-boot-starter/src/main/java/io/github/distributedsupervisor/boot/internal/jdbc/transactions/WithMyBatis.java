@@ -16,7 +16,7 @@ final class WithMyBatis {
 
     /** Replaces the data sources of the application's session factories. */
     static void watch(BeanFactory beanFactory, UnaryOperator<DataSource> watched) {
-        beanFactory.getBeanProvider(SqlSessionFactory.class).forEach(factory -> {
+        SqlClients.singletons(beanFactory, SqlSessionFactory.class).forEach(factory -> {
             Environment given = factory.getConfiguration().getEnvironment();
             if (given != null) {
                 factory.getConfiguration()
