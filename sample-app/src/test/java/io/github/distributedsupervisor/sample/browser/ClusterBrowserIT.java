@@ -77,9 +77,9 @@ class ClusterBrowserIT {
         page.assertNoErrors();
     }
 
-    private Process startSecond(String name, String access) throws IOException {
+    private Process startSecond(String name, String access, String... settings) throws IOException {
         secondPort = Shops.freePort();
-        Process process = SHOPS.asProcess(name, secondPort, access);
+        Process process = SHOPS.asProcess(name, secondPort, access, settings);
         second = process;
         await().atMost(Duration.ofMinutes(4))
                 .pollInterval(Duration.ofSeconds(1))
@@ -162,7 +162,8 @@ class ClusterBrowserIT {
 
     @Test
     void aReaderGetsNoActionsAndAnOperatorEndsTheWaitForAFrozenNode() throws Exception {
-        Process process = startSecond("shop-3", "read_only");
+        // with the default lease, the wait would be over after 4 s
+        Process process = startSecond("shop-3", "read_only", "--distributed-supervisor.lease=40s");
         IntStream.range(0, 3)
                 .forEach(i -> supervisor().entity("cart", "c" + i, Cart.class).buy("tea", new Payment("Ann", "1")));
         first.publishEvent(new ShopApplication.Sold("tea"));

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.web.server.context.WebServerApplicationContext;
@@ -36,7 +37,7 @@ final class Shops {
                         .toArray(String[]::new));
     }
 
-    Process asProcess(String name, int port, String access) throws IOException {
+    Process asProcess(String name, int port, String access, String... settings) throws IOException {
         List<String> java = List.of(
                 ProcessHandle.current().info().command().orElseThrow(),
                 "-Xmx256m",
@@ -45,7 +46,8 @@ final class Shops {
                 "-cp",
                 System.getProperty("java.class.path"),
                 BackOffice.class.getName());
-        return new ProcessBuilder(Stream.concat(java.stream(), arguments(name, port, access))
+        return new ProcessBuilder(Stream.of(java.stream(), arguments(name, port, access), Stream.of(settings))
+                        .flatMap(Function.identity())
                         .toList())
                 .redirectErrorStream(true)
                 .redirectOutput(Path.of("target", name + ".log").toFile())
