@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.github.distributedsupervisor.ChildInfo;
 import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.DistributedSupervisor;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -80,6 +81,7 @@ class PostgresChildStoreIT extends ChildStoreContract {
 
     private Run awaitAll(String what, Set<String> names, DistributedSupervisor supervisor, Run before) {
         Set<String> duplicates = new TreeSet<>();
+        Map<Map<String, Long>, Long> firstSeen = new HashMap<>();
         Run run = await().until(
                         () -> {
                             Map<String, Integer> instances =
@@ -93,7 +95,7 @@ class PostgresChildStoreIT extends ChildStoreContract {
                                     ? Run.of(supervisor)
                                     : Run.NONE;
                         },
-                        found -> found.incarnations.keySet().equals(names) && found.ranWell());
+                        found -> found.incarnations.keySet().equals(names) && found.ranWell(firstSeen));
         System.out.printf(
                 "POSTGRESQL %s: nodes=%d children=%d new=%d moved=%d duplicates=%d%n",
                 what,
@@ -119,10 +121,10 @@ class PostgresChildStoreIT extends ChildStoreContract {
             return new Run(StoredCluster.running(supervisor), places);
         }
 
-        /** An incarnation is the start time in epoch milliseconds, unless a clock was wrong. */
-        boolean ranWell() {
+        /** @param firstSeen when each set of instances was first found */
+        boolean ranWell(Map<Map<String, Long>, Long> firstSeen) {
             long now = System.currentTimeMillis();
-            return incarnations.values().stream().allMatch(incarnation -> now - incarnation >= RAN_WELL_MILLIS);
+            return now - firstSeen.computeIfAbsent(incarnations, unseen -> now) >= RAN_WELL_MILLIS;
         }
 
         long newerThan(Run before) {
