@@ -191,8 +191,10 @@ abstract class SupportContract {
         return rows("select * from supervised_child where child_name = ?", name);
     }
 
+    /** Leaves out the clusters of other tests, whose rows may not fit into the heap. */
     private String tables() {
-        return rows("select * from supervised_child") + rows("select * from supervised_message");
+        String ofShops = " where cluster_name like 'shop-%'";
+        return rows("select * from supervised_child" + ofShops) + rows("select * from supervised_message" + ofShops);
     }
 
     private void changeRow(UnaryOperator<String> change) {
