@@ -135,7 +135,10 @@ public final class Auditor {
             seen.removeIf(sighting -> sighting.finding() == Audit.Finding.MISSING);
         }
         for (Audit.Sighting found : round(seen, partitions)) {
-            LOG.warn("child '{}' has had the problem {} for several sweeps", found.name(), found.finding());
+            LOG.warn(
+                    "child '{}' has had the problem {} for several sweeps. Its repair is repeated; check that all nodes reach each other and the database",
+                    found.name(),
+                    found.finding());
         }
         return names;
     }

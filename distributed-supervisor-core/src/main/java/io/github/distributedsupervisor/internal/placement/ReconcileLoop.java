@@ -341,7 +341,9 @@ public final class ReconcileLoop {
             action.run();
         } catch (RuntimeException e) {
             if (!closed) {
-                LOG.warn("cannot compare the records with the cluster, and will try again: {}", LogText.explain(e));
+                LOG.warn(
+                        "cannot compare the records with the cluster, and will try again. If this goes on, check that all nodes reach each other and the database: {}",
+                        LogText.explain(e));
                 LOG.debug("cannot compare the records with the cluster", e);
                 againAfter(RETRY_MILLIS);
             }
