@@ -227,7 +227,8 @@ abstract class GuestContract {
         assertThat(output)
                 .contains("does not join those at [" + production.role().address(), "copy");
         // the copied list is silent, so it is replaced after three leases
-        await().until(() -> staging.role().kind() == NodeRole.Kind.WAITING);
+        await().until(() -> staging.role().kind() == NodeRole.Kind.ACTIVE);
+        assertThat(staging.role().remaining()).as("the wait of the workers").isPositive();
         assertThat(staging.role().activeNodes())
                 .doesNotContain(production.role().address());
         assertThat(staging.supervisor.localChildren()).isEmpty();

@@ -106,7 +106,9 @@ class PostgresSetUpIT extends ServerSetUpContract {
                 .containsPattern("WARN.*supervised_child_due .*is missing.*statement timeout")
                 .containsPattern("WARN.*supervised_child_sleeping .*is missing.*statement timeout");
 
-        assertThat(logOfStart(mode(admin))).doesNotContain("The index");
+        assertThat(logOfStart(mode(admin))).as("it may still be building").contains("is invalid");
+        assertThat(logOfStart(mode(admin).withPropertyValues("distributed-supervisor.store.initialize-schema=always")))
+                .doesNotContain("The index");
         assertThat(validIndexes()).isEqualTo(ofScript);
     }
 
@@ -208,6 +210,5 @@ class PostgresSetUpIT extends ServerSetUpContract {
                         .rootCause()
                         .isInstanceOf(InvalidSupervisorSetupException.class)
                         .hasMessageContaining("the database is CockroachDB"));
-        assertThat(logOfStart(storeOn(poolOf(pretender)))).contains("does not support CockroachDB");
     }
 }

@@ -108,8 +108,10 @@ abstract class ServerSetUpContract extends SetUpContract {
         String user = newName();
         createLogin(user);
         sql.execute("CREATE ROLE " + role);
-        sql.execute("GRANT SELECT, INSERT, UPDATE, DELETE ON supervised_child TO " + role);
-        sql.execute("GRANT SELECT ON supervised_child TO " + user);
+        for (String table : TABLES) {
+            sql.execute("GRANT SELECT, INSERT, UPDATE, DELETE ON " + table + " TO " + role);
+            sql.execute("GRANT SELECT ON " + table + " TO " + user);
+        }
         sql.execute("GRANT " + role + " TO " + user);
 
         storeOn(beginningWith("SET ROLE " + role, poolOf(new TestDatabase(admin.url(), user, ""))))
@@ -159,10 +161,15 @@ abstract class ServerSetUpContract extends SetUpContract {
     }
 
     @Test
-    void readOnlyDatabaseStopsNoStart() {
+    void readOnlyDatabaseStopsOnlyTheFirstStartOfACluster() {
         HikariDataSource pool = poolOf(admin);
         pool.setConnectionInitSql(makeSessionReadOnly());
 
-        assertThat(logOfStart(storeOn(pool))).containsPattern(UNCHECKED + ".*(?i)read.only");
+        assertThat(logOfStart(storeOn(pool).withPropertyValues("distributed-supervisor.cluster.name=shop")))
+                .containsPattern(UNCHECKED + ".*(?i)read.only");
+        storeOn(pool)
+                .run(ofNewCluster -> assertThat(ofNewCluster)
+                        .getFailure()
+                        .hasMessageContaining("cannot prepare the list of active nodes"));
     }
 }

@@ -292,7 +292,8 @@ abstract class SetUpContract {
                     .action());
         });
 
-        assertThat(logOfStart(application)).contains("Creating the missing index kids_due");
-        assertThat(logOfStart(application)).doesNotContain("index", "primary key");
+        assertThat(logOfStart(application.withPropertyValues(NEVER))).contains("The index kids_due");
+        assertThat(logOfStart(application)).doesNotContain("The index");
+        assertThat(logOfStart(application.withPropertyValues(NEVER))).doesNotContain("index", "primary key");
     }
 }
