@@ -77,9 +77,9 @@ class ClusterBrowserIT {
         page.assertNoErrors();
     }
 
-    private Process startSecond(String name, String access, String... settings) throws IOException {
+    private Process startSecond(String name, String access) throws IOException {
         secondPort = Shops.freePort();
-        Process process = SHOPS.asProcess(name, secondPort, access, settings);
+        Process process = SHOPS.asProcess(name, secondPort, access);
         second = process;
         await().atMost(Duration.ofMinutes(4))
                 .pollInterval(Duration.ofSeconds(1))
@@ -161,9 +161,8 @@ class ClusterBrowserIT {
     }
 
     @Test
-    void aReaderGetsNoActionsAndAnOperatorEndsTheWaitForAFrozenNode() throws Exception {
-        // with the default lease, the wait would be over after 4 s
-        Process process = startSecond("shop-3", "read_only", "--distributed-supervisor.lease=40s");
+    void aReaderGetsNoActionsAndAFrozenNodeIsNeverGreen() throws Exception {
+        Process process = startSecond("shop-3", "read_only");
         IntStream.range(0, 3)
                 .forEach(i -> supervisor().entity("cart", "c" + i, Cart.class).buy("tea", new Payment("Ann", "1")));
         first.publishEvent(new ShopApplication.Sold("tea"));
@@ -181,19 +180,38 @@ class ClusterBrowserIT {
         page.assertSound("well");
         page.watch();
 
+        freeze(process);
+
+        browser.awaitText("header", "shop-3 does not answer");
+        page.photograph("silent-node");
+        browser.awaitText("#health[data-tone=good]", "28 workers on 1 node");
+        assertThat(childrenOn("shop-1")).isGreaterThanOrEqualTo(WORKERS);
+        assertThat(page.seen().stream().dropWhile(each -> each.startsWith("good")))
+                .isNotEmpty()
+                .noneMatch(each -> each.contains("shop-1 does not answer"))
+                .filteredOn(each -> each.startsWith("good"))
+                .allMatch(each -> each.contains("28 workers on 1 node"));
+    }
+
+    private static void freeze(Process process) throws IOException, InterruptedException {
         assertThat(new ProcessBuilder("sh", "-c", "kill -STOP " + process.pid())
                         .start()
                         .waitFor())
                 .isZero();
+    }
 
-        browser.awaitText("header", "shop-3 does not answer");
-        page.photograph("silent-node");
-        page.awaitHeadline("bad", "shop-3 was lost, and ");
-        assertThat(page.seen().stream().dropWhile(each -> each.startsWith("good")))
-                .noneMatch(each -> each.startsWith("good") || each.contains("shop-1 does not answer"));
+    /** Only a node that was never listed beside the frozen one waits for the outage tolerance. */
+    @Test
+    void anOperatorEndsTheWaitForAFrozenPredecessor() throws Exception {
+        Process process = startSecond("shop-4", "read_only");
+        first.close();
+        freeze(process);
+        startFirst();
+
+        page.open("");
+
         browser.awaitText("#role", "has been active");
-        page.open(""); // somebody who comes later
-        page.awaitHeadline("bad", "shop-3 was lost, and ");
+        browser.awaitText("#health[data-tone=bad] #verdict", " was lost, and ");
         page.assertSound("lost-node");
         assertThat(supervisor().operations().role().orElseThrow().remaining()).isGreaterThan(Duration.ofSeconds(20));
 

@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.web.server.context.WebServerApplicationContext;
@@ -37,7 +36,7 @@ final class Shops {
                         .toArray(String[]::new));
     }
 
-    Process asProcess(String name, int port, String access, String... settings) throws IOException {
+    Process asProcess(String name, int port, String access) throws IOException {
         List<String> java = List.of(
                 ProcessHandle.current().info().command().orElseThrow(),
                 "-Xmx256m",
@@ -46,8 +45,7 @@ final class Shops {
                 "-cp",
                 System.getProperty("java.class.path"),
                 BackOffice.class.getName());
-        return new ProcessBuilder(Stream.of(java.stream(), arguments(name, port, access), Stream.of(settings))
-                        .flatMap(Function.identity())
+        return new ProcessBuilder(Stream.concat(java.stream(), arguments(name, port, access))
                         .toList())
                 .redirectErrorStream(true)
                 .redirectOutput(Path.of("target", name + ".log").toFile())
