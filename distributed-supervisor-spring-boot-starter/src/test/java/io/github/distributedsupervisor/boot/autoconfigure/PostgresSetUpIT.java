@@ -106,9 +106,7 @@ class PostgresSetUpIT extends ServerSetUpContract {
                 .containsPattern("WARN.*supervised_child_due .*is missing.*statement timeout")
                 .containsPattern("WARN.*supervised_child_sleeping .*is missing.*statement timeout");
 
-        assertThat(logOfStart(mode(admin))).as("it may still be building").contains("is invalid");
-        assertThat(logOfStart(mode(admin).withPropertyValues("distributed-supervisor.store.initialize-schema=always")))
-                .doesNotContain("The index");
+        assertThat(logOfStart(mode(admin))).doesNotContain("The index");
         assertThat(validIndexes()).isEqualTo(ofScript);
     }
 
@@ -128,7 +126,10 @@ class PostgresSetUpIT extends ServerSetUpContract {
         });
 
         if (byNode) {
-            assertThat(logOfStart(mode(admin))).doesNotContain("The index");
+            assertThat(logOfStart(mode(admin))).as("it may still be building").contains("is invalid");
+            assertThat(logOfStart(
+                            mode(admin).withPropertyValues("distributed-supervisor.store.initialize-schema=always")))
+                    .doesNotContain("The index");
         } else {
             String log = logOfStart(mode(admin).withPropertyValues(NEVER));
             assertThat(log).contains("is invalid");

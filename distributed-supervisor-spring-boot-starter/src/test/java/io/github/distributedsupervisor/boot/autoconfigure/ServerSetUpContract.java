@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 
 /** The set-ups that need a server. */
@@ -160,15 +161,17 @@ abstract class ServerSetUpContract extends SetUpContract {
         }
     }
 
-    @Test
-    void readOnlyDatabaseStopsOnlyTheFirstStartOfACluster() {
+    private ApplicationContextRunner readOnlyStoreOf(String cluster) {
         HikariDataSource pool = poolOf(admin);
         pool.setConnectionInitSql(makeSessionReadOnly());
+        return storeOn(pool).withPropertyValues("distributed-supervisor.cluster.name=" + cluster);
+    }
 
-        assertThat(logOfStart(storeOn(pool).withPropertyValues("distributed-supervisor.cluster.name=shop")))
-                .containsPattern(UNCHECKED + ".*(?i)read.only");
-        storeOn(pool)
-                .run(ofNewCluster -> assertThat(ofNewCluster)
+    @Test
+    void readOnlyDatabaseStopsOnlyTheFirstStartOfACluster() {
+        assertThat(logOfStart(readOnlyStoreOf("shop"))).containsPattern(UNCHECKED + ".*(?i)read.only");
+        readOnlyStoreOf("new")
+                .run(context -> assertThat(context)
                         .getFailure()
                         .hasMessageContaining("cannot prepare the list of active nodes"));
     }
