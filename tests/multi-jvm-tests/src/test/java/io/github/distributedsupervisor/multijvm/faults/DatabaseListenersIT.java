@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.multijvm.faults;
 import static io.github.distributedsupervisor.multijvm.bookings.Point.AFTER_COMMIT;
 import static io.github.distributedsupervisor.multijvm.bookings.Point.BEFORE_COMMIT;
 import static io.github.distributedsupervisor.multijvm.bookings.Point.IN_COMMIT;
+import static io.github.distributedsupervisor.multijvm.bookings.Point.BEFORE_ROW;
 import static io.github.distributedsupervisor.multijvm.bookings.Point.IN_METHOD;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -151,7 +152,7 @@ class DatabaseListenersIT {
         }
     }
 
-    /** Shows that the checks of the other tests can fail. */
+    /** Shows that the checks of the other tests can fail. At an earlier point, the interruption of the method may prevent the commit. */
     @Test
     void withoutTheCheckOfTheDeletionAnEventCountsTwice() throws Exception {
         try (DatabaseCluster cluster = DatabaseCluster.create("listeners-control", 2, 0);
@@ -159,7 +160,7 @@ class DatabaseListenersIT {
             cluster.addOption("-D" + BookingApplication.WITHOUT_DELETION_CHECK + "=true");
             start(bookings);
 
-            new BookingFaults(bookings).pause("listener", IN_METHOD);
+            new BookingFaults(bookings).pause("listener", BEFORE_ROW);
 
             await().pollInterval(POLL)
                     .untilAsserted(() -> assertThat(cluster.database.query(VIOLATIONS))
