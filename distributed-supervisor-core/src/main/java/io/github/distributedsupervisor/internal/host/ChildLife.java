@@ -15,7 +15,6 @@ import io.github.distributedsupervisor.internal.placement.decisions.SpecChanges;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.RestartHistory;
-import io.github.distributedsupervisor.internal.records.SpecNotes;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.support.FailureText;
 import io.github.distributedsupervisor.internal.support.LogText;
@@ -24,7 +23,6 @@ import io.github.distributedsupervisor.internal.support.Timer;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
 import io.github.distributedsupervisor.internal.transport.NodeRequest;
 import io.github.distributedsupervisor.internal.transport.NodeRequest.ChildRequest;
-import io.github.distributedsupervisor.internal.turn.InstanceEnd;
 import io.github.distributedsupervisor.internal.turn.ProcessOwner;
 import io.github.distributedsupervisor.internal.turn.RestartDelay;
 import io.github.distributedsupervisor.internal.turn.RunningChild;
@@ -273,7 +271,7 @@ final class ChildLife {
         if (child.leaving()) {
             // the running stop does the rest, unless it is given up
             child.endsWhileLeaving(() -> ended(child, reason, failure));
-        } else if (wasCreatedInVain(child)) {
+        } else if (child.wasCreatedInVain()) {
             events.stopped(child, StopReason.NORMAL, null, 0);
             remove(child, null, NodeReply.RETRY);
         } else if ((failure != null && !child.process().instanceEnd().counts())
@@ -282,12 +280,6 @@ final class ChildLife {
         } else {
             remove(child, failure, NodeReply.RETRY);
         }
-    }
-
-    /** An update may have given it a spec of its own since its turn. */
-    static boolean wasCreatedInVain(HostedChild child) {
-        return child.process().instanceEnd().kind() == InstanceEnd.Kind.CREATED_IN_VAIN
-                && child.writer.plannedSpec().notes().origin() == SpecNotes.Origin.TEMPLATE;
     }
 
     private void remove(HostedChild child, @Nullable ChildFailure failure, NodeReply toStarters) {

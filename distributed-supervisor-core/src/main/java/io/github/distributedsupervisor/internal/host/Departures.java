@@ -174,7 +174,7 @@ final class Departures {
         StopReason end = child.process().ownEnd();
         boolean finished =
                 end != null && !RestartDelay.isRestarted(child.record().spec().restart(), end);
-        return finished || ChildLife.wasCreatedInVain(child) ? removed(null) : change;
+        return finished || child.wasCreatedInVain() ? removed(null) : change;
     }
 
     private UnaryOperator<ChildRecord> abandonment(long ranMillis) {

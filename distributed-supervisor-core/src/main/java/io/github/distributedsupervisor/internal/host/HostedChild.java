@@ -5,8 +5,10 @@ import io.github.distributedsupervisor.internal.cluster.PartitionTable;
 import io.github.distributedsupervisor.internal.placement.decisions.LocalChild;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Phase;
+import io.github.distributedsupervisor.internal.records.SpecNotes;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
+import io.github.distributedsupervisor.internal.turn.InstanceEnd;
 import io.github.distributedsupervisor.internal.turn.Mailbox;
 import io.github.distributedsupervisor.internal.turn.RunningChild;
 import java.util.ArrayList;
@@ -341,5 +343,11 @@ public final class HostedChild {
     /** When it will have been idle for long enough to sleep, on the monotonic clock. */
     public long sleepsAtMillis() {
         return touchedMillis + record().spec().passivateMillis();
+    }
+
+    /** An update may have given it a spec of its own since its turn. */
+    boolean wasCreatedInVain() {
+        return process().instanceEnd().kind() == InstanceEnd.Kind.CREATED_IN_VAIN
+                && writer.plannedSpec().notes().origin() == SpecNotes.Origin.TEMPLATE;
     }
 }
