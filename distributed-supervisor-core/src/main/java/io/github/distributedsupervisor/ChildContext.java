@@ -163,7 +163,6 @@ public interface ChildContext {
      * @param due the {@linkplain #now time of the cluster}, which becomes {@link Due#scheduledFor}
      * @throws SupervisorException when the cluster did not confirm in time; the reminder may or may not be set
      * @throws TooManyRemindersException when the child has 10,000 other reminders
-     * @throws IllegalArgumentException when the time is millions of years away, like {@link Instant#MAX}
      * @throws IllegalStateException when this is not called on the child's own thread
      */
     void remind(String name, Instant due);

@@ -8,8 +8,6 @@ import com.sun.management.ThreadMXBean;
 import io.github.distributedsupervisor.exception.TooManyRemindersException;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -142,26 +140,6 @@ class RemindersOfOneChildTest {
                 .isInstanceOf(TooManyRemindersException.class)
                 .hasMessageContaining("Send delayed messages instead");
         assertThat(pending()).hasSize(LIMIT).contains("r0", "instead").doesNotContain("r1", "refused");
-    }
-
-    @Test
-    void aTimeThatCannotBeSavedIsRefusedWithTheRemedy() {
-        List<Throwable> refusals = new CopyOnWriteArrayList<>();
-
-        call(context -> {
-            context.remind("far", Instant.parse("9999-12-31T00:00:00Z"));
-            refusals.add(catchThrowable(() -> context.remind("far", Instant.MAX)));
-            refusals.add(catchThrowable(() -> context.remind("never", Instant.MIN)));
-            refusals.add(catchThrowable(() -> context.remind("never", ChronoUnit.FOREVER.getDuration())));
-            refusals.add(catchThrowable(() -> context.remind("never", Duration.ofMillis(Long.MAX_VALUE))));
-        });
-
-        assertThat(refusals)
-                .hasSize(4)
-                .allSatisfy(refusal -> assertThat(refusal)
-                        .isInstanceOf(IllegalArgumentException.class)
-                        .hasMessageContaining("cancelReminder"));
-        assertThat(pending()).containsExactly("far");
     }
 
     @Test

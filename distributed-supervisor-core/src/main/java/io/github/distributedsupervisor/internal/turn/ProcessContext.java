@@ -39,9 +39,6 @@ final class ProcessContext implements ChildContext, JobContext {
     /** Limits the size of a record, which contains all reminders of its child. */
     private static final int MOST_REMINDERS = 10_000;
 
-    /** A due time is saved as milliseconds since 1970. */
-    private static final Duration FARTHEST = Duration.ofMillis(Long.MAX_VALUE).minusSeconds(1);
-
     /** From this delay on, an entity must use a reminder instead of a timer. */
     private static final Duration LONG_TIMER = Duration.ofSeconds(10);
 
@@ -191,15 +188,11 @@ final class ProcessContext implements ChildContext, JobContext {
 
     @Override
     public void remind(String name, Duration delay) {
-        remind(name, delay.compareTo(FARTHEST) < 0 ? now().plus(notNegative(delay)) : Instant.MAX);
+        remind(name, now().plus(notNegative(delay)));
     }
 
     @Override
     public void remind(String name, Instant due) {
-        if (Math.abs(due.getEpochSecond()) > FARTHEST.toSeconds()) {
-            throw new IllegalArgumentException("the reminder '" + name + "' of child '" + name()
-                    + "' is too far away to be saved. For one that never runs, call cancelReminder");
-        }
         if (!keepsPending(name, requireRoom(name))) {
             plan(name, due.toEpochMilli(), due.equals(Due.PUT_OFF) ? reminders.recurrenceOf(name) : null);
         }
