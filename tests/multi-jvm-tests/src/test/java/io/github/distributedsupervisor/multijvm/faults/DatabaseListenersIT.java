@@ -2,8 +2,8 @@ package io.github.distributedsupervisor.multijvm.faults;
 
 import static io.github.distributedsupervisor.multijvm.bookings.Point.AFTER_COMMIT;
 import static io.github.distributedsupervisor.multijvm.bookings.Point.BEFORE_COMMIT;
-import static io.github.distributedsupervisor.multijvm.bookings.Point.IN_COMMIT;
 import static io.github.distributedsupervisor.multijvm.bookings.Point.BEFORE_ROW;
+import static io.github.distributedsupervisor.multijvm.bookings.Point.IN_COMMIT;
 import static io.github.distributedsupervisor.multijvm.bookings.Point.IN_METHOD;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
