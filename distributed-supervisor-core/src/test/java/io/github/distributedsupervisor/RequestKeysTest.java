@@ -105,11 +105,15 @@ class RequestKeysTest {
     }
 
     private void start(UnaryOperator<DistributedSupervisorBuilder> setUp) {
+        start(setUp, Duration.ofMillis(50));
+    }
+
+    private void start(UnaryOperator<DistributedSupervisorBuilder> setUp, Duration sweep) {
         cluster = TestCluster.of(
                 1,
                 builder -> setUp.apply(builder)
                         .callTimeout(Duration.ofMinutes(1))
-                        .sweepInterval(Duration.ofMillis(50))
+                        .sweepInterval(sweep)
                         .maxReceiptsSize(FULL_BYTES)
                         .childType("wallet", arguments -> new WalletChild())
                         .onDemand(ChildSpec.of("wallet").passivateAfter(Duration.ofMinutes(2))));
@@ -328,6 +332,28 @@ class RequestKeysTest {
         pass(Duration.ofDays(1));
 
         assertThat(wallet.credit("paid", 100)).isEqualTo(100);
+    }
+
+    @Test
+    void lostRowsAreAlsoWrittenAgainIfASaveComesBeforeTheNextSweep() {
+        start(database::serve, Duration.ofMinutes(1));
+        wallet.balance();
+        StoredChild backup = database.children.get(NAME);
+        wallet.credit("paid", 100);
+        creditOthers(20);
+
+        synchronized (database) {
+            database.children.put(NAME, backup);
+            database.receipts.clear();
+        }
+        wallet.credit("first", 1);
+        wallet.credit("second", 1);
+
+        assertThat(database.receipts).hasSize(23);
+        cluster.first().terminateChild(NAME);
+        pass(Duration.ofDays(1));
+        assertThat(wallet.credit("paid", 100)).isEqualTo(100);
+        assertThat(wallet.balance()).isZero();
     }
 
     @Test

@@ -85,7 +85,7 @@ final class SimulatedRows extends MemoryRows {
     protected boolean maySave(Row row, @Nullable Version present) {
         if (present != null
                 && !simulation.uses(Mitigation.SAVE_FOLLOWS_ROW)
-                && present.revision() < row.lowestRevision()) {
+                && present.revision() < new Row(row.child(), row.dueAt()).lowestRevision()) {
             return true;
         }
         return super.maySave(row, present)

@@ -8,22 +8,23 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** Lets {@code StoreWrites} save the changes of hosts  in their rows. */
+/** Lets {@code StoreWrites} save the changes of hosts in their rows. */
 final class HostSaves {
 
     private final RowTable table;
+    private final LostChanges losses;
     private final Predicate<StoredChild> writeBack;
 
     /** @param writeBack gets a record without a row, and tells whether this node runs the child, so that the row will return */
-    HostSaves(RowTable table, Predicate<StoredChild> writeBack) {
-
+    HostSaves(RowTable table, LostChanges losses, Predicate<StoredChild> writeBack) {
         this.table = table;
+        this.losses = losses;
         this.writeBack = writeBack;
     }
 
     List<WriteResult> saveAll(List<StoredChild> children) {
         List<RowTable.Row> rows = new ArrayList<>(children.size());
-        children.forEach(child -> rows.add(rowOf(child)));
+        children.forEach(child -> rows.add(rowOf(child).following(losses.confirmedRevision(child.name()))));
         List<WriteResult> results = new ArrayList<>(children.size());
         for (boolean changed : table.save(rows)) {
             results.add(changed ? WriteResult.SAVED : whyUnchanged(rows.get(results.size())));
@@ -41,6 +42,11 @@ final class HostSaves {
     private WriteResult whyUnchanged(RowTable.Row refused) {
         StoredChild child = refused.child();
         Version row = table.versions(List.of(child.name())).get(child.name());
+        RowTable.Row overAnyRow = new RowTable.Row(child, refused.dueAt());
+        if (row != null && !RowRules.maySave(refused, row) && RowRules.maySave(overAnyRow, row)) {
+            losses.replacing(child.name(), row);
+            return table.save(List.of(overAnyRow)).get(0) ? WriteResult.SAVED : whyUnchanged(overAnyRow);
+        }
         if (row == null
                 ? !RecordFormat.isTransactional(child) && writeBack.test(child)
                 : RowRules.maySave(refused, row)) {

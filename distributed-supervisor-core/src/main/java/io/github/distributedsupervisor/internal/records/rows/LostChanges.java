@@ -16,7 +16,8 @@ import org.slf4j.Logger;
 
 /**
  * Notices that the store went back in time, as after the restore of a backup or a failover to a replica that was behind.
- * A version never decreases, so it is enough to look again at a few rows whose saves were confirmed. Any thread.
+ * A version never decreases, so it is enough to look again at a few rows whose saves were confirmed, and at each row that
+ * a save replaces. Any thread.
  */
 public final class LostChanges {
 
@@ -76,10 +77,21 @@ public final class LostChanges {
         }
     }
 
-    /**
-     * The rows to look at. A busy child soon overwrites a restored row, so the sample has the rows that were last saved
-     * around the previous check, beside the latest ones.
-     */
+    /** The revision that the row of this child has at least, unless the store has lost it; 0 if none is known. */
+    synchronized long confirmedRevision(String name) {
+        Confirmed before = confirmed.get(name);
+        return before == null ? 0 : before.version().revision();
+    }
+
+    /** Gets a row that lacks its {@link #confirmedRevision}, before a save replaces it. It may also be that of a later namesake. */
+    synchronized void replacing(String name, Version row) {
+        Confirmed before = confirmed.get(name);
+        if (before != null && before.version().isAfter(row)) {
+            found(name, row);
+        }
+    }
+
+    /** The rows to look at: those that were last saved around the previous check, and the latest ones. */
     synchronized List<Confirmed> sample() {
         List<Confirmed> all = List.copyOf(confirmed.values());
         long older = all.stream().filter(row -> row.check() < checks).count();
@@ -97,8 +109,7 @@ public final class LostChanges {
             Version row = rows.get(before.name());
             boolean mustExist = !before.version().removed() && now - before.seenAt() < STAYS_MILLIS;
             if (row == null ? mustExist : before.version().isAfter(row)) {
-                found("the row of child '" + before.name() + "' is "
-                        + (row == null ? "gone" : "older than its last confirmed save"));
+                found(before.name(), row);
                 return;
             }
             // a later version that was only read may not have reached a synchronous replica
@@ -109,6 +120,10 @@ public final class LostChanges {
                         before.name(), before, new Confirmed(before.name(), before.version(), before.check(), now));
             }
         }
+    }
+
+    private void found(String name, @Nullable Version row) {
+        found("the row of child '" + name + "' is " + (row == null ? "gone" : "older than its last confirmed save"));
     }
 
     public synchronized void found(String evidence) {

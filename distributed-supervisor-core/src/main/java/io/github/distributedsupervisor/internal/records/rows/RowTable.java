@@ -63,12 +63,18 @@ public interface RowTable {
      * What a statement writes.
      *
      * @param dueAt see {@code RowRules#dueAt}
+     * @param lowestRevision a save does not replace an older row
      */
-    record Row(StoredChild child, long dueAt) {
+    record Row(StoredChild child, long dueAt, long lowestRevision) {
 
-        /** A save does not replace an older row. That of a transactional child would then have a state whose SQL is lost. */
-        public long lowestRevision() {
-            return RecordFormat.isTransactional(child) ? child.revision() - 1 : 0;
+        /** The row of a transactional child must be the one before, or it would get a state whose SQL is lost. */
+        public Row(StoredChild child, long dueAt) {
+            this(child, dueAt, RecordFormat.isTransactional(child) ? child.revision() - 1 : 0);
+        }
+
+        /** The same row for a save that fails if the database has lost this revision. */
+        Row following(long revision) {
+            return new Row(child, dueAt, Math.max(lowestRevision, revision));
         }
     }
 

@@ -61,7 +61,8 @@ final class Rows {
         this.node = node;
         this.unreadable = ConcurrentHashMap.newKeySet();
         this.scannedTable = table.inBackground();
-        this.writes = new StoreWrites(setup, new HostSaves(table, writeBack)::saveAll, node);
+        LostChanges losses = new LostChanges(node, setup.time(), setup.onWentBack());
+        this.writes = new StoreWrites(setup, new HostSaves(table, losses, writeBack)::saveAll, losses, node);
         this.reads = new Batches<>(timer, name -> Batches.FULL / READ_TOGETHER, names -> call(() -> readAll(names)));
         this.largeReads =
                 new Batches<>(timer, 1, name -> Batches.FULL, one -> call(() -> List.of(readLarge(one.get(0)))));

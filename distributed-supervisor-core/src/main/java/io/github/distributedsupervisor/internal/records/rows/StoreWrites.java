@@ -62,14 +62,15 @@ public final class StoreWrites {
      * @param saves writes rows with different names, and returns their results in the same order; blocks
      * @param node this node, for log and error messages
      */
-    public StoreWrites(StoreSetup setup, Function<List<StoredChild>, List<WriteResult>> saves, String node) {
+    public StoreWrites(
+            StoreSetup setup, Function<List<StoredChild>, List<WriteResult>> saves, LostChanges losses, String node) {
         this.table = setup.table();
         this.saves = saves;
         this.node = node;
         this.time = setup.time();
         this.timer = setup.timer();
         this.calls = new StoreCalls(setup.threads(), timer);
-        this.losses = new LostChanges(node, time, setup.onWentBack());
+        this.losses = losses;
         this.unsaved = new UnsavedRecords(time, table.savesTogether(), table.concurrentWrites());
         this.probe = new StoreProbe(node, table, calls, time, new StoreProbe.Listener() {
             @Override

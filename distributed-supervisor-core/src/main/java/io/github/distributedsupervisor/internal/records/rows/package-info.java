@@ -67,7 +67,9 @@
  * application. The overall health status stays {@code UP}, or a load balancer would remove all nodes at once.
  *
  * <p>At each sweep, a node reads the versions of a few rows that it has saved. A version never decreases, so an older
- * one shows that the database has lost changes, for example by the restore of a backup.
+ * one shows that the database has lost changes, for example by the restore of a backup. A busy child would replace
+ * such a row before the sweep, so each save also requires the revision that was last confirmed. If the row is older, the
+ * node notes the loss and saves again.
  */
 @NullMarked
 package io.github.distributedsupervisor.internal.records.rows;

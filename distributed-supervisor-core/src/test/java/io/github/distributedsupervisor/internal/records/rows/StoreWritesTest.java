@@ -58,6 +58,7 @@ class StoreWritesTest {
         client = new StoreWrites(
                 new StoreSetup(new Batching(), task -> threads.execute(task), timer, Time.SYSTEM, problem -> {}),
                 this::saveAll,
+                new LostChanges("node", Time.SYSTEM, problem -> {}),
                 "node");
     }
 
