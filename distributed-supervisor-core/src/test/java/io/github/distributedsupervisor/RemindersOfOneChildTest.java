@@ -8,6 +8,8 @@ import com.sun.management.ThreadMXBean;
 import io.github.distributedsupervisor.exception.TooManyRemindersException;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -85,6 +87,7 @@ class RemindersOfOneChildTest {
     @BeforeEach
     void startChild() {
         name = UUID.randomUUID().toString();
+        RUNS.clear();
         cluster.first().startChild(ChildSpec.of(Calendar.class).name(name));
         call(context -> set(context, "r", 1, LATER)); // loads the classes
         call(context -> cancel(context, "r", 1));
@@ -140,6 +143,19 @@ class RemindersOfOneChildTest {
                 .isInstanceOf(TooManyRemindersException.class)
                 .hasMessageContaining("Send delayed messages instead");
         assertThat(pending()).hasSize(LIMIT).contains("r0", "instead").doesNotContain("r1", "refused");
+    }
+
+    @Test
+    void theFarthestTimesMeanNeverAndAtOnce() {
+        call(context -> {
+            context.remind("latest", Instant.MAX);
+            context.remind("forever", ChronoUnit.FOREVER.getDuration());
+            context.remind("longest", Duration.ofMillis(Long.MAX_VALUE));
+            context.remind("earliest", Instant.MIN);
+        });
+
+        await().untilAsserted(() -> assertThat(pending()).containsExactlyInAnyOrder("latest", "forever", "longest"));
+        assertThat(RUNS).containsExactly("earliest");
     }
 
     @Test

@@ -30,6 +30,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +39,9 @@ final class ProcessContext implements ChildContext, JobContext {
 
     /** Limits the size of a record, which contains all reminders of its child. */
     private static final int MOST_REMINDERS = 10_000;
+
+    private static final Instant LATEST = Instant.ofEpochMilli(Long.MAX_VALUE);
+    private static final Instant EARLIEST = Instant.parse("0001-01-01T00:00:00Z");
 
     /** From this delay on, an entity must use a reminder instead of a timer. */
     private static final Duration LONG_TIMER = Duration.ofSeconds(10);
@@ -188,13 +192,13 @@ final class ProcessContext implements ChildContext, JobContext {
 
     @Override
     public void remind(String name, Duration delay) {
-        remind(name, now().plus(notNegative(delay)));
+        remind(name, now().plusMillis(TimeUnit.MILLISECONDS.convert(notNegative(delay))));
     }
 
     @Override
     public void remind(String name, Instant due) {
         if (!keepsPending(name, requireRoom(name))) {
-            plan(name, due.toEpochMilli(), due.equals(Due.PUT_OFF) ? reminders.recurrenceOf(name) : null);
+            plan(name, millisOf(due), due.equals(Due.PUT_OFF) ? reminders.recurrenceOf(name) : null);
         }
     }
 
@@ -356,6 +360,13 @@ final class ProcessContext implements ChildContext, JobContext {
     }
 
     /** The time until a deadline is negative once that has passed. */
+    /** A time such as {@link Instant#MAX} has no milliseconds. It counts as the latest time, which never comes, or as long past. */
+    private static long millisOf(Instant due) {
+        return due.isAfter(LATEST)
+                ? Long.MAX_VALUE
+                : due.isBefore(EARLIEST) ? EARLIEST.toEpochMilli() : due.toEpochMilli();
+    }
+
     private static Duration notNegative(Duration delay) {
         return delay.isNegative() ? Duration.ZERO : delay;
     }
