@@ -134,6 +134,28 @@ class AuditorTest {
     }
 
     @Test
+    void aChildThatWaitsForALostNodeIsNotMissing() {
+        TestDatabase database = new TestDatabase();
+        try (TestCluster stored = TestCluster.of(
+                2,
+                builder -> TestCluster.onOwnMachine(database.serve(builder))
+                        .lease(Duration.ofMinutes(1))
+                        .sweepInterval(sweep))) {
+            stored.startCounters(COUNT);
+            await().until(() -> stored.settledWherePlaced());
+            TestCluster.Node survivor = stored.nodes.get(0);
+            int own = survivor.supervisor().localChildren().size();
+            long before = audit(survivor).missing();
+
+            stored.nodes.get(1).crash();
+
+            await().until(() -> survivor.supervisor().nodes().size() == 1);
+            await().during(sweep.multipliedBy(20)).until(() -> audit(survivor).missing() == before);
+            assertThat(survivor.supervisor().localChildren()).hasSize(own).hasSizeLessThan(COUNT);
+        }
+    }
+
+    @Test
     void countsNothingWhileNodesComeAndGo() {
         sweep = Duration.ofSeconds(1); // a write to the cluster can take as long as three short sweeps
         startTwoNodes();

@@ -131,9 +131,11 @@ public final class Auditor {
         }
         Set<Audit.Sighting> seen = Audit.compare(view, records, differences);
         Set<String> names = seen.stream().map(Audit.Sighting::name).collect(Collectors.toSet());
-        if (context.directory().databaseFails()) { // entities and listeners stop then, and no child is claimed
-            seen.removeIf(sighting -> sighting.finding() == Audit.Finding.MISSING);
-        }
+        Set<String> excused = records.stream()
+                .filter(record -> names.contains(record.name()) && mustWait(record, view))
+                .map(ChildRecord::name)
+                .collect(Collectors.toSet());
+        seen.removeIf(sighting -> sighting.finding() == Audit.Finding.MISSING && excused.contains(sighting.name()));
         for (Audit.Sighting found : round(seen, partitions)) {
             LOG.warn(
                     "child '{}' has had the problem {} for several sweeps. Its repair is repeated; check that all nodes reach each other and the database",
@@ -141,6 +143,12 @@ public final class Auditor {
                     found.finding());
         }
         return names;
+    }
+
+    /** No child is claimed without the database, where entities and listeners stop, nor while a lost node may still run it. */
+    private boolean mustWait(ChildRecord record, ClusterView view) {
+        return context.directory().databaseFails()
+                || (!view.alive(record.host()) && context.lookup().waitMillis(record) > 0);
     }
 
     private void ended(Set<Integer> partitions, @Nullable Set<String> problems) {
