@@ -71,6 +71,7 @@ class DatabaseListenersIT {
                     new Fault("kill of a listener before its commit", () -> faults.kill("listener", BEFORE_COMMIT)),
                     new Fault("kill of a listener after its commit", () -> faults.kill("listener", AFTER_COMMIT)),
                     new Fault("pause in the method of a listener", () -> faults.pause("listener", IN_METHOD)),
+                    new Fault("pause before the deletion", () -> faults.pause("listener", BEFORE_ROW)),
                     new Fault("pause after the deletion", () -> faults.pause("listener", BEFORE_COMMIT)),
                     new Fault("pause of open senders", faults::pauseOpenSenders),
                     new Fault("split", () -> faults.split("listener", IN_METHOD)),
