@@ -41,7 +41,6 @@ final class CallSettings {
     private static final String AUTHENTICATION = "org.springframework.security.core.Authentication";
     private static final String REGISTRY = "io.micrometer.context.ContextRegistry";
     private static final String HIBERNATE = "org.hibernate.SessionFactory";
-    private static final String ROUTER = "org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource";
     private static final String ALL = "all";
 
     private final ConfigurableListableBeanFactory beanFactory;
@@ -123,7 +122,7 @@ final class CallSettings {
             checks.add(late::check);
             builder.propagate(new CarriedContext(late, Travel.ALWAYS, Role.NONE));
         }
-        if (isPresent(ROUTER) && !excepted.contains(TenantCheck.NAME) && !excepted.contains(tenant)) {
+        if (isPresent(Routers.CLASS_NAME) && !excepted.contains(TenantCheck.NAME) && !excepted.contains(tenant)) {
             builder.propagate(new CarriedContext(tenantCheck(), Travel.AS_CHECK, Role.NONE));
         }
     }

@@ -1,13 +1,7 @@
 package io.github.distributedsupervisor.boot.internal.context;
 
-import org.hibernate.boot.SessionFactoryBuilder;
-import org.hibernate.boot.spi.MetadataImplementor;
-import org.hibernate.boot.spi.SessionFactoryBuilderFactory;
-import org.hibernate.boot.spi.SessionFactoryBuilderImplementor;
-import org.hibernate.boot.spi.SessionFactoryOptions;
 import org.hibernate.context.spi.CurrentTenantIdentifierResolver;
 import org.jspecify.annotations.Nullable;
-import org.springframework.util.ClassUtils;
 
 /** Stands between Hibernate and the application's resolver, for the {@link TenantCheck}. Loaded only with Hibernate. */
 public final class CheckedResolver implements CurrentTenantIdentifierResolver<Object>, TenantCheck.Resolver {
@@ -17,29 +11,8 @@ public final class CheckedResolver implements CurrentTenantIdentifierResolver<Ob
 
     private final CurrentTenantIdentifierResolver<Object> resolver;
 
-    private CheckedResolver(CurrentTenantIdentifierResolver<Object> resolver) {
+    CheckedResolver(CurrentTenantIdentifierResolver<Object> resolver) {
         this.resolver = resolver;
-    }
-
-    /** Hibernate finds it through {@code META-INF/services}, so it sees the resolver however that was configured. */
-    public static final class Installer implements SessionFactoryBuilderFactory {
-
-        private static final String ROUTER = "org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource";
-
-        /** Returns null, which leaves the choice of a builder to other libraries. */
-        @Override
-        public @Nullable SessionFactoryBuilder getSessionFactoryBuilder(
-                MetadataImplementor metadata, SessionFactoryBuilderImplementor builder) {
-            SessionFactoryOptions options = builder.buildSessionFactoryOptions();
-            if (ClassUtils.isPresent(ROUTER, Installer.class.getClassLoader())) {
-                RoutedQueries.guard(builder, options);
-            }
-            CurrentTenantIdentifierResolver<Object> resolver = options.getCurrentTenantIdentifierResolver();
-            if (resolver != null) {
-                builder.applyCurrentTenantIdentifierResolver(new CheckedResolver(resolver));
-            }
-            return null;
-        }
     }
 
     @Override

@@ -17,6 +17,9 @@ import org.springframework.util.ReflectionUtils;
 /** Lets the {@link TenantCheck} compare the choices of the application's routing data sources. Loaded only with Spring JDBC. */
 public final class Routers implements Supplier<Map<String, TenantCheck.Resolver>> {
 
+    /** A constant, so it can be read without Spring JDBC. */
+    public static final String CLASS_NAME = "org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource";
+
     private static final Method KEY = hook("determineCurrentLookupKey");
     private static final Method TARGET = hook("determineTargetDataSource");
 

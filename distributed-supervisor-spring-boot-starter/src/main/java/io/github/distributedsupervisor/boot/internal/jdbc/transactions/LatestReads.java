@@ -31,9 +31,8 @@ final class LatestReads {
         return STARTING::remove;
     }
 
-    static void begun(Object manager, TransactionExecution transaction) {
+    static void begun(Object manager, @Nullable DataSource source, TransactionExecution transaction) {
         String child = STARTING.get();
-        DataSource source = child == null ? null : TransactionManagers.dataSourceOf(manager);
         if (child == null
                 || source == null
                 || !(TransactionSynchronizationManager.getResource(source) instanceof ConnectionHolder holder)) {

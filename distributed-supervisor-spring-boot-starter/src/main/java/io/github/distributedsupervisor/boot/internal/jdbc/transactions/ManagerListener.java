@@ -68,7 +68,7 @@ public record ManagerListener(
             if (!transaction.isReadOnly() && CurrentEvent.id() != null) {
                 SilentConnections.inUse(this::borrowedConnection);
             }
-            LatestReads.begun(manager, transaction);
+            LatestReads.begun(manager, source, transaction);
             if (hasSynchronizations(transaction) && !transaction.isReadOnly()) {
                 Sends.current().begunBy(this);
             }

@@ -3,9 +3,7 @@ package io.github.distributedsupervisor.boot.internal.jdbc.transactions;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
-import org.springframework.aop.scope.ScopedObject;
 import org.springframework.beans.factory.BeanFactory;
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.core.namedparam.NamedParameterJdbcTemplate;
 import org.springframework.transaction.ConfigurableTransactionManager;
@@ -16,15 +14,9 @@ final class SqlClients {
 
     private SqlClients() {}
 
-    /** Also creates the lazy ones. A bean of a request or of another scope may not exist on this thread. */
-    static <T> Stream<T> singletons(BeanFactory beanFactory, Class<T> type) {
-        return beanFactory.getBeanProvider(type).stream(ObjectProvider.UNFILTERED, false)
-                .filter(bean -> !(bean instanceof ScopedObject));
-    }
-
     /** Until a lazy bean exists, Spring knows only its declared type. */
     static Stream<ConfigurableTransactionManager> managers(BeanFactory beanFactory) {
-        return singletons(beanFactory, TransactionManager.class)
+        return Singletons.of(beanFactory, TransactionManager.class)
                 .filter(ConfigurableTransactionManager.class::isInstance)
                 .map(ConfigurableTransactionManager.class::cast);
     }
@@ -35,8 +27,8 @@ final class SqlClients {
      */
     static void wrapDataSources(BeanFactory beanFactory, UnaryOperator<DataSource> wrapper) {
         Stream.concat(
-                        singletons(beanFactory, JdbcTemplate.class),
-                        singletons(beanFactory, NamedParameterJdbcTemplate.class)
+                        Singletons.of(beanFactory, JdbcTemplate.class),
+                        Singletons.of(beanFactory, NamedParameterJdbcTemplate.class)
                                 .map(NamedParameterJdbcTemplate::getJdbcOperations))
                 .distinct()
                 .forEach(operations -> {

@@ -23,14 +23,13 @@ final class WithJooq {
                 }
             }
         });
-        SqlClients.singletons(beanFactory, DSLContext.class)
+        Singletons.of(beanFactory, DSLContext.class)
                 .forEach(jooq -> jooq.configuration().setAppending(listener));
     }
 
     /** Shows the data source of each such statement before it takes a connection. */
     static void watchSources(BeanFactory beanFactory, Consumer<DataSource> sources) {
-        for (DSLContext jooq :
-                SqlClients.singletons(beanFactory, DSLContext.class).toList()) {
+        for (DSLContext jooq : Singletons.of(beanFactory, DSLContext.class).toList()) {
             if (jooq.configuration().connectionProvider() instanceof DataSourceConnectionProvider provider) {
                 jooq.configuration()
                         .setAppending(ExecuteListener.onStart(unused -> sources.accept(provider.dataSource())));

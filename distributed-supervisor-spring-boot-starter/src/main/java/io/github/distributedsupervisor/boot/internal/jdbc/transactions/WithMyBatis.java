@@ -16,7 +16,7 @@ final class WithMyBatis {
 
     /** Replaces the data sources of the application's session factories. */
     static void watch(BeanFactory beanFactory, UnaryOperator<DataSource> watched) {
-        SqlClients.singletons(beanFactory, SqlSessionFactory.class).forEach(factory -> {
+        Singletons.of(beanFactory, SqlSessionFactory.class).forEach(factory -> {
             Environment given = factory.getConfiguration().getEnvironment();
             if (given != null) {
                 factory.getConfiguration()
