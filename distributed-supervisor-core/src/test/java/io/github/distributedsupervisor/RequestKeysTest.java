@@ -23,12 +23,15 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** How long a request key lasts, and where its receipt is meanwhile. */
 class RequestKeysTest {
 
     private static final String NAME = "wallet:7";
     private static final int FULL_BYTES = 2_000;
+    private static final Duration LONG_SWEEP = Duration.ofMinutes(1);
 
     private final TestDatabase database = new TestDatabase();
     private TestCluster cluster;
@@ -314,19 +317,24 @@ class RequestKeysTest {
         assertThat(wallet.credit("paid", 100)).isEqualTo(100);
     }
 
-    @Test
-    void theRowsThatTheDatabaseHasLostAreWrittenAgain() {
-        start(database::serve);
+    /** Restores a backup from before the key "paid" and the others. */
+    private void payAndLoseIt(int others) {
         wallet.balance();
         StoredChild backup = database.children.get(NAME);
         wallet.credit("paid", 100);
-        creditOthers(20);
-
+        creditOthers(others);
         synchronized (database) {
             database.children.put(NAME, backup);
             database.receipts.clear();
         }
-        await().until(() -> database.children.get(NAME).revision() > backup.revision());
+    }
+
+    @Test
+    void theRowsThatTheDatabaseHasLostAreWrittenAgain() {
+        start(database::serve);
+        payAndLoseIt(20);
+
+        await().until(() -> database.receipts.size() == 21);
         pass(Duration.ofMinutes(3));
         await().until(() -> database.children.get(NAME).phase().equals("PASSIVE"));
         pass(Duration.ofDays(1));
@@ -335,25 +343,79 @@ class RequestKeysTest {
     }
 
     @Test
-    void lostRowsAreAlsoWrittenAgainIfASaveComesBeforeTheNextSweep() {
-        start(database::serve, Duration.ofMinutes(1));
+    void theyAlsoReturnIfTheBackupLacksTheChild() {
+        start(database::serve);
+        wallet.credit("paid", 100);
+        creditOthers(20);
+
+        synchronized (database) {
+            database.children.clear();
+            database.receipts.clear();
+        }
+
+        await().until(() -> database.receipts.size() == 21);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 20, 2_100})
+    void aSaveBeforeTheNextSweepBringsThemBack(int others) {
+        start(database::serve, LONG_SWEEP);
+        payAndLoseIt(others);
+
+        wallet.credit("next", 1);
+
+        assertThat(database.receipts).hasSize(others + 2);
+    }
+
+    @Test
+    void soDoesTheEndOfTheChild() {
+        start(database::serve, LONG_SWEEP);
+        payAndLoseIt(20);
+
+        cluster.first().terminateChild(NAME);
+        pass(Duration.ofDays(1));
+
+        assertThat(wallet.credit("paid", 100)).isEqualTo(100);
+        assertThat(wallet.balance()).isZero();
+    }
+
+    @Test
+    void soDoesTheLastSaveOfANodeThatLeaves() {
+        start(database::serve, LONG_SWEEP);
+        payAndLoseIt(20);
+
+        cluster.close();
+        start(database::serve);
+        pass(Duration.ofDays(1));
+
+        assertThat(wallet.credit("paid", 100)).isEqualTo(100);
+        assertThat(wallet.balance()).isEqualTo(100);
+    }
+
+    @Test
+    void aSleepingChildThatGoesBackWithTheDatabaseForgetsTheKeysOfWhatItHasLost() {
+        start(database::serve);
         wallet.balance();
+        sleep();
         StoredChild backup = database.children.get(NAME);
         wallet.credit("paid", 100);
         creditOthers(20);
+        sleep();
 
         synchronized (database) {
             database.children.put(NAME, backup);
             database.receipts.clear();
         }
-        wallet.credit("first", 1);
-        wallet.credit("second", 1);
 
-        assertThat(database.receipts).hasSize(23);
-        cluster.first().terminateChild(NAME);
-        pass(Duration.ofDays(1));
         assertThat(wallet.credit("paid", 100)).isEqualTo(100);
-        assertThat(wallet.balance()).isZero();
+        assertThat(wallet.balance()).isEqualTo(100);
+        assertThat(database.receipts).hasSize(1);
+    }
+
+    private void sleep() {
+        pass(Duration.ofMinutes(3));
+        await().until(() -> database.children.get(NAME).phase().equals("PASSIVE")
+                && !cluster.records().containsKey(NAME));
     }
 
     @Test

@@ -17,7 +17,6 @@ final class WaitsAndQueues {
             "DefaultOperations", // a declared child that is to be paused: 10 s
             "NodeQuestions", // the answers of other nodes: 2 s
             "DefaultSupervisor", // a start, a termination, a release: start-timeout; a record: call-timeout
-            "ConfirmedReceipts", // a thirty-second of the heap; the oldest are dropped
             "ElasticExecutor", // the futures of Messenger and DefaultSupervisor
             "EventDispatcher", // listeners, on close: 1 s
             "MapWrites", // a write into the map: 60 s
@@ -43,7 +42,6 @@ final class WaitsAndQueues {
     static final DescribedPredicate<JavaClass> UNTIMED_WAITS = listed(
             "UNTIMED_WAITS",
             "DefaultSupervisor", // each request has a timeout, and close ends it
-            "ConfirmedReceipts", // a thirty-second of the heap; the oldest are dropped
             "ElasticExecutor", // the futures of the other two always complete
             "Messenger"); // timeouts are checked every 20 ms, and close ends all messages
 

@@ -14,12 +14,6 @@ public interface ReceiptStore {
     /** Deletes all rows of a child, and returns whether it had any. Blocks, and fails like {@link #find}. */
     boolean erase(String child);
 
-    /** How often this node has noticed that the database went back. Does not block. */
-    long losses();
-
-    /** What this node remembers for the case that the database goes back. */
-    ConfirmedReceipts confirmed();
-
     /** False while a node of 0.6.0 may be a member. */
     boolean isReadByAllNodes();
 }

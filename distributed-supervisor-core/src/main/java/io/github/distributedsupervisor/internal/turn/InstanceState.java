@@ -47,9 +47,6 @@ final class InstanceState {
     /** The receipts of a write that the database has confirmed, until they are noted. */
     private final AtomicReference<byte @Nullable []> storedReceipts = new AtomicReference<>();
 
-    /** See {@link ReceiptStore#losses}. */
-    private long knownLosses;
-
     /** Whether {@code onStop} has begun, after which nothing is saved. */
     private boolean stopping;
 
@@ -233,7 +230,6 @@ final class InstanceState {
         }
         try {
             pruneReceipts();
-            saveLostReceipts();
             return collect().savedState();
         } catch (Throwable e) {
             ending.reportIfFatal(e);
@@ -295,26 +291,13 @@ final class InstanceState {
             return;
         }
         int fullBytes = services.calls().once().maxBytes();
-        if (!child.isTransactional()) {
-            receipts.rememberConfirmedIn(store.confirmed());
-        }
         byte[] stored = storedReceipts.getAndSet(null);
         if (stored != null) {
             receipts.wereSaved(stored);
         }
-        saveLostReceipts();
         if (receipts.bytesWithRows() > FEW_RECEIPTS
                 && (receipts.bytesOfKeys() > fullBytes || store.isReadByAllNodes())) {
             receipts.dropThoseWithRows(fullBytes);
-        }
-    }
-
-    private void saveLostReceipts() {
-        ReceiptStore store = owner.owner().receipts();
-        long losses = store == null ? 0 : store.losses();
-        if (receipts != null && losses != knownLosses) {
-            knownLosses = losses;
-            receipts.saveAgain(services.calls().once().maxBytes());
         }
     }
 

@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.internal.turn;
 
-import io.github.distributedsupervisor.internal.records.ConfirmedReceipts;
 import io.github.distributedsupervisor.internal.records.ReceiptEntries;
 import io.github.distributedsupervisor.internal.records.ReceiptFrame;
 import io.github.distributedsupervisor.internal.turn.transactions.StoredReceipt;
@@ -37,9 +36,6 @@ public final class Receipts {
     private int bytesWithRows;
     private long prunedAt;
     private ReceiptEntries.@Nullable Gap gap;
-
-    /** Null for a child that goes back with the database. */
-    private ConfirmedReceipts.@Nullable OfInstance confirmed;
 
     /** The last result of {@link #frame()}. */
     private byte @Nullable [] frame;
@@ -114,14 +110,6 @@ public final class Receipts {
         static Receipt of(StoredReceipt stored) {
             ByteBuffer in = ByteBuffer.wrap(stored.content());
             return read(in).withDetails(read(in)).withRow(stored.expiresAt());
-        }
-
-        /** For a receipt of an earlier instance, whose row lasts at least while it is recent. */
-        @SuppressWarnings("ByteBufferBackingArray") // the content is a whole array
-        private StoredReceipt asRecentRow() {
-            ByteBuffer content = ByteBuffer.allocate(bytes() + bytesOfDetails());
-            write(this, content);
-            return new StoredReceipt(id.source(), until, until, content.array());
         }
 
         private Receipt withDetails(Receipt entry) {
@@ -324,9 +312,7 @@ public final class Receipts {
 
     public @Nullable Receipt find(Id id) {
         if (id.isKey()) {
-            Receipt receipt = keyed.get(id);
-            StoredReceipt row = receipt != null || confirmed == null ? null : confirmed.find(id.source(), prunedAt);
-            return row == null ? receipt : Receipt.of(row);
+            return keyed.get(id);
         }
         Sender sender = senders.get(id.source());
         return sender == null ? null : sender.receipts.get(id.number());
@@ -360,38 +346,12 @@ public final class Receipts {
         }
     }
 
-    /** Lets the recent receipts outlast a loss of their rows from now on. */
-    public void rememberConfirmedIn(ConfirmedReceipts ofNode) {
-        if (confirmed == null) {
-            confirmed = ofNode.newInstance();
-        }
-    }
-
     /** Notes the rows that a confirmed write of this frame has made. */
     public void wereSaved(byte[] savedFrame) {
         for (StoredReceipt saved : ReceiptEntries.unsaved(savedFrame, false)) {
             Receipt current = keyed.get(Id.ofKey(saved.key()));
             if (current != null && current.row == saved.expiresAt() && current.answer() != null) {
                 put(current.withRow(ReceiptEntries.HAS_ROW));
-                if (confirmed != null) {
-                    confirmed.add(saved);
-                }
-            }
-        }
-    }
-
-    /** Lets the next write make the newest rows again, because the database may have lost them. */
-    public void saveAgain(int mostBytes) {
-        if (confirmed == null) {
-            return;
-        }
-        int bytes = 0;
-        for (StoredReceipt row : confirmed.recent(prunedAt)) {
-            Receipt receipt = Receipt.of(row);
-            Receipt current = keyed.get(receipt.id);
-            bytes += receipt.bytes();
-            if (bytes <= mostBytes && (current == null || hasRow(current))) {
-                put(receipt);
             }
         }
     }
@@ -401,9 +361,6 @@ public final class Receipts {
         for (Receipt receipt : keyed.values().stream().filter(Receipts::hasRow).toList()) {
             gap = new ReceiptEntries.Gap(Math.max(receipt.until, gap == null ? 0 : gap.until()), fullBytes);
             cancel(receipt.id);
-            if (confirmed != null && confirmed.find(receipt.id.source(), 0) == null) {
-                confirmed.add(receipt.asRecentRow());
-            }
         }
     }
 

@@ -4,6 +4,7 @@ import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.RecordFormat;
 import io.github.distributedsupervisor.internal.records.rows.RowTable.Version;
 import io.github.distributedsupervisor.internal.turn.transactions.StoredChild;
+import io.github.distributedsupervisor.internal.turn.transactions.StoredReceipt;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -13,23 +14,55 @@ final class HostSaves {
 
     private final RowTable table;
     private final LostChanges losses;
+    private final ConfirmedReceipts receipts;
     private final Predicate<StoredChild> writeBack;
 
     /** @param writeBack gets a record without a row, and tells whether this node runs the child, so that the row will return */
-    HostSaves(RowTable table, LostChanges losses, Predicate<StoredChild> writeBack) {
+    HostSaves(RowTable table, LostChanges losses, ConfirmedReceipts receipts, Predicate<StoredChild> writeBack) {
         this.table = table;
         this.losses = losses;
+        this.receipts = receipts;
         this.writeBack = writeBack;
     }
 
     List<WriteResult> saveAll(List<StoredChild> children) {
         List<RowTable.Row> rows = new ArrayList<>(children.size());
         children.forEach(child -> rows.add(rowOf(child).following(losses.confirmedRevision(child.name()))));
+        long lossCount = losses.count(); // only now, because a loss clears the confirmed revisions
         List<WriteResult> results = new ArrayList<>(children.size());
-        for (boolean changed : table.save(rows)) {
-            results.add(changed ? WriteResult.SAVED : whyUnchanged(rows.get(results.size())));
+        if (lossCount > 0
+                && children.stream()
+                        .anyMatch(child -> !receipts.lost(child, lossCount, 1).isEmpty())) {
+            rows.forEach(row -> results.add(saveWithLostReceipts(row)));
+        } else {
+            for (boolean changed : table.save(rows)) {
+                RowTable.Row row = rows.get(results.size());
+                if (changed) {
+                    receipts.saved(row.child(), lossCount);
+                }
+                results.add(changed ? WriteResult.SAVED : whyUnchanged(row));
+            }
         }
+        children.stream()
+                .filter(StoredChild::removed)
+                .forEach(ended -> receipts.forget(ended.name())); // a purge may follow
         return results;
+    }
+
+    /** Saves the record once for each page of them. */
+    private WriteResult saveWithLostReceipts(RowTable.Row row) {
+        long lossCount = losses.count();
+        List<StoredReceipt> lost = receipts.lost(row.child(), lossCount, Rows.PAGE);
+        do {
+            StoredChild child = row.child().withReceipts(lost);
+            if (!table.save(List.of(new RowTable.Row(child, row.dueAt(), row.lowestRevision())))
+                    .get(0)) {
+                return whyUnchanged(row);
+            }
+            receipts.saved(child, lossCount);
+            lost = receipts.lost(child, lossCount, Rows.PAGE);
+        } while (!lost.isEmpty());
+        return WriteResult.SAVED;
     }
 
     private static RowTable.Row rowOf(StoredChild child) {
@@ -45,7 +78,7 @@ final class HostSaves {
         RowTable.Row overAnyRow = new RowTable.Row(child, refused.dueAt());
         if (row != null && !RowRules.maySave(refused, row) && RowRules.maySave(overAnyRow, row)) {
             losses.replacing(child.name(), row);
-            return table.save(List.of(overAnyRow)).get(0) ? WriteResult.SAVED : whyUnchanged(overAnyRow);
+            return saveWithLostReceipts(overAnyRow);
         }
         if (row == null
                 ? !RecordFormat.isTransactional(child) && writeBack.test(child)

@@ -1,7 +1,6 @@
 package io.github.distributedsupervisor.internal.records.rows;
 
 import io.github.distributedsupervisor.internal.records.ChildRecord;
-import io.github.distributedsupervisor.internal.records.ConfirmedReceipts;
 import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.ReceiptEntries;
 import io.github.distributedsupervisor.internal.records.ReceiptStore;
@@ -38,15 +37,11 @@ final class ReceiptRows implements ReceiptStore {
 
     private static final int FOUND_TOGETHER = 32;
 
-    /** After a loss, the confirmed receipts return to their records, of which there are several copies. */
-    private static final long CONFIRMED_BYTES = Runtime.getRuntime().maxMemory() / 32;
-
     private final RowParts parts;
     private final Rows rows;
     private final ReceiptTable table;
     private final Batches<ReceiptTable.Key, Optional<StoredReceipt>> lookups;
     private final AtomicInteger seekers = new AtomicInteger();
-    private final ConfirmedReceipts confirmed = new ConfirmedReceipts(CONFIRMED_BYTES);
 
     /** A receipt in a tombstone whose row nobody has seen confirmed. */
     private record Expected(ChildRecord tombstone, StoredReceipt receipt) {
@@ -71,6 +66,10 @@ final class ReceiptRows implements ReceiptStore {
     /** A thread that is alone asks by itself, which saves two switches of threads. The others share a statement. */
     @Override
     public @Nullable StoredReceipt find(String child, UUID key) {
+        StoredReceipt written = rows.receipts.find(child, key, parts.time().receiptMillis());
+        if (written != null && parts.node().hosted(child) != null) {
+            return written; // the database may have lost it
+        }
         ReceiptTable.Key wanted = new ReceiptTable.Key(child, key);
         StoreProbe.Outage outage = rows.writes.probe.outage();
         if (outage != null) {
@@ -130,21 +129,20 @@ final class ReceiptRows implements ReceiptStore {
         return names;
     }
 
+    /** Begins to save those children of this node again whose receipts the database may have lost. */
+    void saveLost() {
+        for (ChildRecord own : parts.node().hosted()) {
+            if (!own.transactional() && rows.receipts.has(own.name())) {
+                var unused = rows.writes.save(own, Wait.NOT_AT_ALL);
+            }
+        }
+    }
+
     /** Deletes one page of the rows that have expired, and returns whether there may be more. Blocks. */
     boolean deleteExpired() {
         long now = parts.time().receiptMillis();
-        confirmed.prune(now);
+        rows.receipts.prune(now);
         return rows.query(same -> table.deleteExpired(now, Rows.PAGE)) == Rows.PAGE;
-    }
-
-    @Override
-    public long losses() {
-        return rows.writes.losses().count();
-    }
-
-    @Override
-    public ConfirmedReceipts confirmed() {
-        return confirmed;
     }
 
     @Override

@@ -156,6 +156,7 @@ final class Takes {
 
     private CompletableFuture<Outcome> commit(Found found, ChildRecord next, long term) {
         ChildRecord before = found.valid();
+        long losses = parts.rows().writes.losses().count();
         return parts.rows()
                 .take(found.row(), next, term)
                 .thenComposeAsync(
@@ -164,6 +165,7 @@ final class Takes {
                                 return refused(before);
                             }
                             parts.rows().writes.losses().saved(next);
+                            parts.rows().receipts.taken(before, next, losses);
                             return timer.within(
                                             MAP_MILLIS,
                                             parts.hints()

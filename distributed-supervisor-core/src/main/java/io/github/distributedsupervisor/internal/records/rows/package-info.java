@@ -69,7 +69,7 @@
  * <p>At each sweep, a node reads the versions of a few rows that it has saved. A version never decreases, so an older
  * one shows that the database has lost changes, for example by the restore of a backup. A busy child would replace
  * such a row before the sweep, so each save also requires the revision that was last confirmed. If the row is older, the
- * node notes the loss and saves again.
+ * node notes the loss and saves again, with the receipts that {@code ConfirmedReceipts} has for that state.
  */
 @NullMarked
 package io.github.distributedsupervisor.internal.records.rows;

@@ -1,6 +1,13 @@
 package io.github.distributedsupervisor.internal.turn.transactions;
 
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.BinaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The row of a child. The supervisor itself reads only {@code content}. With the other
@@ -29,6 +36,17 @@ public record StoredChild(
     public StoredChild(
             String name, String type, String phase, boolean removed, long incarnation, long revision, byte[] content) {
         this(name, type, phase, removed, incarnation, revision, content, List.of());
+    }
+
+    /** Adds receipts. Of two with the same key, the one that expires later stays. */
+    public StoredChild withReceipts(List<StoredReceipt> more) {
+        Map<UUID, StoredReceipt> all = Stream.concat(receipts.stream(), more.stream())
+                .collect(Collectors.toMap(
+                        StoredReceipt::key,
+                        each -> each,
+                        BinaryOperator.maxBy(Comparator.comparingLong(StoredReceipt::expiresAt)),
+                        LinkedHashMap::new));
+        return new StoredChild(name, type, phase, removed, incarnation, revision, content, List.copyOf(all.values()));
     }
 
     public StoredChild withoutReceipts() {
