@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.github.distributedsupervisor.exception.ChildAlreadyStartedException;
 import io.github.distributedsupervisor.operations.SpecDifference;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -59,7 +59,13 @@ class DeclarationsTest {
         DistributedSupervisor supervisor = cluster.add().supervisor();
         supervisor.operations().declare(List.of(declared));
         supervisor.join();
-        Stream.of(declared).forEach(spec -> supervisor.getOrStart(spec.name().orElseThrow(), spec));
+        for (ChildSpec spec : declared) {
+            try {
+                supervisor.startChild(spec);
+            } catch (ChildAlreadyStartedException ofAnEarlierDeployment) {
+                // the starter does the same, and leaves the new spec to the declaration
+            }
+        }
         return supervisor;
     }
 
