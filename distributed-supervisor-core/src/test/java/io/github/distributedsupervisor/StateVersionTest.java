@@ -143,8 +143,10 @@ class StateVersionTest {
         startAndAdd(ChildSpec.of("tally").passivateAfter(Duration.ofMillis(100)));
         addNode(1);
         addNode(1);
-        awaitSleep();
-        assertThat(counts()).as("the oldest node still reads them").containsOnly(1L);
+        for (int round = 0; round < 3; round++) { // a call must not miss the short time in which its entity is awake
+            awaitSleep();
+            assertThat(counts()).as("the oldest node still reads them").containsOnly(1L);
+        }
         oldestLeaves();
 
         assertCallsFail();

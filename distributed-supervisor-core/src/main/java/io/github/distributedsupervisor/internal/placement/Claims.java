@@ -107,6 +107,19 @@ public final class Claims {
     }
 
     /**
+     * The same for a start on this node. If the child leaves to try another node, its callers must look for it themselves,
+     * or it may be asleep again before they learn where it ran.
+     */
+    private Consumer<NodeReply> tellingOfStart(String name, Consumer<NodeReply> replyTo) {
+        return telling(name, directory.self(), reply -> {
+            if (reply.status() == NodeReply.Status.RETRY) {
+                arrivals.arrived(name, null);
+            }
+            replyTo.accept(reply);
+        });
+    }
+
+    /**
      * Claims a child that nobody runs, and starts it on this node.
      *
      * @param incarnation the incarnation that has certainly ended; a later one may run on a node that this node does
@@ -242,10 +255,7 @@ public final class Claims {
                 if (outcome.applied() && mine.hostedBy(directory.self()) && !overtaken.test(mine)) {
                     unsaved.forget(record.name()); // the record contains the state now
                     boolean ranHere = reason == StartReason.HANDOFF && host.hadLast(record);
-                    host.begin(
-                            mine,
-                            ranHere ? StartReason.RESTART : reason,
-                            telling(mine.name(), directory.self(), replyTo));
+                    host.begin(mine, ranHere ? StartReason.RESTART : reason, tellingOfStart(mine.name(), replyTo));
                 } else {
                     replyTo.accept(NodeReply.RETRY);
                 }
