@@ -177,6 +177,27 @@ abstract class GuestContract {
     }
 
     @Test
+    void aStateThatOutlivesARestoreKeepsItsRequestKeys() throws Exception {
+        TestDatabase database = create("shop");
+        Replica first = start(database);
+        Replica.Wallet wallet = first.wallet();
+        dump("shop", "");
+        int keys = 1_100;
+        IntStream.range(0, keys).forEach(key -> wallet.credit("key-" + key, 1));
+
+        restore("shop");
+
+        await().until(() ->
+                database.sql().queryForObject("SELECT COUNT(*) FROM supervised_receipt", Integer.class) == keys);
+        first.kill();
+        first.close();
+        Replica.Wallet continued = start(database).wallet();
+        IntStream.range(0, keys)
+                .forEach(key -> assertThat(continued.credit("key-" + key, 1)).isEqualTo(key + 1));
+        assertThat(continued.credit("new", 0)).isEqualTo(keys);
+    }
+
+    @Test
     void restoreAfterANormalStopNeedsNoLongWait(@TempDir Path otherMachine) {
         TestDatabase database = create("shop");
         String endless = "distributed-supervisor.cluster.outage-tolerance=forever";

@@ -7,6 +7,7 @@ import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.Durable;
+import io.github.distributedsupervisor.RequestKey;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.boot.DistributedSupervisorCustomizer;
 import io.github.distributedsupervisor.boot.applications.Applications;
@@ -58,12 +59,38 @@ final class Replica implements AutoCloseable {
         }
     }
 
+    public interface Wallet {
+        int credit(@RequestKey String key, int amount);
+    }
+
+    @Durable
+    public static class WalletChild implements Wallet, Child, Stateful<Integer> {
+        private int balance;
+
+        @Override
+        public int credit(String key, int amount) {
+            balance += amount;
+            return balance;
+        }
+
+        @Override
+        public Integer captureState() {
+            return balance;
+        }
+
+        @Override
+        public void restoreState(Integer state) {
+            balance = state;
+        }
+    }
+
     @EnableAutoConfiguration
     @AutoConfigurationPackage(basePackageClasses = Applications.class) // this package has faulty children
     static class Application {
         @Bean
         DistributedSupervisorCustomizer counters() {
-            return builder -> builder.childType("counter", arguments -> new Counter());
+            return builder -> builder.childType("counter", arguments -> new Counter())
+                    .childType("wallet", arguments -> new WalletChild());
         }
     }
 
@@ -98,6 +125,10 @@ final class Replica implements AutoCloseable {
 
     void startSleepyCounter(int number) {
         supervisor.startChild(ChildSpec.of("counter").name("counter-" + number).passivateAfter(Duration.ofMillis(200)));
+    }
+
+    Wallet wallet() {
+        return supervisor.getOrStart("wallet", ChildSpec.of("wallet")).as(Wallet.class);
     }
 
     /** Waits until only the table has the record of a counter. */
