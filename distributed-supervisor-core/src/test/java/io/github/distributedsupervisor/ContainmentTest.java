@@ -14,6 +14,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -41,12 +42,12 @@ class ContainmentTest {
                 "its name is refused and shown with the reason",
                 Setting::addUnloadableRow),
         DATABASE_FAILS(
-                "a store that refuses",
-                "its records are saved later; new starts fail",
+                "a database that refuses",
+                "no child starts or moves until it answers",
                 on -> on.database.failing = true),
         DATABASE_HANGS(
-                "a store that does not return",
-                "its records are saved later; new starts fail",
+                "a database that does not return",
+                "no child starts or moves until it answers",
                 on -> on.database.gate = new CountDownLatch(1)),
         LISTENER("a listener that does not return", "it misses events", on -> {}),
         START("an `onStart` that does not return", "that child waits", on -> on.hang(MischievousChild.HANGING_STARTS)),
@@ -70,7 +71,7 @@ class ContainmentTest {
             this.strike = strike;
         }
 
-        boolean keepsNewChildrenOut() {
+        boolean isOutage() {
             return this == DATABASE_FAILS || this == DATABASE_HANGS;
         }
 
@@ -103,9 +104,7 @@ class ContainmentTest {
                         }
                     });
                 }
-                return neighbour == Neighbour.ROW || neighbour.keepsNewChildrenOut()
-                        ? database.serve(builder)
-                        : builder;
+                return neighbour == Neighbour.ROW || neighbour.isOutage() ? database.serve(builder) : builder;
             });
             long wrong = neighbour == Neighbour.CLOCK ? Duration.ofHours(5).toMillis() : 0;
             for (int i = 0; i < 4; i++) {
@@ -196,21 +195,30 @@ class ContainmentTest {
         try (Setting setting = new Setting(neighbour)) {
             neighbour.strike.accept(setting);
             TestCluster cluster = setting.cluster;
-            assertAllAnswer(cluster);
+            List<String> all =
+                    IntStream.range(0, COUNT).mapToObj(i -> "counter-" + i).toList();
+            assertAnswer(cluster, all);
+            TestCluster.Node lost = cluster.nodes.remove(1);
+            Set<String> ofLost = Set.copyOf(lost.supervisor().localChildren().keySet());
 
-            cluster.nodes.remove(1).crash();
+            lost.crash();
 
-            assertAllAnswer(cluster);
-            if (!neighbour.keepsNewChildrenOut()) {
-                cluster.first().startChild(ChildSpec.of(CounterChild.class).name("late-" + neighbour.name()));
+            if (neighbour.isOutage()) {
+                assertAnswer(
+                        cluster,
+                        all.stream().filter(name -> !ofLost.contains(name)).toList());
+                setting.database.failing = false;
+                setting.database.gate.countDown();
             }
+            assertAnswer(cluster, all);
+            cluster.first().startChild(ChildSpec.of(CounterChild.class).name("late-" + neighbour.name()));
         }
     }
 
-    private static void assertAllAnswer(TestCluster cluster) {
+    private static void assertAnswer(TestCluster cluster, List<String> names) {
         await().ignoreExceptions().untilAsserted(() -> {
-            for (int i = 0; i < COUNT; i++) {
-                assertThat(cluster.first().<Long>call("counter-" + i, "count", Duration.ofSeconds(1)))
+            for (String name : names) {
+                assertThat(cluster.first().<Long>call(name, "count", Duration.ofSeconds(1)))
                         .isZero();
             }
         });
