@@ -170,7 +170,7 @@ public final class Moves {
         Consumer<NodeReply> released = reply -> {
             moved |= reply.isOk();
             if (reply.isOk() && self.equals(request.target()) && !runsHere(name)) {
-                arrivals.await(name, ARRIVAL_MILLIS, node -> done.accept(node == null ? 0 : -1));
+                arrivals.await(name, ARRIVAL_MILLIS, arrival -> done.accept(arrival.host() == null ? 0 : -1));
             } else {
                 done.accept(RETRY_MILLIS); // after an OK too, in case the claim that the old host sends is lost
             }
