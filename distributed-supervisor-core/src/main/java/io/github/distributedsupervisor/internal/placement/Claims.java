@@ -96,27 +96,19 @@ public final class Claims {
         }
     }
 
-    /** Also tells those who wait for the child when it runs. */
+    /**
+     * Also tells those who wait for the child when it runs. If it does not, it may have left to try another node. They must
+     * then look for it themselves, or it could be asleep again before they learn where it ran.
+     */
     private Consumer<NodeReply> telling(String name, String node, Consumer<NodeReply> replyTo) {
         return reply -> {
             if (reply.isOk()) {
                 arrivals.arrived(name, node);
-            }
-            replyTo.accept(reply);
-        };
-    }
-
-    /**
-     * The same for a start on this node. If the child leaves to try another node, its callers must look for it themselves,
-     * or it may be asleep again before they learn where it ran.
-     */
-    private Consumer<NodeReply> tellingOfStart(String name, Consumer<NodeReply> replyTo) {
-        return telling(name, directory.self(), reply -> {
-            if (reply.status() == NodeReply.Status.RETRY) {
+            } else if (reply.status() == NodeReply.Status.RETRY) {
                 arrivals.arrived(name, null);
             }
             replyTo.accept(reply);
-        });
+        };
     }
 
     /**
@@ -255,7 +247,10 @@ public final class Claims {
                 if (outcome.applied() && mine.hostedBy(directory.self()) && !overtaken.test(mine)) {
                     unsaved.forget(record.name()); // the record contains the state now
                     boolean ranHere = reason == StartReason.HANDOFF && host.hadLast(record);
-                    host.begin(mine, ranHere ? StartReason.RESTART : reason, tellingOfStart(mine.name(), replyTo));
+                    host.begin(
+                            mine,
+                            ranHere ? StartReason.RESTART : reason,
+                            telling(mine.name(), directory.self(), replyTo));
                 } else {
                     replyTo.accept(NodeReply.RETRY);
                 }
