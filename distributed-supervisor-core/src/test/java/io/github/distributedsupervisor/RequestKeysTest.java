@@ -412,6 +412,25 @@ class RequestKeysTest {
         assertThat(database.receipts).hasSize(1);
     }
 
+    @Test
+    void aSleepingChildWhoseStateHasReturnedGetsItsKeysBackToo() {
+        start(database::serve);
+        wallet.credit("paid", 100);
+        creditOthers(20);
+        sleep();
+        Wallet other = cluster.first().entity("wallet", "other", Wallet.class);
+        other.balance();
+        StoredChild backup = database.children.get("wallet:other");
+        other.credit("shows the loss", 1);
+
+        synchronized (database) {
+            database.children.put(backup.name(), backup);
+            database.receipts.clear();
+        }
+
+        await().until(() -> database.receipts.size() == 22);
+    }
+
     private void sleep() {
         pass(Duration.ofMinutes(3));
         await().until(() -> database.children.get(NAME).phase().equals("PASSIVE")

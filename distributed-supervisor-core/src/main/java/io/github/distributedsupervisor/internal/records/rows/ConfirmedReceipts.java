@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.internal.records.rows;
 
 import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.ReceiptEntries;
 import io.github.distributedsupervisor.internal.records.RecordFormat;
 import io.github.distributedsupervisor.internal.records.rows.RowTable.Version;
@@ -12,6 +13,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +30,9 @@ final class ConfirmedReceipts {
     /** An estimate for the objects around the content of a receipt. */
     private static final int OBJECT_BYTES = 300;
 
+    private static final Set<String> WITH_HOST =
+            Set.of(Phase.STARTING.name(), Phase.RUNNING.name(), Phase.RESTARTING.name(), Phase.STOPPING.name());
+
     private final long mostBytes;
     private final Map<String, OfChild> children = new HashMap<>();
     private final Deque<Kept> oldestFirst = new ArrayDeque<>();
@@ -39,19 +44,29 @@ final class ConfirmedReceipts {
         final Map<UUID, Kept> receipts = new LinkedHashMap<>(2);
         Version last;
 
+        /** Whether that version has a host, which may continue it without a take. */
+        boolean hosted;
+
         /** No receipt was last written before this {@link LostChanges#count}. */
         long losses;
 
-        OfChild(String name, Version last, long losses) {
+        OfChild(String name, Version last, boolean hosted, long losses) {
             this.name = name;
             this.last = last;
+            this.hosted = hosted;
             this.losses = losses;
         }
 
         /** A host adds little to the revision, and a take a leap. A transactional child goes back with the database. */
         boolean isContinuedBy(StoredChild child) {
-            long lead = child.revision() - last.revision();
-            return lead >= 0 && lead < RowRules.LEAP / 2 && !RecordFormat.isTransactional(child);
+            boolean follows = hosted
+                    ? child.revision() >= last.revision() && isNear(child.revision())
+                    : last.equals(Version.of(child));
+            return follows && !RecordFormat.isTransactional(child);
+        }
+
+        boolean isNear(long revision) {
+            return Math.abs(revision - last.revision()) < RowRules.LEAP / 2;
         }
     }
 
@@ -84,7 +99,7 @@ final class ConfirmedReceipts {
             forget(child.name());
         }
         if (!RecordFormat.isTransactional(child)) {
-            follow(child.name(), Version.of(child), child.receipts(), losses);
+            follow(child.name(), Version.of(child), WITH_HOST.contains(child.phase()), child.receipts(), losses);
         }
     }
 
@@ -98,17 +113,18 @@ final class ConfirmedReceipts {
             if (known != null && !(keepsState && before != null && known.last.equals(Version.of(before)))) {
                 forget(next.name());
             }
-            follow(next.name(), Version.of(next), brought, losses);
+            follow(next.name(), Version.of(next), next.host() != null, brought, losses);
         }
     }
 
-    private void follow(String name, Version version, List<StoredReceipt> receipts, long losses) {
+    private void follow(String name, Version version, boolean hosted, List<StoredReceipt> receipts, long losses) {
         OfChild known = children.get(name);
         if (known != null) {
             known.last = version;
+            known.hosted = hosted;
         }
         for (StoredReceipt receipt : receipts) {
-            keep(children.computeIfAbsent(name, same -> new OfChild(name, version, losses)), receipt, losses);
+            keep(children.computeIfAbsent(name, same -> new OfChild(name, version, hosted, losses)), receipt, losses);
         }
     }
 
@@ -130,10 +146,10 @@ final class ConfirmedReceipts {
         }
     }
 
-    /** Null unless it is still recent. */
-    synchronized @Nullable StoredReceipt find(String name, UUID key, long now) {
-        OfChild known = children.get(name);
-        Kept kept = known == null ? null : known.receipts.get(key);
+    /** For a child of this node. Null unless it is still recent. */
+    synchronized @Nullable StoredReceipt find(ChildRecord own, UUID key, long now) {
+        OfChild known = children.get(own.name());
+        Kept kept = known == null || !known.isNear(own.revision()) ? null : known.receipts.get(key);
         return kept != null && kept.receipt.recentUntil() > now ? kept.receipt : null;
     }
 
@@ -154,8 +170,12 @@ final class ConfirmedReceipts {
         return lost;
     }
 
-    synchronized boolean has(String name) {
-        return children.containsKey(name);
+    /** The children that may have {@link #lost} receipts. */
+    synchronized List<String> affectedBy(long losses) {
+        return children.values().stream()
+                .filter(known -> known.losses < losses)
+                .map(known -> known.name)
+                .toList();
     }
 
     synchronized void forget(String name) {

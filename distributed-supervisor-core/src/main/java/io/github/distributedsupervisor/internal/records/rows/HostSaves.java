@@ -4,7 +4,6 @@ import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.RecordFormat;
 import io.github.distributedsupervisor.internal.records.rows.RowTable.Version;
 import io.github.distributedsupervisor.internal.turn.transactions.StoredChild;
-import io.github.distributedsupervisor.internal.turn.transactions.StoredReceipt;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -28,41 +27,37 @@ final class HostSaves {
     List<WriteResult> saveAll(List<StoredChild> children) {
         List<RowTable.Row> rows = new ArrayList<>(children.size());
         children.forEach(child -> rows.add(rowOf(child).following(losses.confirmedRevision(child.name()))));
-        long lossCount = losses.count(); // only now, because a loss clears the confirmed revisions
-        List<WriteResult> results = new ArrayList<>(children.size());
-        if (lossCount > 0
-                && children.stream()
-                        .anyMatch(child -> !receipts.lost(child, lossCount, 1).isEmpty())) {
-            rows.forEach(row -> results.add(saveWithLostReceipts(row)));
-        } else {
-            for (boolean changed : table.save(rows)) {
-                RowTable.Row row = rows.get(results.size());
-                if (changed) {
-                    receipts.saved(row.child(), lossCount);
-                }
-                results.add(changed ? WriteResult.SAVED : whyUnchanged(row));
+        List<WriteResult> results = save(rows);
+        for (StoredChild child : children) {
+            if (child.removed()) {
+                receipts.forget(child.name()); // a purge may follow
             }
         }
-        children.stream()
-                .filter(StoredChild::removed)
-                .forEach(ended -> receipts.forget(ended.name())); // a purge may follow
         return results;
     }
 
-    /** Saves the record once for each page of them. */
-    private WriteResult saveWithLostReceipts(RowTable.Row row) {
-        long lossCount = losses.count();
-        List<StoredReceipt> lost = receipts.lost(row.child(), lossCount, Rows.PAGE);
-        do {
-            StoredChild child = row.child().withReceipts(lost);
-            if (!table.save(List.of(new RowTable.Row(child, row.dueAt(), row.lowestRevision())))
-                    .get(0)) {
-                return whyUnchanged(row);
+    /** After a loss, each row takes some of its lost receipts along, and is saved again until none is left. */
+    private List<WriteResult> save(List<RowTable.Row> rows) {
+        long lossCount = losses.count(); // after the confirmed revisions were read, because a loss clears them
+        int share = Math.max(1, Rows.PAGE / rows.size());
+        List<RowTable.Row> full = lossCount == 0
+                ? rows
+                : rows.stream()
+                        .map(row -> row.withReceipts(receipts.lost(row.child(), lossCount, share)))
+                        .toList();
+        List<WriteResult> results = new ArrayList<>(rows.size());
+        for (boolean changed : table.save(full)) {
+            RowTable.Row row = rows.get(results.size());
+            if (changed) {
+                receipts.saved(full.get(results.size()).child(), lossCount);
+                boolean whole = lossCount == 0
+                        || receipts.lost(row.child(), lossCount, 1).isEmpty();
+                results.add(whole ? WriteResult.SAVED : save(List.of(row)).get(0));
+            } else {
+                results.add(whyUnchanged(row));
             }
-            receipts.saved(child, lossCount);
-            lost = receipts.lost(child, lossCount, Rows.PAGE);
-        } while (!lost.isEmpty());
-        return WriteResult.SAVED;
+        }
+        return results;
     }
 
     private static RowTable.Row rowOf(StoredChild child) {
@@ -78,7 +73,7 @@ final class HostSaves {
         RowTable.Row overAnyRow = new RowTable.Row(child, refused.dueAt());
         if (row != null && !RowRules.maySave(refused, row) && RowRules.maySave(overAnyRow, row)) {
             losses.replacing(child.name(), row);
-            return saveWithLostReceipts(overAnyRow);
+            return save(List.of(overAnyRow)).get(0);
         }
         if (row == null
                 ? !RecordFormat.isTransactional(child) && writeBack.test(child)

@@ -126,6 +126,13 @@ public final class LostChanges {
         found("the row of child '" + name + "' is " + (row == null ? "gone" : "older than its last confirmed save"));
     }
 
+    /** The write-back meets many such rows. Each would count as a new loss, after which all receipts are written again. */
+    synchronized void foundInRepair(String evidence) {
+        if (!needsWriteBack()) {
+            found(evidence);
+        }
+    }
+
     public synchronized void found(String evidence) {
         count++;
         confirmed.clear();

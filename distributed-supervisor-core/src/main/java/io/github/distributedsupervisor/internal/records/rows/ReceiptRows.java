@@ -4,6 +4,7 @@ import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.ReceiptEntries;
 import io.github.distributedsupervisor.internal.records.ReceiptStore;
+import io.github.distributedsupervisor.internal.records.RecordFormat;
 import io.github.distributedsupervisor.internal.support.Batches;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.Portions;
@@ -66,8 +67,10 @@ final class ReceiptRows implements ReceiptStore {
     /** A thread that is alone asks by itself, which saves two switches of threads. The others share a statement. */
     @Override
     public @Nullable StoredReceipt find(String child, UUID key) {
-        StoredReceipt written = rows.receipts.find(child, key, parts.time().receiptMillis());
-        if (written != null && parts.node().hosted(child) != null) {
+        ChildRecord own = parts.node().hosted(child);
+        StoredReceipt written =
+                own == null ? null : rows.receipts.find(own, key, parts.time().receiptMillis());
+        if (written != null) {
             return written; // the database may have lost it
         }
         ReceiptTable.Key wanted = new ReceiptTable.Key(child, key);
@@ -129,12 +132,27 @@ final class ReceiptRows implements ReceiptStore {
         return names;
     }
 
-    /** Begins to save those children of this node again whose receipts the database may have lost. */
-    void saveLost() {
-        for (ChildRecord own : parts.node().hosted()) {
-            if (!own.transactional() && rows.receipts.has(own.name())) {
-                var unused = rows.writes.save(own, Wait.NOT_AT_ALL);
+    /** Begins to save those records again whose receipts the database may have lost, also of children that have left. Blocks. */
+    void saveLost(long losses) {
+        List<String> left = new ArrayList<>();
+        for (String name : rows.receipts.affectedBy(losses)) {
+            ChildRecord own = parts.node().hosted(name);
+            if (own == null) {
+                left.add(name);
+            } else {
+                saveIfAnyLost(own, losses);
             }
+        }
+        rows.load(left, records -> {
+            records.forEach(record -> saveIfAnyLost(record, losses));
+            return true;
+        });
+    }
+
+    private void saveIfAnyLost(ChildRecord record, long losses) {
+        if (!record.unreadable()
+                && !rows.receipts.lost(RecordFormat.toStored(record), losses, 1).isEmpty()) {
+            var unused = rows.writes.save(record, Wait.NOT_AT_ALL);
         }
     }
 

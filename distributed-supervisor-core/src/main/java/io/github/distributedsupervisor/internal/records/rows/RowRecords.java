@@ -107,7 +107,7 @@ public class RowRecords extends RecordsInMap implements GroupRecords {
         this.writeBack = new Chore("write back what the database has lost", chores, 0, () -> {
             long losses = writes.losses().count();
             compare(List.copyOf(parts.allPartitions()));
-            receipts.saveLost();
+            receipts.saveLost(losses);
             writes.losses().writtenBack(losses);
             return false;
         });

@@ -171,7 +171,7 @@ final class RowRepair {
         if (own.transactional()) {
             stopIfLost(own, row);
         } else if (row == null && parts.isActive()) {
-            rows.writes.losses().found("the row of child '" + own.name() + "' is gone");
+            rows.writes.losses().foundInRepair("the row of child '" + own.name() + "' is gone");
             insert(own);
         } else if (row != null && row.revision() < own.revision()) {
             rows.writes.save(own, Wait.NOT_AT_ALL);
@@ -181,7 +181,9 @@ final class RowRepair {
     /** The tables have lost the SQL that belongs to its state, so it must go on from its row. */
     private void stopIfLost(ChildRecord own, @Nullable Version row) {
         if (row == null || row.revision() < own.revision()) {
-            rows.writes.losses().found("the row of child '" + own.name() + "' is older than its last commit, or gone");
+            rows.writes
+                    .losses()
+                    .foundInRepair("the row of child '" + own.name() + "' is older than its last commit, or gone");
             parts.node().stopOutdated(own);
         }
     }

@@ -7,6 +7,7 @@ import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.RecordFormat;
 import io.github.distributedsupervisor.internal.records.SleepingChildren;
 import io.github.distributedsupervisor.internal.turn.transactions.StoredChild;
+import io.github.distributedsupervisor.internal.turn.transactions.StoredReceipt;
 import io.github.distributedsupervisor.internal.turn.transactions.Transactions;
 import java.util.Collection;
 import java.util.List;
@@ -70,6 +71,10 @@ public interface RowTable {
         /** The row of a transactional child must be the one before, or it would get a state whose SQL is lost. */
         public Row(StoredChild child, long dueAt) {
             this(child, dueAt, RecordFormat.isTransactional(child) ? child.revision() - 1 : 0);
+        }
+
+        Row withReceipts(List<StoredReceipt> more) {
+            return more.isEmpty() ? this : new Row(child.withReceipts(more), dueAt, lowestRevision);
         }
 
         /** The same row for a save that fails if the database has lost this revision. */

@@ -66,13 +66,15 @@ class ConfirmedReceiptsTest {
         IntStream.range(0, 500).forEach(each -> call("c" + each, each));
 
         List<Integer> known = IntStream.range(0, 500)
-                .filter(each -> receipts.find("c" + each, id(each), 0) != null)
+                .filter(each -> receipts.find(record("c" + each, LEAP, 0, 0), id(each), 0) != null)
                 .boxed()
                 .toList();
 
         assertThat(known).hasSizeBetween(20, LIMIT / ANSWER_BYTES).allMatch(each -> each >= 500 - known.size());
-        assertThat(receipts.find("c498", id(499), 0)).as("of another child").isNull();
-        assertThat(receipts.has("c0")).isFalse();
+        assertThat(receipts.find(record("c498", LEAP, 0, 0), id(499), 0))
+                .as("of another child")
+                .isNull();
+        assertThat(receipts.affectedBy(1)).hasSameSizeAs(known);
     }
 
     @Test
@@ -97,6 +99,18 @@ class ConfirmedReceiptsTest {
         assertThat(lostAt(LEAP + 9)).hasSize(1);
         assertThat(lostAt(LEAP + 8)).as("an earlier record").isEmpty();
         assertThat(lostAt(2 * LEAP + 1)).as("the take of another node").isEmpty();
+        assertThat(receipts.find(at(2 * LEAP + 1), id(9), 0)).isNull();
+    }
+
+    @Test
+    void theyDoNotGoWithTheRecordOfAnotherNodeThatHasRepeatedALostTake() {
+        call("a", 1);
+        StoredChild asleep =
+                RecordFormat.toStored(at(LEAP + 2).passive(null, 0, 7).withRevision(LEAP + 3));
+        receipts.saved(asleep, 0);
+
+        assertThat(lostAt(LEAP + 5)).isEmpty();
+        assertThat(receipts.lost(asleep, 1, 100)).hasSize(1);
     }
 
     @Test
@@ -108,7 +122,7 @@ class ConfirmedReceiptsTest {
 
         receipts.taken(at(LEAP + 8), at(2 * LEAP + 8), 0);
         assertThat(lostAt(2 * LEAP + 10)).isEmpty();
-        assertThat(receipts.find("a", id(9), 0)).isNull();
+        assertThat(receipts.find(at(2 * LEAP + 10), id(9), 0)).isNull();
     }
 
     @Test
@@ -116,18 +130,18 @@ class ConfirmedReceiptsTest {
         receipts.taken(at(LEAP), record("a", 2 * LEAP, 1, ReceiptEntries.HAS_ROW), 0);
 
         assertThat(lostAt(2 * LEAP + 1)).map(StoredReceipt::expiresAt).containsExactly(RECENT + 1);
-        assertThat(receipts.find("a", id(1), 0).content()).hasSizeGreaterThan(ANSWER_BYTES);
+        assertThat(receipts.find(at(2 * LEAP), id(1), 0).content()).hasSizeGreaterThan(ANSWER_BYTES);
     }
 
     @Test
     void aReceiptThatIsNoLongerRecentGoesAlsoWithoutAnotherCall() {
         call("a", 1);
         call("a", 2);
-        assertThat(receipts.find("a", id(1), RECENT + 1)).isNull();
+        assertThat(receipts.find(at(LEAP), id(1), RECENT + 1)).isNull();
 
         receipts.prune(RECENT + 1);
 
-        assertThat(receipts.find("a", id(1), 0)).isNull();
-        assertThat(receipts.find("a", id(2), 0)).isNotNull();
+        assertThat(receipts.find(at(LEAP), id(1), 0)).isNull();
+        assertThat(receipts.find(at(LEAP), id(2), 0)).isNotNull();
     }
 }
