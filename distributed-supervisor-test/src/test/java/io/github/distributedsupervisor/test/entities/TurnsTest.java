@@ -147,6 +147,10 @@ class TurnsTest {
     private static SupervisorCluster cluster;
 
     private static SupervisorCluster newCluster() {
+        return newCluster(supervisor -> {});
+    }
+
+    private static SupervisorCluster newCluster(Consumer<DistributedSupervisorBuilder> settings) {
         return SupervisorCluster.builder()
                 .nodes(2)
                 .database(Duration.ofMinutes(2))
@@ -155,6 +159,7 @@ class TurnsTest {
                     @Override
                     public void supervisor(DistributedSupervisorBuilder supervisor, int node) {
                         supervisor.callTimeout(Duration.ofSeconds(40)).messageMemory(2 << 20);
+                        settings.accept(supervisor);
                     }
                 })
                 .start();
@@ -385,7 +390,8 @@ class TurnsTest {
             reads.incrementAndGet();
             return new byte[100_000];
         });
-        try (SupervisorCluster own = newCluster()) {
+        // in an outage, an entity runs only as long as its lease
+        try (SupervisorCluster own = newCluster(supervisor -> supervisor.lease(Duration.ofSeconds(40)))) {
             DistributedSupervisor supervisor = own.supervisor();
             Order order = supervisor.entity("durable", "7", Order.class);
             Order hasty =
@@ -394,13 +400,16 @@ class TurnsTest {
             own.database().makeUnavailable();
             assertThatThrownBy(() -> hasty.play(script("change", (context, lines) -> lines.add("a"))));
 
-            for (int round = 1; round <= 3; round++) {
+            // an answer goes a moment after its caller, so a round may find the memory still full
+            await("more answers than the memory holds").until(() -> {
+                int before = reads.get();
                 List<CompletableFuture<Object>> answers = IntStream.range(0, 100)
                         .mapToObj(i -> hasty.playAsync(read))
                         .toList();
                 assertThat(answers).allSatisfy(each -> assertThatThrownBy(each::join));
-                assertThat(reads.getAndSet(0)).as("answers of 100 KB in 2 MB").isBetween(1, 30);
-            }
+                assertThat(reads.get() - before).as("answers of 100 KB in 2 MB").isLessThanOrEqualTo(30);
+                return reads.get() > 30;
+            });
             own.database().makeAvailable();
             assertThat(order.lines()).containsExactly("a");
         }
