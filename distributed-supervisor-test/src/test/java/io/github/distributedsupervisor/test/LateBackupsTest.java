@@ -16,6 +16,7 @@ import com.hazelcast.spi.merge.MergingValue;
 import com.hazelcast.spi.merge.SplitBrainMergePolicy;
 import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.exception.SupervisorException;
+import io.github.distributedsupervisor.operations.SupervisorOperations;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
@@ -71,7 +72,9 @@ class LateBackupsTest {
         cluster.partition(0);
         cluster.awaitSettled();
         cluster.node(0).hazelcast().getMap(MAP).set(KEY, "value");
-        cluster.supervisor(0).operations().acceptLostNodes(); // so that the side that joins has the only record
+        SupervisorOperations alone = cluster.supervisor(0).operations();
+        await("it misses the others").until(() -> !alone.local().lease().held());
+        assertThat(alone.acceptLostNodes()).isEqualTo(2); // so that the side that joins has the only record
         cluster.supervisor(0)
                 .startChild(ChildSpec.of(SplitMergeTest.Diary.class).name("made-alone"));
 
