@@ -359,7 +359,6 @@ final class ProcessContext implements ChildContext, JobContext {
         parts.thread().order(() -> {}); // the request may come from another thread
     }
 
-    /** The time until a deadline is negative once that has passed. */
     /** A time such as {@link Instant#MAX} has no milliseconds. It counts as the latest time, which never comes, or as long past. */
     private static long millisOf(Instant due) {
         return due.isAfter(LATEST)
@@ -367,6 +366,7 @@ final class ProcessContext implements ChildContext, JobContext {
                 : due.isBefore(EARLIEST) ? EARLIEST.toEpochMilli() : due.toEpochMilli();
     }
 
+    /** The time until a deadline is negative once that has passed. */
     private static Duration notNegative(Duration delay) {
         return delay.isNegative() ? Duration.ZERO : delay;
     }
