@@ -17,6 +17,7 @@ import io.github.distributedsupervisor.internal.turn.transactions.MessagePolicy;
 import io.github.distributedsupervisor.internal.turn.transactions.StoredChild;
 import java.time.Duration;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -236,12 +237,15 @@ class RequestKeysTest {
                 .mapToObj(each -> wallet.creditLater("key-" + each % 500))
                 .toList();
         calls.forEach(CompletableFuture::join);
-        creditOthers(3);
 
         assertThat(wallet.balance()).isEqualTo(500);
         assertThat(calls.get(700).join()).isEqualTo(calls.get(200).join());
-        assertThat(database.receipts).hasSize(503);
-        assertThat(saved()).hasSizeLessThan(1_500);
+        assertThat(database.receipts).hasSize(500);
+        // an answer can leave before its child hears of the rows, so their receipts leave with one of the next writes
+        await().untilAsserted(() -> {
+            wallet.credit(UUID.randomUUID().toString(), 0);
+            assertThat(saved()).hasSizeLessThan(1_500);
+        });
     }
 
     @Test
