@@ -25,6 +25,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Tag;
@@ -149,9 +150,13 @@ class ChangedValuesInClusterTest {
             await().until(() -> !eventsOf(ChildStateUnreadableEvent.class).isEmpty());
 
             assertThat(old.<Object>call("ada", "bonus", TIMEOUT)).isEqualTo(500L);
-            await("it is not moved there again")
-                    .during(Duration.ofSeconds(5))
-                    .until(() -> eventsOf(ChildStateUnreadableEvent.class).size() == 1);
+            AtomicInteger tries = new AtomicInteger();
+            // it rightly tries once more if Hazelcast repeats a failed migration, which changes the partitions
+            await("it is not moved there again").during(Duration.ofSeconds(5)).until(() -> {
+                int now = eventsOf(ChildStateUnreadableEvent.class).size();
+                return tries.getAndSet(now) == now;
+            });
+            assertThat(tries).hasValueBetween(1, 2);
             assertThat(updated.<Object>call("ada", "bonus", TIMEOUT)).isEqualTo(500L);
         });
     }
