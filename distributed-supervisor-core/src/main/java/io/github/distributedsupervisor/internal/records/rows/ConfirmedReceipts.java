@@ -178,6 +178,12 @@ final class ConfirmedReceipts {
                 .toList();
     }
 
+    /** A higher revision would prove nothing, because after a loss another node can repeat the take of this one. */
+    synchronized boolean isLastSaved(ChildRecord row) {
+        OfChild known = children.get(row.name());
+        return known != null && !row.unreadable() && known.last.equals(Version.of(row));
+    }
+
     synchronized void forget(String name) {
         children.remove(name);
     }

@@ -4,7 +4,6 @@ import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.ReceiptEntries;
 import io.github.distributedsupervisor.internal.records.ReceiptStore;
-import io.github.distributedsupervisor.internal.records.RecordFormat;
 import io.github.distributedsupervisor.internal.support.Batches;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.Portions;
@@ -139,21 +138,18 @@ final class ReceiptRows implements ReceiptStore {
             ChildRecord own = parts.node().hosted(name);
             if (own == null) {
                 left.add(name);
-            } else {
-                saveIfAnyLost(own, losses);
+            } else if (!own.transactional()) {
+                var unused = rows.writes.save(own, Wait.NOT_AT_ALL);
             }
         }
         rows.load(left, records -> {
-            records.forEach(record -> saveIfAnyLost(record, losses));
+            for (ChildRecord row : records) {
+                if (rows.receipts.isLastSaved(row)) {
+                    var unused = rows.writes.save(row, Wait.NOT_AT_ALL);
+                }
+            }
             return true;
         });
-    }
-
-    private void saveIfAnyLost(ChildRecord record, long losses) {
-        if (!record.unreadable()
-                && !rows.receipts.lost(RecordFormat.toStored(record), losses, 1).isEmpty()) {
-            var unused = rows.writes.save(record, Wait.NOT_AT_ALL);
-        }
     }
 
     /** Deletes one page of the rows that have expired, and returns whether there may be more. Blocks. */

@@ -114,6 +114,16 @@ class ConfirmedReceiptsTest {
     }
 
     @Test
+    void theRowOfAChildThatHasLeftMustBeTheOneThatWasLastSaved() {
+        call("a", 1);
+
+        assertThat(receipts.isLastSaved(at(LEAP + 1))).isTrue();
+        assertThat(receipts.isLastSaved(at(LEAP + 2))).isFalse();
+        assertThat(receipts.isLastSaved(at(LEAP + 1).claimedBy("other", 7).withRevision(LEAP + 1)))
+                .isFalse();
+    }
+
+    @Test
     void aTakeKeepsThemOnlyIfItFollowsTheLastSave() {
         call("a", 9);
 
