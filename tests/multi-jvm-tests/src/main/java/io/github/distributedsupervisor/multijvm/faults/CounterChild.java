@@ -63,7 +63,7 @@ public final class CounterChild implements Child, Stateful<CounterChild.Count> {
     public void onStart(ChildContext newContext) {
         context = newContext;
         services.points().reach(FaultPoint.STARTING, newContext.name());
-        write(Event.START, "");
+        write(System.nanoTime(), Event.START, "");
         services.writes().begin(newContext.name(), newContext.incarnation());
         Duration tick =
                 services.isFine(newContext.name()) ? FINE : services.options().tick();
@@ -76,7 +76,7 @@ public final class CounterChild implements Child, Stateful<CounterChild.Count> {
         long due = tickDue;
         long now = System.nanoTime();
         tickDue = now + period.toNanos();
-        write(Event.TICK, now - due > LATE_NANOS ? " due=" + due : "");
+        write(now, Event.TICK, now - due > LATE_NANOS ? " due=" + due : "");
     }
 
     @Override
@@ -91,7 +91,8 @@ public final class CounterChild implements Child, Stateful<CounterChild.Count> {
         } else if (!message.equals(COUNT)) {
             throw new ChildReplyException("unknown message " + message);
         }
-        write(Event.CALL, stored + (System.nanoTime() - began > QUICK_NANOS ? " began=" + began : ""));
+        long now = System.nanoTime();
+        write(now, Event.CALL, stored + (now - began > QUICK_NANOS ? " began=" + began : ""));
         return count;
     }
 
@@ -108,7 +109,7 @@ public final class CounterChild implements Child, Stateful<CounterChild.Count> {
     public void onStop(StopReason reason) {
         services.writes().end(here().name(), here().incarnation());
         services.points().reach(FaultPoint.STOPPING, here().name());
-        write(Event.STOP, " " + reason);
+        write(System.nanoTime(), Event.STOP, " " + reason);
         services.points().reach(FaultPoint.STOPPED, here().name());
     }
 
@@ -128,7 +129,8 @@ public final class CounterChild implements Child, Stateful<CounterChild.Count> {
         return Objects.requireNonNull(context);
     }
 
-    private void write(Event event, String detail) {
-        services.file().write(here().name(), here().incarnation(), event, count, detail);
+    /** The time must be the one from which the detail was made, because the process can be paused between two readings. */
+    private void write(long nanos, Event event, String detail) {
+        services.file().write(nanos, here().name(), here().incarnation(), event, count, detail);
     }
 }

@@ -22,8 +22,8 @@ public final class WitnessFile {
     }
 
     /** Writes a line that ends with the detail, which is empty or begins with a space. */
-    public void write(String name, long incarnation, WitnessLog.Event event, long count, String detail) {
-        String line = WitnessLog.line(System.nanoTime(), name, incarnation, event, count) + detail + "\n";
+    public void write(long nanos, String name, long incarnation, WitnessLog.Event event, long count, String detail) {
+        String line = WitnessLog.line(nanos, name, incarnation, event, count) + detail + "\n";
         try {
             out.write(line.getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {

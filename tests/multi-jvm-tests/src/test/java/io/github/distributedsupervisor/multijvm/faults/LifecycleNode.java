@@ -93,7 +93,7 @@ class LifecycleNode {
         }
 
         private void write(Event event) {
-            file.write(name, started, event, 0, "");
+            file.write(System.nanoTime(), name, started, event, 0, "");
         }
     }
 }

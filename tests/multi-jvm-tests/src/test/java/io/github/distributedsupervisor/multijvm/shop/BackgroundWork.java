@@ -35,7 +35,7 @@ class BackgroundWork {
     @Transactional
     public void sendInvoices() {
         ScheduledRun run = ScheduledRun.current().orElseThrow();
-        witness.write(run.name(), run.incarnation(), WitnessLog.Event.TICK, 0, "");
+        witness.write(System.nanoTime(), run.name(), run.incarnation(), WitnessLog.Event.TICK, 0, "");
         insert("JOB", run.scheduledFor().toString());
     }
 

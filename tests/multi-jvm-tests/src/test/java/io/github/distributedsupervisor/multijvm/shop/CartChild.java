@@ -66,6 +66,6 @@ class CartChild extends EntityChild<CartChild.State> implements Cart {
     }
 
     private void log(WitnessLog.Event event) {
-        witness.write(context().name(), context().incarnation(), event, state().orders(), "");
+        witness.write(System.nanoTime(), context().name(), context().incarnation(), event, state().orders(), "");
     }
 }
