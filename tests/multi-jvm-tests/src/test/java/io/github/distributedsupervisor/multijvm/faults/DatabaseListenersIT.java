@@ -2,7 +2,7 @@ package io.github.distributedsupervisor.multijvm.faults;
 
 import static io.github.distributedsupervisor.multijvm.bookings.Point.AFTER_COMMIT;
 import static io.github.distributedsupervisor.multijvm.bookings.Point.BEFORE_COMMIT;
-import static io.github.distributedsupervisor.multijvm.bookings.Point.BEFORE_ROW;
+import static io.github.distributedsupervisor.multijvm.bookings.Point.BEFORE_LIMIT;
 import static io.github.distributedsupervisor.multijvm.bookings.Point.IN_COMMIT;
 import static io.github.distributedsupervisor.multijvm.bookings.Point.IN_METHOD;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -71,7 +71,7 @@ class DatabaseListenersIT {
                     new Fault("kill of a listener before its commit", () -> faults.kill("listener", BEFORE_COMMIT)),
                     new Fault("kill of a listener after its commit", () -> faults.kill("listener", AFTER_COMMIT)),
                     new Fault("pause in the method of a listener", () -> faults.pause("listener", IN_METHOD)),
-                    new Fault("pause before the deletion", () -> faults.pause("listener", BEFORE_ROW)),
+                    new Fault("pause before the deletion", () -> faults.pause("listener", BEFORE_LIMIT)),
                     new Fault("pause after the deletion", () -> faults.pause("listener", BEFORE_COMMIT)),
                     new Fault("pause of open senders", faults::pauseOpenSenders),
                     new Fault("split", () -> faults.split("listener", IN_METHOD)),
@@ -153,7 +153,10 @@ class DatabaseListenersIT {
         }
     }
 
-    /** Shows that the checks of the other tests can fail. At an earlier point, the interruption of the method may prevent the commit. */
+    /**
+     * Shows that the checks of the other tests can fail. At an earlier point, the interruption of the method may prevent the commit.
+     * At a later one, MySQL has its limit for an idle session already, and ends the transaction.
+     */
     @Test
     void withoutTheCheckOfTheDeletionAnEventCountsTwice() throws Exception {
         try (DatabaseCluster cluster = DatabaseCluster.create("listeners-control", 2, 0);
@@ -161,7 +164,7 @@ class DatabaseListenersIT {
             cluster.addOption("-D" + BookingApplication.WITHOUT_DELETION_CHECK + "=true");
             start(bookings);
 
-            new BookingFaults(bookings).pause("listener", BEFORE_ROW);
+            new BookingFaults(bookings).pause("listener", BEFORE_LIMIT);
 
             await().pollInterval(POLL)
                     .untilAsserted(() -> assertThat(cluster.database.query(VIOLATIONS))
