@@ -295,6 +295,8 @@ abstract class ChildStoreContract {
                     .hasMessageContaining("'ann'")
                     .hasMessageContaining("database");
             assertThat(supervisor.localChildren()).doesNotContainKey("ann");
+            // the node checks the database after a failure, and refuses calls from then until a check succeeds
+            await().until(() -> supervisor.operations().local().store().problem() != null);
         } finally {
             sql.execute("ALTER TABLE supervised_child_away RENAME TO supervised_child");
         }
