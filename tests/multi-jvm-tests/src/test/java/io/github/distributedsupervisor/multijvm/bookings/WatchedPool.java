@@ -69,11 +69,9 @@ final class WatchedPool extends HikariDataSource {
                 && arguments[0] instanceof String sql
                 && sql.contains("DELETE")
                 && sql.contains("receiver = ? AND due_since = ?")
-                && Boolean.getBoolean(BookingApplication.WITH_LISTENERS)) {
-            reach(Point.BEFORE_ROW); // a listener has only the row of its event
-            if (Boolean.getBoolean(BookingApplication.WITHOUT_DELETION_CHECK)) {
-                return alwaysCountingOne(connection.prepareStatement(sql));
-            }
+                && Boolean.getBoolean(BookingApplication.WITH_LISTENERS)
+                && Boolean.getBoolean(BookingApplication.WITHOUT_DELETION_CHECK)) {
+            return alwaysCountingOne(connection.prepareStatement(sql));
         }
         if (ignoresDeletion && method.getName().equals("prepareStatement") && arguments[0] instanceof String sql) {
             arguments[0] = sql.replaceAll(
