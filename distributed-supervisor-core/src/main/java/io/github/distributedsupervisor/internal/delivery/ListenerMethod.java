@@ -141,7 +141,8 @@ final class ListenerMethod implements TransactionDriver.Party {
     Attempt.Failure failureOf(TransactionOutcome outcome) {
         Throwable failure = outcome.failure();
         if (failure == null) {
-            return Attempt.Failure.of(End.ROLLBACK, null, "", false);
+            // A rollback counts like an exception, because a refused event would not hold back its key.
+            return Attempt.Failure.of(End.CRASH, null, "", false);
         }
         boolean begun = outcome.stage() != Stage.NOT_BEGUN;
         End end = ExceptionRules.ofListener(parts.services().calls())

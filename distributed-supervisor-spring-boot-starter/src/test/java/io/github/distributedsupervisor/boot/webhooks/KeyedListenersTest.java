@@ -30,6 +30,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Scope;
+import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.interceptor.TransactionAspectSupport;
 import org.springframework.transaction.support.TransactionTemplate;
 
 @Tag("slow")
@@ -82,6 +84,54 @@ class KeyedListenersTest extends Nodes {
         await().until(() -> messages(node).recentBacklog().due() == 3);
         messages(node).discard(id);
         await().until(() -> endpoints.acceptedBy("broken").equals(List.of(1, 2, 3)));
+    }
+
+    private static void askForRollback() {
+        TransactionAspectSupport.currentTransactionStatus().setRollbackOnly();
+    }
+
+    /** Asks for a rollback in the first two attempts at the first event. */
+    static class RollingBack {
+        private final Endpoints endpoints;
+
+        RollingBack(Endpoints endpoints) {
+            this.endpoints = endpoints;
+        }
+
+        @Transactional
+        @DurableEventListener(value = "webhook", key = "#event.endpoint")
+        void send(Notice event) throws Exception {
+            if (event.number() == 0 && DurableEvent.attempt() < 3) {
+                askForRollback();
+            } else {
+                endpoints.post(event, "");
+            }
+        }
+
+        @Transactional
+        @DurableEventListener(value = "export", key = "#a0.tenant", batchSize = 10)
+        void export(List<Export> events) throws Exception {
+            if (events.stream().anyMatch(event -> event.number() == 0) && DurableEvent.attempt() < 3) {
+                askForRollback();
+                return;
+            }
+            for (Export event : events) {
+                endpoints.upload(event);
+            }
+        }
+    }
+
+    @Test
+    void anEventWhoseMethodAsksForARollbackIsRetriedAndHoldsItsKey() {
+        ConfigurableApplicationContext node = start(RollingBack.class, QUICK_RETRIES);
+
+        publish(node, upTo(3).stream().map(number -> new Notice("alone", number)));
+        publish(node, upTo(6).stream().map(i -> new Export(i % 2 == 0 ? "ann" : "bob", i / 2)));
+
+        for (String key : List.of("alone", "ann", "bob")) {
+            await().until(() -> endpoints.acceptedBy(key).contains(2));
+            assertThat(endpoints.acceptedBy(key)).isEqualTo(upTo(3));
+        }
     }
 
     @Test
