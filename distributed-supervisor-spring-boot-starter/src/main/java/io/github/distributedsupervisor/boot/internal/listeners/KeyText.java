@@ -48,6 +48,8 @@ final class KeyText {
             return elements.stream();
         } else if (value instanceof Map<?, ?> map) {
             return Stream.concat(map.keySet().stream(), map.values().stream());
+        } else if (value instanceof Map.Entry<?, ?> entry) {
+            return Stream.of(entry.getKey(), entry.getValue());
         } else if (value instanceof Optional<?> optional) {
             return optional.stream();
         }

@@ -114,6 +114,8 @@ class KeyExpressionTest {
             without a toString() | {part: {#event.bytes}}
             without a toString() | T(java.util.Optional).of(#event.any)
             without a toString() | #event.wrapped()
+            without a toString() | T(java.util.Map).entry('k', #event.any)
+            whose order can differ | T(java.util.Map).entry(#event.tags.keySet(), 1)
             whose order can differ | #event.tags
             whose order can differ | {#event.tags.keySet()}
             has failed | #event.any.missing
