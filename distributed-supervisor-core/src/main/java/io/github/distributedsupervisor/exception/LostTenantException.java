@@ -18,7 +18,9 @@ import java.io.Serial;
  * read-only transactions makes no difference.
  *
  * <p>Nothing is compared if a derived value or the owner of an entity replaces that of the caller, or if the resolver throws an
- * exception or returns null. Work without a caller, such as a reminder, and the threads that your code starts are not checked.
+ * exception or returns null. Work without a caller, such as {@code onStart} or a reminder, and the threads that your code starts
+ * are not checked. So an application with entities does not start if it has a resolver or a router, and its tenant is unknown. That
+ * leaves out a router whose key depends on whether the transaction is read-only.
  *
  * <p>The remedy is a {@code ThreadLocalAccessor} for the tenant's id, whose value the resolver reads. If the difference is intended,
  * or if your code passes the tenant to Hibernate's session builder, add {@code database-tenant} to

@@ -132,6 +132,7 @@ final class CallSettings {
         checks.add(() -> {
             boolean guarded = !routers.get().isEmpty(); // a context can be started again
             routers.find(beanFactory);
+            routers.anyOfTenants().ifPresent(unknownTenant::noteRouter);
             if (!guarded && !routers.get().isEmpty()) {
                 RoutedSql.guard(beanFactory);
             }

@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
+import io.github.distributedsupervisor.boot.internal.context.TenantCheck;
 import io.github.distributedsupervisor.boot.internal.setup.InvalidSupervisorSetupException;
 import io.github.distributedsupervisor.internal.turn.transactions.CarriedContext;
 import io.github.distributedsupervisor.internal.turn.transactions.Tenancy;
@@ -17,10 +18,24 @@ import org.jspecify.annotations.Nullable;
  */
 final class UnknownTenant {
 
+    private static final String REMEDY =
+            "Set distributed-supervisor.tenant-key to the key of the tenant's accessor, and keep that out of"
+                    + " propagate-except. If there is none, define a ThreadLocalAccessor bean with the key"
+                    + " 'tenant', whose value the resolver or router reads: see docs/reference/tenants.md. If the ids"
+                    + " contain the tenant, deriveContext works too. If all tenants may use the same"
+                    + " entities, set @SupervisedEntity(sharedByTenants = true).";
+
     /** One for each supervisor. All have the same types, but a customizer may be meant for only one. */
     private final List<Tenancy> supervisors = new CopyOnWriteArrayList<>();
 
     private final List<AccessorPropagator> accessors = new CopyOnWriteArrayList<>();
+
+    private volatile @Nullable String router;
+
+    /** @param bean a routing data source that may choose by tenant */
+    void noteRouter(String bean) {
+        router = bean;
+    }
 
     void add(Tenancy supervisor) {
         supervisors.add(supervisor);
@@ -59,15 +74,17 @@ final class UnknownTenant {
                             + "' needs the supervisor, so its key was unknown when that was built." + harm,
                     "Set distributed-supervisor.tenant-key=" + late + ".");
         }
+        String unknown = ", but no ThreadLocalAccessor is known to carry the tenant. The keys of those that travel are "
+                + keys + "." + harm;
         if (hibernateHasTenants.getAsBoolean()) {
             throw new InvalidSupervisorSetupException(
-                    "Hibernate has a CurrentTenantIdentifierResolver, but no ThreadLocalAccessor is known to carry the"
-                            + " tenant. The keys of those that travel are " + keys + "." + harm,
-                    "Set distributed-supervisor.tenant-key to the key of the tenant's accessor, and keep that out of"
-                            + " propagate-except. If there is none, define a ThreadLocalAccessor bean with the key"
-                            + " 'tenant', whose value the resolver reads: see docs/reference/tenants.md. If the ids"
-                            + " contain the tenant, deriveContext works too. If all tenants may use the same"
-                            + " entities, set @SupervisedEntity(sharedByTenants = true).");
+                    "Hibernate has a CurrentTenantIdentifierResolver" + unknown, REMEDY);
+        }
+        if (router != null) {
+            throw new InvalidSupervisorSetupException(
+                    "The routing DataSource '" + router + "' may choose by tenant" + unknown,
+                    REMEDY + " If the router's key is no tenant, add '" + TenantCheck.NAME
+                            + "' to distributed-supervisor.propagate-except.");
         }
     }
 }

@@ -9,6 +9,7 @@ import io.github.distributedsupervisor.EntityChild;
 import io.github.distributedsupervisor.SupervisedEntity;
 import io.github.distributedsupervisor.boot.DurableEventListener;
 import io.github.distributedsupervisor.exception.LostTenantException;
+import io.micrometer.context.ThreadLocalAccessor;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -206,7 +207,7 @@ class SeveralDatabasesTest extends Nodes {
         }
     }
 
-    @Import(Booking.class)
+    @Import({Booking.class, NotebookEntity.class})
     static class PrimaryAndReplica {
 
         @Bean
@@ -234,6 +235,70 @@ class SeveralDatabasesTest extends Nodes {
         node.publishEvent(new Noted(2));
 
         await().until(() -> endpoints.accepted() == 2);
+    }
+
+    @Import(NotebookEntity.class)
+    static class ByTenant {
+
+        @Bean
+        DataSource dataSource() {
+            AbstractRoutingDataSource router = new AbstractRoutingDataSource() {
+                @Override
+                protected Object determineCurrentLookupKey() {
+                    return TENANT.get();
+                }
+            };
+            router.setTargetDataSources(Map.of("south", Databases.database()));
+            router.setDefaultTargetDataSource(Databases.database());
+            return router;
+        }
+    }
+
+    static class WithAccessor extends ByTenant {
+
+        @Bean
+        ThreadLocalAccessor<String> organization() {
+            return new ThreadLocalAccessor<>() {
+                @Override
+                public Object key() {
+                    return "orgId";
+                }
+
+                @Override
+                public String getValue() {
+                    return TENANT.get();
+                }
+
+                @Override
+                public void setValue(String id) {
+                    TENANT.set(id);
+                }
+
+                @Override
+                public void setValue() {
+                    TENANT.remove();
+                }
+            };
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(classes = {ByTenant.class, WithAccessor.class})
+    void entitiesBesideARouterWhoseTenantIsUnknownAreRefused(Class<?> application) {
+        assertThatThrownBy(() -> start(application))
+                .hasStackTraceContaining("The routing DataSource 'dataSource'")
+                .hasStackTraceContaining("notebook");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"tenant-key=orgId", "propagate-except=database-tenant"})
+    void eachRemedyLetsTheEntitiesRun(String remedy) {
+        node = start(WithAccessor.class, "distributed-supervisor." + remedy);
+
+        assertThat(node.getBean(DistributedSupervisor.class)
+                        .entity(Notebook.class, "a")
+                        .count())
+                .isZero();
     }
 
     @Test

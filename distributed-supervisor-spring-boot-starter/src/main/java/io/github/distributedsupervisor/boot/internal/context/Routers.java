@@ -2,9 +2,11 @@ package io.github.distributedsupervisor.boot.internal.context;
 
 import io.github.distributedsupervisor.boot.internal.jdbc.Pools;
 import java.lang.reflect.Method;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +44,14 @@ public final class Routers implements Supplier<Map<String, TenantCheck.Resolver>
         found = Map.copyOf(routers);
     }
 
+    /** The name of a router that may choose by tenant. One whose key follows the transaction is taken to choose a replica. */
+    public Optional<String> anyOfTenants() {
+        return found.entrySet().stream()
+                .filter(each -> each.getValue() instanceof Router router && !router.followsTransaction())
+                .map(Map.Entry::getKey)
+                .min(Comparator.naturalOrder());
+    }
+
     @Override
     public Map<String, TenantCheck.Resolver> get() {
         return found;
@@ -74,20 +84,31 @@ public final class Routers implements Supplier<Map<String, TenantCheck.Resolver>
         /** Asks for the target of a writing transaction, because any other work may go to a replica. */
         @Override
         public @Nullable String answer() {
-            boolean readOnly = TransactionSynchronizationManager.isCurrentTransactionReadOnly();
-            boolean active = TransactionSynchronizationManager.isActualTransactionActive();
-            TransactionSynchronizationManager.setCurrentTransactionReadOnly(false);
+            return inTransaction(
+                    false,
+                    () -> Objects.equals(
+                                    ReflectionUtils.invokeMethod(TARGET, router), router.getResolvedDefaultDataSource())
+                            ? "the default"
+                            : TenantCheck.textOf(ReflectionUtils.invokeMethod(KEY, router)));
+        }
+
+        boolean followsTransaction() {
+            Supplier<@Nullable String> key = () -> TenantCheck.textOf(ReflectionUtils.invokeMethod(KEY, router));
+            return !Objects.equals(inTransaction(false, key), inTransaction(true, key));
+        }
+
+        private static @Nullable String inTransaction(boolean readOnly, Supplier<@Nullable String> question) {
+            boolean wasReadOnly = TransactionSynchronizationManager.isCurrentTransactionReadOnly();
+            boolean wasActive = TransactionSynchronizationManager.isActualTransactionActive();
+            TransactionSynchronizationManager.setCurrentTransactionReadOnly(readOnly);
             TransactionSynchronizationManager.setActualTransactionActive(true);
             try {
-                return Objects.equals(
-                                ReflectionUtils.invokeMethod(TARGET, router), router.getResolvedDefaultDataSource())
-                        ? "the default"
-                        : TenantCheck.textOf(ReflectionUtils.invokeMethod(KEY, router));
+                return question.get();
             } catch (RuntimeException e) {
                 return null; // a transaction would get the same exception
             } finally {
-                TransactionSynchronizationManager.setCurrentTransactionReadOnly(readOnly);
-                TransactionSynchronizationManager.setActualTransactionActive(active);
+                TransactionSynchronizationManager.setCurrentTransactionReadOnly(wasReadOnly);
+                TransactionSynchronizationManager.setActualTransactionActive(wasActive);
             }
         }
     }
