@@ -282,7 +282,12 @@ public final class Messenger {
                     if (sending != null && reply instanceof Reply.Failed) {
                         asText.set(failureOf(name, reply));
                     }
-                    complete(call, repeatable, answer, reply, failure, waiting);
+                    Runnable completion = () -> complete(call, repeatable, answer, reply, failure, waiting);
+                    if (blocks == Pending.Blocks.NOBODY) {
+                        calls.contexts().completeFor(context, completion);
+                    } else {
+                        completion.run();
+                    }
                 }));
         pending.repeatable = repeatable;
         pending.blocks = blocks;

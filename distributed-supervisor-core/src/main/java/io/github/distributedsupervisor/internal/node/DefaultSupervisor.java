@@ -58,6 +58,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -190,7 +191,11 @@ public final class DefaultSupervisor implements DistributedSupervisor {
 
     @Override
     public CompletableFuture<ChildRef> startChildAsync(ChildSpec spec) {
-        return starter.start(spec, parts.threads().callbacks());
+        return starter.start(spec, callbacksOfCaller(spec.name().orElse(spec.type())));
+    }
+
+    private Executor callbacksOfCaller(String child) {
+        return parts.ownership().contexts().completing(child, parts.threads().callbacks());
     }
 
     @Override
@@ -201,7 +206,7 @@ public final class DefaultSupervisor implements DistributedSupervisor {
 
     @Override
     public CompletableFuture<List<StartResult>> startChildrenAsync(Collection<ChildSpec> specs) {
-        return starter.startAll(specs, parts.threads().callbacks());
+        return starter.startAll(specs, callbacksOfCaller("of a bulk start"));
     }
 
     @Override
@@ -212,8 +217,8 @@ public final class DefaultSupervisor implements DistributedSupervisor {
 
     @Override
     public CompletableFuture<ChildRef> getOrStartAsync(String child, ChildSpec spec) {
-        return ChildStarter.then(
-                starter.getOrStart(spec.name(child)), parts.threads().callbacks(), starter::accept);
+        Executor callbacks = callbacksOfCaller(child);
+        return ChildStarter.then(starter.getOrStart(spec.name(child)), callbacks, starter::accept);
     }
 
     @Override

@@ -17,8 +17,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
@@ -44,6 +46,11 @@ class Crm {
     /** As in many applications, a new thread has the tenant of the one that creates it. */
     private static final ThreadLocal<String> TENANT = new InheritableThreadLocal<>();
 
+    static final Semaphore GATE = new Semaphore(0);
+
+    /** Begins the id of a customer whose start waits for the {@link #GATE}. */
+    static final String SLOW = "gated-";
+
     private static final Map<String, List<String>> SEEN = new ConcurrentHashMap<>();
 
     /** What the entities with this id have done, each with the tenant that it ran for. */
@@ -58,6 +65,10 @@ class Crm {
         } finally {
             TENANT.remove();
         }
+    }
+
+    static @Nullable String currentTenant() {
+        return TENANT.get();
     }
 
     static void runAs(String tenant, Runnable work) {
@@ -153,6 +164,9 @@ class Crm {
 
         Flux<String> emails();
 
+        /** Answers when the test has opened the {@link #GATE}. */
+        CompletableFuture<String> emailLater(boolean fails);
+
         void remindIn(Duration delay);
 
         /** Sends a message with this name, which waits for a day. */
@@ -181,6 +195,9 @@ class Crm {
         @Override
         public void onStart(ChildContext context) {
             seenBy(id()).add("start for " + TENANT.get());
+            if (id().startsWith(SLOW)) {
+                GATE.acquireUninterruptibly();
+            }
         }
 
         @Override
@@ -243,6 +260,14 @@ class Crm {
         @Override
         public Flux<String> emails() {
             return Flux.just(state());
+        }
+
+        @Override
+        public CompletableFuture<String> emailLater(boolean fails) {
+            GATE.acquireUninterruptibly();
+            return fails
+                    ? CompletableFuture.failedFuture(new IOException("refused"))
+                    : CompletableFuture.completedFuture(state());
         }
 
         @Override

@@ -14,11 +14,17 @@ import io.github.distributedsupervisor.boot.applications.Applications;
 import io.github.distributedsupervisor.boot.tenants.Crm.Customer;
 import io.github.distributedsupervisor.boot.tenants.Crm.Invoice;
 import io.github.distributedsupervisor.exception.OtherTenantException;
+import java.util.Arrays;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Objects;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -74,6 +80,46 @@ class TenantsInClusterTest {
         List.of(first, second, client).forEach(each -> assertOwnedByAcme(customer(each, "moving")));
         assertThatThrownBy(() -> as("beta", () -> client.terminateChild("customer:moving")))
                 .isInstanceOf(OtherTenantException.class);
+    }
+
+    @Test
+    void theCallbackOfAFutureRunsForTheTenantOfItsCaller() throws Exception {
+        List<DistributedSupervisor> all = List.of(start(), start(), start("distributed-supervisor.role=client"));
+        await().until(() -> all.get(0).nodes().size() == 2);
+
+        for (int i = 0; i < 18; i++) {
+            String tenant = Arrays.asList("acme", "beta", null).get(i / 3 % 3);
+            Customer customer = customer(all.get(i % 3), "later-" + i);
+            boolean fails = i >= 9;
+            BlockingQueue<String> seen = new LinkedBlockingQueue<>();
+
+            var unused = as(tenant, () -> customer.emailLater(fails))
+                    .handle((email, failure) -> seen.add(Crm.currentTenant() + " " + (failure != null)));
+            Crm.GATE.release();
+
+            assertThat(seen.poll(30, TimeUnit.SECONDS)).isEqualTo(tenant + " " + fails);
+        }
+    }
+
+    @Test
+    void theCallbackOfAStartRunsForTheTenantOfItsCaller() throws Exception {
+        DistributedSupervisor supervisor = start();
+        List<Function<ChildSpec, CompletableFuture<?>>> ways = List.of(
+                supervisor::startChildAsync,
+                spec -> supervisor.startChildrenAsync(List.of(spec)),
+                spec -> supervisor.getOrStartAsync(spec.name().orElseThrow(), spec));
+
+        for (int i = 0; i < 9; i++) {
+            String tenant = Arrays.asList("acme", "beta", null).get(i / 3);
+            ChildSpec spec = ChildSpec.of("customer").name("customer:" + Crm.SLOW + i);
+            var way = ways.get(i % 3);
+            BlockingQueue<String> seen = new LinkedBlockingQueue<>();
+
+            var unused = as(tenant, () -> way.apply(spec)).thenRun(() -> seen.add("for " + Crm.currentTenant()));
+            Crm.GATE.release();
+
+            assertThat(seen.poll(30, TimeUnit.SECONDS)).isEqualTo("for " + tenant);
+        }
     }
 
     @Test

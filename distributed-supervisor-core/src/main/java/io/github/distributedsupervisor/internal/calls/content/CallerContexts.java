@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.Executor;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -224,6 +225,30 @@ public final class CallerContexts {
         List<Runnable> resets =
                 List.of(set(false, propagator -> valueIn(headers, propagator)), HandledNames.restore(headers));
         return () -> reset(resets);
+    }
+
+    /** Like {@link #completeFor}, for the current thread. */
+    public Executor completing(String child, Executor threads) {
+        Map<String, String> headers = capture(child);
+        return completion -> threads.execute(() -> completeFor(headers, completion));
+    }
+
+    /**
+     * Completes a future in the context of its caller, which a callback also has if the future is complete already. The thread may
+     * have inherited the values of another caller.
+     */
+    public void completeFor(Map<String, String> headers, Runnable completion) {
+        Runnable leave = () -> {};
+        try {
+            leave = restore(headers);
+        } catch (InvalidMessageException e) {
+            LOG.debug("a future completes without the context of its caller", e);
+        }
+        try {
+            completion.run();
+        } finally {
+            leave.run();
+        }
     }
 
     private Runnable set(boolean ofChild, Function<CarriedContext, @Nullable Object> values) {
