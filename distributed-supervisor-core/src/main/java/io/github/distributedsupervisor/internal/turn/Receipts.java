@@ -332,10 +332,14 @@ public final class Receipts {
         }
     }
 
-    /** Frees the request key of a call that has had no effect. */
+    /** Frees the request key or the number of a call that has had no effect. */
     public void cancel(Id id) {
         changed = true;
-        replaced(keyed.remove(id), newKeys.remove(id));
+        if (id.isKey()) {
+            replaced(keyed.remove(id), newKeys.remove(id));
+        } else if (!isClosed(id)) {
+            uncount(Objects.requireNonNull(senders.get(id.source())).receipts.remove(id.number()));
+        }
     }
 
     /** Forgets a keyed receipt. Unless it was among the new ones, the next frame cannot copy from the last. */

@@ -305,6 +305,17 @@ class TransactionalChildrenTest {
     }
 
     @Test
+    void aOnceCallWithoutAKeyIsRetriedUntilItHasAConnection() throws Exception {
+        cart("cart");
+
+        managerOfHost().beginsToFail.set(2);
+        cart.addOnce("b", Then.NOTHING);
+
+        assertLines("a", "b");
+        assertThat(starts()).isEqualTo(1);
+    }
+
+    @Test
     void aReplacedInstanceCommitsNothing() throws Exception {
         cart("cart");
         CountDownLatch gate = new CountDownLatch(1);

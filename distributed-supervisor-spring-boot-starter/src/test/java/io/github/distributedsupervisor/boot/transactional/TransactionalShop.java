@@ -5,6 +5,7 @@ import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.ChildContext;
 import io.github.distributedsupervisor.Due;
 import io.github.distributedsupervisor.Durable;
+import io.github.distributedsupervisor.Once;
 import io.github.distributedsupervisor.RequestKey;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.SupervisedChild;
@@ -94,6 +95,9 @@ class TransactionalShop {
         int add(String line, Then then) throws IOException, Refused;
 
         int addKeyed(@RequestKey String line, Then then) throws IOException, Refused;
+
+        @Once
+        int addOnce(String line, Then then) throws IOException, Refused;
 
         @Cast
         void addLater(String line, Then then);
@@ -268,6 +272,12 @@ class TransactionalShop {
         @Override
         @Transactional
         public int addKeyed(String line, Then then) throws IOException {
+            return add(line, then);
+        }
+
+        @Override
+        @Transactional
+        public int addOnce(String line, Then then) throws IOException {
             return add(line, then);
         }
 
