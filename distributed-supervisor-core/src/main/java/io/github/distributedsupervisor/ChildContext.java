@@ -221,8 +221,8 @@ public interface ChildContext {
      * @return where the state is saved now
      * @throws MessageTooLargeException when the state is too large; the previous checkpoint is kept
      * @throws SupervisorException when the cluster did not confirm in time; the state may or may not be saved
-     * @throws IllegalStateException when the child is not {@link Stateful}, or when this is not called on the child's
-     *     own thread
+     * @throws IllegalStateException when the child is not {@link Stateful}, when this is not called on the child's
+     *     own thread, or in {@code onStop} of a durable child that has failed
      */
     Checkpoint checkpoint();
 

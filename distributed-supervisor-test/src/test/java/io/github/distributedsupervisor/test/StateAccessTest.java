@@ -95,6 +95,42 @@ class StateAccessTest {
         assertThat(till.total()).isOne();
     }
 
+    interface Safe {
+        int add(int amount);
+    }
+
+    @SupervisedEntity("safe")
+    static class SafeChild extends EntityChild<Integer> implements Safe {
+
+        SafeChild() {
+            super(0);
+        }
+
+        @Override
+        public int add(int amount) {
+            setState(state() + amount);
+            if (state() < 0) {
+                throw new IllegalArgumentException("overdrawn");
+            }
+            return state();
+        }
+
+        @Override
+        public void onStop(StopReason reason) {
+            context().checkpoint();
+        }
+    }
+
+    @Test
+    void onStopCannotSaveWhatWasRolledBack() {
+        Safe safe = ChildProbe.of(SafeChild.class).start().as(Safe.class);
+        safe.add(5);
+
+        assertThatThrownBy(() -> safe.add(-9)).hasMessageContaining("overdrawn");
+
+        assertThat(safe.add(1)).isEqualTo(6);
+    }
+
     @Test
     void aTestCanReadTheObjectOfItsProbe() {
         till.count();

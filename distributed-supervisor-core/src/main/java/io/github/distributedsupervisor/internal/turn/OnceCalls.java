@@ -261,11 +261,11 @@ final class OnceCalls {
         close(call);
         boolean freesKey = call.id.isKey()
                 && (turn.end() == End.RETRY_LATER || (isRefusal(reply, turn) && hasChangedNothing(call)));
-        // without a key, a call whose caller hears of its failure keeps its open receipt, so that no late copy runs
+        // without a key, a call whose method has run keeps its open receipt, so that no late copy runs on this instance
         if (!freesKey && turn.outcome().saved() != Saved.NOTHING) {
             keep(call, KeptAnswer.of(reply, services.codec()));
             warnOfKeptOutage(call, turn.failure());
-        } else if (call.id.isKey() || reply instanceof Reply.Lost) {
+        } else if (call.id.isKey() || turn.end() == End.NO_TRANSACTION) {
             cancel(call);
         }
     }
