@@ -81,6 +81,9 @@ final class CallSettings {
             OutsideCallers.watch();
         }
         builder.propagate(OutsideCallers.propagator(isPresent(AUTHENTICATION) ? Security.of(beanFactory) : null));
+        if (isPresent(Routers.CLASS_NAME) && !excepted.contains(TenantCheck.NAME)) {
+            checks.add(() -> Routers.anyOfTenants(beanFactory).ifPresent(unknownTenant::noteRouter));
+        }
         if (!excepted.contains(ALL)) {
             refuseLosses(builder, found.values(), excepted, tenant);
         }
@@ -132,7 +135,6 @@ final class CallSettings {
         checks.add(() -> {
             boolean guarded = !routers.get().isEmpty(); // a context can be started again
             routers.find(beanFactory);
-            routers.anyOfTenants().ifPresent(unknownTenant::noteRouter);
             if (!guarded && !routers.get().isEmpty()) {
                 RoutedSql.guard(beanFactory);
             }

@@ -288,6 +288,8 @@ class SeveralDatabasesTest extends Nodes {
         assertThatThrownBy(() -> start(application))
                 .hasStackTraceContaining("The routing DataSource 'dataSource'")
                 .hasStackTraceContaining("notebook");
+        assertThatThrownBy(() -> start(application, "distributed-supervisor.propagate-except=all"))
+                .hasStackTraceContaining("The routing DataSource 'dataSource'");
     }
 
     @ParameterizedTest

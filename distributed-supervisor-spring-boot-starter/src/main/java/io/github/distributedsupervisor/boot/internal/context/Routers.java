@@ -35,19 +35,23 @@ public final class Routers implements Supplier<Map<String, TenantCheck.Resolver>
 
     /** Called when all beans exist. Creates no lazy one. */
     public void find(ConfigurableListableBeanFactory beanFactory) {
-        Map<String, TenantCheck.Resolver> routers = new HashMap<>();
+        found = Map.copyOf(in(beanFactory));
+    }
+
+    private static Map<String, Router> in(ConfigurableListableBeanFactory beanFactory) {
+        Map<String, Router> routers = new HashMap<>();
         for (String bean : beanFactory.getBeanNamesForType(DataSource.class, false, false)) {
             if (beanFactory.getSingleton(bean) instanceof DataSource source) {
                 Pools.routerBehind(source).ifPresent(router -> routers.put(bean, new Router(router)));
             }
         }
-        found = Map.copyOf(routers);
+        return routers;
     }
 
     /** The name of a router that may choose by tenant. One whose key follows the transaction is taken to choose a replica. */
-    public Optional<String> anyOfTenants() {
-        return found.entrySet().stream()
-                .filter(each -> each.getValue() instanceof Router router && !router.followsTransaction())
+    public static Optional<String> anyOfTenants(ConfigurableListableBeanFactory beanFactory) {
+        return in(beanFactory).entrySet().stream()
+                .filter(each -> !each.getValue().followsTransaction())
                 .map(Map.Entry::getKey)
                 .min(Comparator.naturalOrder());
     }
