@@ -291,7 +291,8 @@ public interface DistributedSupervisor extends AutoCloseable {
     }
 
     /**
-     * Calls a child without waiting.
+     * Calls a child without waiting. The future completes with the context of the caller, such as its user and tenant. So a
+     * callback that another user adds to a shared future runs for this caller.
      *
      * @param name the name
      * @param message the message

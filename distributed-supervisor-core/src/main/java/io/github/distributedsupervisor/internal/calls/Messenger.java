@@ -283,7 +283,7 @@ public final class Messenger {
                         asText.set(failureOf(name, reply));
                     }
                     Runnable completion = () -> complete(call, repeatable, answer, reply, failure, waiting);
-                    if (blocks == Pending.Blocks.NOBODY) {
+                    if (blocks == Pending.Blocks.NOBODY) { // a callback that is added too late has this context too
                         calls.contexts().completeFor(context, completion);
                     } else {
                         completion.run();

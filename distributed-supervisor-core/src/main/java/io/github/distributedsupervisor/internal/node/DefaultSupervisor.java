@@ -191,11 +191,14 @@ public final class DefaultSupervisor implements DistributedSupervisor {
 
     @Override
     public CompletableFuture<ChildRef> startChildAsync(ChildSpec spec) {
-        return starter.start(spec, callbacksOfCaller(spec.name().orElse(spec.type())));
+        return starter.start(spec, callbacks());
     }
 
-    private Executor callbacksOfCaller(String child) {
-        return parts.ownership().contexts().completing(child, parts.threads().callbacks());
+    /** No context travels with a start, so its future completes without one. */
+    private Executor callbacks() {
+        return completion -> parts.threads()
+                .callbacks()
+                .execute(() -> parts.ownership().contexts().completeFor(Map.of(), completion));
     }
 
     @Override
@@ -206,7 +209,7 @@ public final class DefaultSupervisor implements DistributedSupervisor {
 
     @Override
     public CompletableFuture<List<StartResult>> startChildrenAsync(Collection<ChildSpec> specs) {
-        return starter.startAll(specs, callbacksOfCaller("of a bulk start"));
+        return starter.startAll(specs, callbacks());
     }
 
     @Override
@@ -217,8 +220,7 @@ public final class DefaultSupervisor implements DistributedSupervisor {
 
     @Override
     public CompletableFuture<ChildRef> getOrStartAsync(String child, ChildSpec spec) {
-        Executor callbacks = callbacksOfCaller(child);
-        return ChildStarter.then(starter.getOrStart(spec.name(child)), callbacks, starter::accept);
+        return ChildStarter.then(starter.getOrStart(spec.name(child)), callbacks(), starter::accept);
     }
 
     @Override

@@ -129,12 +129,25 @@ public final class ThreadPools implements Threads {
     private ForkJoinPool callbacks(ClassLoader classLoader) {
         AtomicInteger count = new AtomicInteger();
         ForkJoinPool.ForkJoinWorkerThreadFactory factory = pool -> {
-            ForkJoinWorkerThread thread = ForkJoinPool.defaultForkJoinWorkerThreadFactory.newThread(pool);
+            ForkJoinWorkerThread thread = new CallbackThread(pool);
             thread.setName(prefix + "callback-" + count.incrementAndGet());
             thread.setContextClassLoader(classLoader);
             return thread;
         };
         return new ForkJoinPool(Math.max(2, Runtime.getRuntime().availableProcessors()), factory, null, true);
+    }
+
+    /** Unlike the other threads, it inherits the thread locals of its creator, which Java 17 cannot prevent. */
+    private static final class CallbackThread extends ForkJoinWorkerThread {
+
+        CallbackThread(ForkJoinPool pool) {
+            super(pool);
+        }
+    }
+
+    /** Whether the current thread belongs to the {@link #callbacks()} of a supervisor. */
+    public static boolean isCallback() {
+        return Thread.currentThread() instanceof CallbackThread;
     }
 
     @Override

@@ -71,6 +71,10 @@ class Crm {
         return TENANT.get();
     }
 
+    static void leaveOnThread(String tenant) {
+        TENANT.set(tenant);
+    }
+
     static void runAs(String tenant, Runnable work) {
         as(tenant, () -> {
             work.run();

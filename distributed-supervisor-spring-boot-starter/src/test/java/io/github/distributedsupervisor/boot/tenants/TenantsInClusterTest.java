@@ -102,7 +102,7 @@ class TenantsInClusterTest {
     }
 
     @Test
-    void theCallbackOfAStartRunsForTheTenantOfItsCaller() throws Exception {
+    void theCallbackOfAStartHasNoTenantOfAnother() throws Exception {
         DistributedSupervisor supervisor = start();
         List<Function<ChildSpec, CompletableFuture<?>>> ways = List.of(
                 supervisor::startChildAsync,
@@ -110,15 +110,17 @@ class TenantsInClusterTest {
                 spec -> supervisor.getOrStartAsync(spec.name().orElseThrow(), spec));
 
         for (int i = 0; i < 9; i++) {
-            String tenant = Arrays.asList("acme", "beta", null).get(i / 3);
             ChildSpec spec = ChildSpec.of("customer").name("customer:" + Crm.SLOW + i);
             var way = ways.get(i % 3);
             BlockingQueue<String> seen = new LinkedBlockingQueue<>();
 
-            var unused = as(tenant, () -> way.apply(spec)).thenRun(() -> seen.add("for " + Crm.currentTenant()));
+            var unused = way.apply(spec).thenRun(() -> {
+                seen.add("for " + Crm.currentTenant());
+                Crm.leaveOnThread("acme");
+            });
             Crm.GATE.release();
 
-            assertThat(seen.poll(30, TimeUnit.SECONDS)).isEqualTo("for " + tenant);
+            assertThat(seen.poll(30, TimeUnit.SECONDS)).isEqualTo("for null");
         }
     }
 

@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.internal.calls.content;
 import io.github.distributedsupervisor.exception.InvalidMessageException;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.SizeLimits;
+import io.github.distributedsupervisor.internal.support.ThreadPools;
 import io.github.distributedsupervisor.internal.turn.transactions.CarriedContext;
 import io.github.distributedsupervisor.internal.turn.transactions.CarriedContext.Role;
 import io.github.distributedsupervisor.internal.turn.transactions.CarriedContext.Travel;
@@ -16,7 +17,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.Executor;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -227,20 +227,14 @@ public final class CallerContexts {
         return () -> reset(resets);
     }
 
-    /** Like {@link #completeFor}, for the current thread. */
-    public Executor completing(String child, Executor threads) {
-        Map<String, String> headers = capture(child);
-        return completion -> threads.execute(() -> completeFor(headers, completion));
-    }
-
     /**
-     * Completes a future in the context of its caller, which a callback also has if the future is complete already. The thread may
-     * have inherited the values of another caller.
+     * Completes a future in this context, if that happens on a thread for callbacks. Such a thread may have inherited the values of
+     * another caller. Any other thread keeps its own, because it may be the caller's.
      */
     public void completeFor(Map<String, String> headers, Runnable completion) {
         Runnable leave = () -> {};
         try {
-            leave = restore(headers);
+            leave = ThreadPools.isCallback() ? restore(headers) : leave;
         } catch (InvalidMessageException e) {
             LOG.debug("a future completes without the context of its caller", e);
         }
