@@ -300,6 +300,11 @@ final class ProcessContext implements ChildContext, JobContext {
         if (!(parts.child().get() instanceof Stateful)) {
             throw new IllegalStateException("child '" + name() + "' has no state to save; implement Stateful");
         }
+        if (stopping && parts.child().isDurable() && parts.ending().crashed()) {
+            throw new IllegalStateException(
+                    "child '" + name() + "' must not call checkpoint() in onStop after a failure,"
+                            + " because its changes are rolled back. Remove that call, since each change is saved anyway");
+        }
         return waits.confirmed("the checkpoint", turns.checkpoint());
     }
 

@@ -417,11 +417,6 @@ final class Turns {
             throw new IllegalStateException("the entity '" + child.name + "' must not save a change with checkpoint()"
                     + " in a method that is @Transactional(readOnly = true)");
         }
-        if (running == null && child.isDurable() && ending.crashed()) {
-            throw new IllegalStateException(
-                    "child '" + child.name + "' must not call checkpoint() in onStop after a failure,"
-                            + " because its changes are rolled back. Remove that call, since each change is saved anyway");
-        }
         return commits.commit(changes.collect(true), true);
     }
 }
