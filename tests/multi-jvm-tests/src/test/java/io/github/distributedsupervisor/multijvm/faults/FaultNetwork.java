@@ -301,12 +301,15 @@ final class FaultNetwork implements AutoCloseable {
     static String run(String command, String input) throws IOException, InterruptedException {
         Process process =
                 new ProcessBuilder(command.split(" ")).redirectErrorStream(true).start();
+        IOException unread = null;
         try (OutputStream out = process.getOutputStream()) {
             out.write(input.getBytes(StandardCharsets.UTF_8));
+        } catch (IOException e) {
+            unread = e; // the program has ended early, and its output says why
         }
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        if (!process.waitFor(20, TimeUnit.SECONDS) || process.exitValue() != 0) {
-            throw new IllegalStateException(command + ": " + output.strip());
+        if (!process.waitFor(20, TimeUnit.SECONDS) || process.exitValue() != 0 || unread != null) {
+            throw new IllegalStateException(command + ": " + output.strip(), unread);
         }
         return output;
     }
