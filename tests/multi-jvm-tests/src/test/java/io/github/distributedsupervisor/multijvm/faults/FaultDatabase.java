@@ -58,7 +58,7 @@ abstract class FaultDatabase implements AutoCloseable {
     /** The rows of all tables. Sequences are left out, so they never go back. */
     abstract String backUp() throws IOException, InterruptedException;
 
-    /** Takes all tables back in one transaction, and ends no session. In a deadlock, the other side loses. */
+    /** Takes all tables back in one transaction, and ends no session. It outlasts deadlocks, which others may lose. */
     abstract void restore(String backup) throws IOException, InterruptedException;
 
     abstract void drop() throws IOException, InterruptedException;

@@ -55,7 +55,16 @@ final class FaultPostgres extends FaultDatabase {
     void restore(String backup) throws IOException, InterruptedException {
         String tables =
                 String.join(", ", query("select tablename from pg_tables where schemaname = 'public' order by 1"));
-        execute("\\set QUIET\nbegin; set deadlock_timeout = '1min'; truncate " + tables + ";\n" + backup + "commit;");
+        // A session looks for a deadlock only once, so this one loses if it closes the circle after the others looked.
+        execute("""
+                \\set QUIET
+                begin; set deadlock_timeout = '2s'; set statement_timeout = '2min';
+                do $$ begin loop
+                  begin truncate %s; exit; exception when deadlock_detected then null; end;
+                end loop; end $$;
+                %s
+                commit;
+                """.formatted(tables, backup));
     }
 
     /** Runs a script in the namespace, as the owner of the server and with its programs. */
