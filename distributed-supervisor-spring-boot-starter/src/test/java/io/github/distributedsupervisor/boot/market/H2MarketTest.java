@@ -45,14 +45,21 @@ class H2MarketTest extends ListenerContract {
         List<String> mailed = listenerDoes(text -> {});
         cluster.awaitMessages();
         operations.pause("mail");
-        publish(0, letter("held"));
+        try {
+            jdbc.update("update supervised_message set receiver = 'post' where receiver = 'mail'");
+            // a new pause may take a second, and the row has just become one
+            await().during(Duration.ofSeconds(1))
+                    .until(() -> operations.backlogByType().stream()
+                            .anyMatch(each -> each.paused() && each.type().equals("post")));
+            publish(0, letter("held"));
+            jdbc.update("update supervised_message set receiver = replace(receiver, 'mail', 'post')");
 
-        jdbc.update("update supervised_message set receiver = replace(receiver, 'mail', 'post')");
+            publish(0, letter("new"));
 
-        publish(0, letter("new"));
-
-        await().during(Duration.ofSeconds(2)).until(mailed::isEmpty);
-        operations.resume("mail");
+            await().during(Duration.ofSeconds(2)).until(mailed::isEmpty);
+        } finally {
+            operations.resume("mail");
+        }
         await().untilAsserted(() -> assertThat(mailed).containsExactlyInAnyOrder("held", "new"));
         assertThat(operations.backlogByType()).noneMatch(TypeBacklog::paused);
     }
