@@ -6,7 +6,7 @@
 
   <groupId>io.github.distributedsupervisor</groupId>
   <artifactId>distributed-supervisor-parent</artifactId>
-  <version>0.7.0-SNAPSHOT</version>
+  <version>0.8.0-SNAPSHOT</version>
   <packaging>pom</packaging>
 
   <name>distributed-supervisor</name>

@@ -24,7 +24,6 @@ import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -41,34 +40,21 @@ import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Profile;
 import org.springframework.transaction.annotation.Transactional;
 
-/** A program that follows the user docs of 0.6.0 keeps working, except where the changelog gives an upgrade step. */
+/** A program that follows the user docs of 0.7.0 keeps working. */
 class ReleasedExamplesTest {
 
-    private static final Path EXAMPLES = Path.of("src/test/resources/fixtures/96f325e4/examples.md");
+    private static final Path EXAMPLES = Path.of("src/test/resources/fixtures/04773529/examples.md");
     private static final Pattern SETTINGS = Pattern.compile("(?ms)^```(yaml|properties)$(.*?)^```$");
     private static final Pattern NAME =
             Pattern.compile("(?m)^`(distributed[-.][\\w.-]+|management[\\w.-]+|\\w+Event)`$");
 
-    /** What a user deletes from the examples, each with the words by which the changelog asks for it. */
-    private static final Map<String, String> UPGRADE_STEPS = Map.of(
-            ".defaults(Defaults.V0_6)", "`defaults(Defaults.V0_6)`",
-            "defaults = \"v0.6\", ", "`defaults = \"v0.6\"`",
-            "    @Durable // answers only when its state is saved\n", "delete a plain `@Durable`",
-            "`ValueChangedEvent`", "`ValueChangedEvent`");
-
     @TempDir
     Path folder;
-
-    @Test
-    void eachUpgradeStepIsInTheChangelog() throws IOException {
-        assertThat(Files.readString(EXAMPLES)).contains(UPGRADE_STEPS.keySet());
-        assertThat(Files.readString(Path.of("../CHANGELOG.md"))).contains(UPGRADE_STEPS.values());
-    }
 
     /** The tests, the sample and the tutorial run these sources. */
     @Test
     void theJavaExamplesAreStillCompiled() throws IOException {
-        List<String> examples = JavaExamples.of(upgraded());
+        List<String> examples = JavaExamples.of(Files.readString(EXAMPLES));
 
         assertThat(examples).hasSizeGreaterThan(60);
         assertThat(JavaExamples.notCompiled(examples)).isEmpty();
@@ -81,7 +67,7 @@ class ReleasedExamplesTest {
                 Files.readString(Path.of("target/classes/META-INF/spring-configuration-metadata.json")),
                 "$.properties[?(@.deprecation.level == 'error')].name");
 
-        assertThat(NAME.matcher(upgraded()).results().map(name -> name.group(1)))
+        assertThat(NAME.matcher(Files.readString(EXAMPLES)).results().map(name -> name.group(1)))
                 .hasSizeGreaterThan(100)
                 .allMatch(name -> reference.contains("| `" + name + "` |") || removed.contains(name));
     }
@@ -89,7 +75,7 @@ class ReleasedExamplesTest {
     record Settings(String format, String text) {}
 
     static Stream<Settings> settings() throws IOException {
-        return SETTINGS.matcher(upgraded())
+        return SETTINGS.matcher(Files.readString(EXAMPLES))
                 .results()
                 .map(block -> new Settings(block.group(1), block.group(2)))
                 .filter(block -> block.text().contains("distributed-supervisor"));
@@ -179,14 +165,6 @@ class ReleasedExamplesTest {
         try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             return socket.getLocalPort();
         }
-    }
-
-    private static String upgraded() throws IOException {
-        String examples = Files.readString(EXAMPLES);
-        for (String removed : UPGRADE_STEPS.keySet()) {
-            examples = examples.replace(removed, "");
-        }
-        return examples;
     }
 
     interface Cart {

@@ -39,7 +39,9 @@ final class Fixture {
             "BILL", "id INT GENERATED ALWAYS AS IDENTITY",
             "OBSTACLE", "number INT, kind VARCHAR",
             "SHIPMENT", "type VARCHAR, number INT, id VARCHAR, clerk VARCHAR",
-            "TROUBLE", "number INT, kind VARCHAR");
+            "TROUBLE", "number INT, kind VARCHAR",
+            "FILED", "id INT GENERATED ALWAYS AS IDENTITY, text VARCHAR, tenant VARCHAR, author VARCHAR",
+            "RETURNED", "text VARCHAR");
 
     final JdbcTemplate sql;
     private final ScratchDatabase database;
@@ -54,7 +56,11 @@ final class Fixture {
     }
 
     static Fixture load(String release, ScratchDatabase database) throws IOException {
-        String dump = Files.readString(Path.of("src/test/resources/fixtures", release, "rows.sql"));
+        return load(release, "rows.sql", database);
+    }
+
+    static Fixture load(String release, String file, ScratchDatabase database) throws IOException {
+        String dump = Files.readString(Path.of("src/test/resources/fixtures", release, file));
         if (database.platform().equals("h2")) {
             database.sql().execute(dump);
         } else {
@@ -79,9 +85,16 @@ final class Fixture {
         if (TABLES_OF_THE_SHOP.containsKey(table)) {
             to.execute("CREATE TABLE " + table + " (" + TABLES_OF_THE_SHOP.get(table) + ")");
         }
-        for (List<Object> row : from.query("SELECT * FROM " + table, (found, number) -> valuesOf(found))) {
+        String columns = String.join(
+                ", ",
+                from.queryForList(
+                        "SELECT column_name FROM information_schema.columns WHERE table_name = ?",
+                        String.class,
+                        table));
+        for (List<Object> row :
+                from.query("SELECT " + columns + " FROM " + table, (found, number) -> valuesOf(found))) {
             to.update(
-                    "INSERT INTO " + table + " OVERRIDING SYSTEM VALUE VALUES ("
+                    "INSERT INTO " + table + " (" + columns + ") OVERRIDING SYSTEM VALUE VALUES ("
                             + String.join(", ", Collections.nCopies(row.size(), "?")) + ")",
                     row.toArray());
         }

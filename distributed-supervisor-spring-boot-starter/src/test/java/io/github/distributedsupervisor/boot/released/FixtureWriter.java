@@ -93,12 +93,16 @@ final class FixtureWriter {
             awaitStatus(supervisor, "sleeping", ChildStatus.PASSIVE);
             awaitStatus(supervisor, "till", ChildStatus.PASSIVE);
             Thread.sleep(3_000); // the store and the history follow
-            Files.write(
-                    directory.resolve("rows.sql"),
-                    node.getBean(JdbcTemplate.class)
-                            .queryForList("SCRIPT SIMPLE NOPASSWORDS NOSETTINGS NOVERSION", String.class));
+            dump(node, directory.resolve("rows.sql"));
             writeHistory(node.getBean(HazelcastInstance.class), directory.resolve("history.hex"));
         }
+    }
+
+    static void dump(ConfigurableApplicationContext node, Path file) throws Exception {
+        Files.write(
+                file,
+                node.getBean(JdbcTemplate.class)
+                        .queryForList("SCRIPT SIMPLE NOPASSWORDS NOSETTINGS NOVERSION", String.class));
     }
 
     static ChildSpec spec(int number) {

@@ -35,7 +35,7 @@ class ReleasedEventsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"ee0d7997", "96f325e4"})
+    @ValueSource(strings = {"ee0d7997", "96f325e4", "04773529"})
     void entitiesEventsPausesAndCountsOpenWhole(String release) throws Exception {
         Fixture fixture = Fixture.load(release, newDatabase()).onTheSameMachine();
         sql = fixture.sql;

@@ -40,7 +40,7 @@ class ReleasedTransactionsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"129bf865", "ee0d7997", "96f325e4"})
+    @ValueSource(strings = {"129bf865", "ee0d7997", "96f325e4", "04773529"})
     void childrenJobAndMessagesOpenWhole(String release) throws Exception {
         Fixture fixture = Fixture.load(release, newDatabase()).onTheSameMachine();
         sql = fixture.sql;

@@ -17,10 +17,10 @@ record ScratchDatabase(String platform, String url, String user, String password
 
     /** The releases, oldest first. Each has added one script, and has changed none of them. */
     static final List<String> RELEASES =
-            List.of("3d7459f", "f4f6c828", "2260b4f0", "bf1dc271", "129bf865", "ee0d7997", "96f325e4");
+            List.of("3d7459f", "f4f6c828", "2260b4f0", "bf1dc271", "129bf865", "ee0d7997", "96f325e4", "04773529");
 
     private static final List<String> SCRIPTS =
-            List.of("schema", "cluster", "records", "messages", "messages-2", "messages-3");
+            List.of("schema", "cluster", "records", "messages", "messages-2", "messages-3", "upgrade-0.7");
 
     static ScratchDatabase h2() {
         return new ScratchDatabase("h2", FixtureWriter.newDatabase(), "sa", "");

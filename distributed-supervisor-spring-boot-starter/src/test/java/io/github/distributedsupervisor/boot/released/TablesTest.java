@@ -68,10 +68,10 @@ class TablesTest {
         assertThat(structureOf(database)).isEqualTo(ofTheScript());
     }
 
-    /** So 0.6.0 runs on the tables of the script. */
+    /** So 0.7.0 runs on the tables of the script. */
     @Test
     void scriptCreatesWhatAllScriptsOfTheLastReleaseCreate() throws SQLException {
-        database.createTablesOf("96f325e4");
+        database.createTablesOf("04773529");
 
         assertThat(structureOf(database)).isSubsetOf(ofTheScript()).hasSizeGreaterThan(50);
     }

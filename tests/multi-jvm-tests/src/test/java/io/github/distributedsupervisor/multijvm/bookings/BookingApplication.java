@@ -31,7 +31,7 @@ public class BookingApplication {
     /** The system property that adds {@link OrderListeners}. */
     public static final String WITH_LISTENERS = "bookings.with-listeners";
 
-    /** Lets requests publish named events too, which the last release cannot. */
+    /** Lets requests publish named events too. */
     public static final String WITH_NAMES = "bookings.with-names";
 
     /** The system property that adds {@link ShakyService}. */

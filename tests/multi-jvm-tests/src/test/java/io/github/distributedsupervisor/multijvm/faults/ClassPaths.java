@@ -11,8 +11,8 @@ import java.util.stream.Stream;
 /** The class paths with which nodes are launched. */
 final class ClassPaths {
 
-    /** The jars of 0.6.0, which {@code .ci/release} builds. */
-    private static final Path LAST_RELEASE = Path.of("../../.releases/96f325e4");
+    /** The jars of 0.7.0, which {@code .ci/release} builds. */
+    private static final Path LAST_RELEASE = Path.of("../../.releases/04773529");
 
     /** What the accounts example brings along. Spring Boot would set it up in all other nodes too. */
     private static final String JPA =

@@ -28,14 +28,6 @@ final class DatabaseCluster implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(90);
     private static final Duration POLL = Duration.ofMillis(200);
 
-    /** The set-up that the last release recommends. */
-    private static final List<String> OF_LAST_RELEASE = List.of(
-            "defaults=v0.6",
-            "cluster.type=database",
-            "cluster.name=shop",
-            "cluster.interface=auto",
-            "store.initialize-schema=always");
-
     final FaultNetwork network;
     final FaultDatabase database;
     final FaultCluster processes;
@@ -45,7 +37,6 @@ final class DatabaseCluster implements AutoCloseable {
     private Duration tolerance = DEFAULT_TOLERANCE;
     private int jobs;
     private int notLoaded;
-    private List<String> setUp = List.of();
 
     private DatabaseCluster(Scenario scenario, FaultNetwork network, FaultDatabase database) throws IOException {
         this.scenario = scenario;
@@ -93,15 +84,13 @@ final class DatabaseCluster implements AutoCloseable {
         options.add(option);
     }
 
-    /** The nodes that are launched from now on are of the last release, in its recommended set-up. */
+    /** The nodes that are launched from now on are of the last release. */
     void useLastRelease() {
         processes.useLastRelease();
-        setUp = OF_LAST_RELEASE;
     }
 
     void useTheBuild() {
         processes.useTheBuild();
-        setUp = List.of();
     }
 
     /** Whether the list says that the rows own the children. */
@@ -121,7 +110,7 @@ final class DatabaseCluster implements AutoCloseable {
     /** Launches these nodes at once, and waits until their applications have started. */
     void start(int... indexes) throws Exception {
         for (int index : indexes) {
-            List<String> settings = new ArrayList<>(setUp);
+            List<String> settings = new ArrayList<>();
             settings.addAll(List.of(
                     "cluster.outage-tolerance=" + tolerance.toSeconds() + "s",
                     "cluster.lock-directory=" + processes.directory().resolve("locks-" + index)));

@@ -54,19 +54,17 @@ class DatabaseReturnIT {
         }
     }
 
-    /** That release follows only Hazelcast's choice, so a side may restart its children. */
     @Test
     void splitEndsBesideANodeOfTheLastRelease() throws Exception {
         try (DatabaseCluster cluster = DatabaseCluster.create("return-beside-last-release", 2)) {
             cluster.useLastRelease();
             cluster.start(0);
             cluster.useTheBuild();
-            cluster.addOption("-Ddistributed-supervisor.cluster.name=shop");
             cluster.start(1);
             begin(cluster, 0, 1);
 
             pause(cluster, 1);
-            pauseAndResume(cluster, 0);
+            pause(cluster, 0);
 
             cluster.judge(2);
         }

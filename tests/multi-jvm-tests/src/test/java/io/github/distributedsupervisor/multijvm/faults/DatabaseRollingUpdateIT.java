@@ -7,7 +7,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /**
- * Two replicas of the last release, in its recommended set-up without TLS, are replaced under calls by this build, and then by the
+ * Two replicas of the last release, without a setting, are replaced under calls by this build, and then by the
  * release again. As in a Deployment, a new one starts before an old one stops. No call is made twice.
  */
 class DatabaseRollingUpdateIT {

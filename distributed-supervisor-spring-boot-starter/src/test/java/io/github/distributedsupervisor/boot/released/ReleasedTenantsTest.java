@@ -1,0 +1,166 @@
+package io.github.distributedsupervisor.boot.released;
+
+import static io.github.distributedsupervisor.boot.released.TenantsFixtureWriter.KEYS;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
+import static org.awaitility.Awaitility.await;
+
+import io.github.distributedsupervisor.DistributedSupervisor;
+import io.github.distributedsupervisor.EntityName;
+import io.github.distributedsupervisor.boot.released.TenantsFixtureWriter.Contract;
+import io.github.distributedsupervisor.boot.released.TenantsFixtureWriter.Tenant;
+import io.github.distributedsupervisor.exception.ChildNotFoundException;
+import io.github.distributedsupervisor.exception.OtherTenantException;
+import io.github.distributedsupervisor.exception.RequestKeyException;
+import io.github.distributedsupervisor.internal.turn.transactions.DelayedMessages;
+import io.github.distributedsupervisor.operations.ChildReport.ScheduleReport;
+import io.github.distributedsupervisor.operations.MessageBacklog;
+import io.github.distributedsupervisor.operations.MessageOperations;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.jdbc.core.JdbcTemplate;
+
+/** Stored data opens whole, and stays with its tenant: what release 0.7.0 has written with {@link TenantsFixtureWriter}. */
+class ReleasedTenantsTest {
+
+    private static final String OF_ACME = " / acme / clerk@acme [ROLE_CLERK]";
+    private static final String OF_GLOBEX = " / globex / clerk@globex [ROLE_CLERK]";
+
+    private DistributedSupervisor supervisor;
+    private MessageOperations messages;
+    private JdbcTemplate sql;
+
+    ScratchDatabase newDatabase() {
+        return ScratchDatabase.h2();
+    }
+
+    @Test
+    void ownersReceiptsRemindersKeysAndNamesOpenWhole() throws Exception {
+        Fixture fixture = Fixture.load("04773529", TenantsFixtureWriter.FILE, newDatabase())
+                .onTheSameMachine();
+        sql = fixture.sql;
+        assertThat(sql.queryForObject(
+                        "SELECT content FROM supervised_child WHERE child_name = 'contract:1001'", byte[].class))
+                .as("the length -12, which marks the gap of format 12")
+                .containsSequence(-1, -12);
+        sql.update("DELETE FROM filed");
+        try (ConfigurableApplicationContext node = fixture.start("node-a", TenantsFixtureWriter.MODE)) {
+            supervisor = node.getBean(DistributedSupervisor.class);
+            messages = supervisor.operations().messages();
+
+            checkOwners();
+            checkReceipts();
+            assertThat(filed())
+                    .as("no retry has run, and no event has passed its key")
+                    .isEmpty();
+            checkRecurringReminders();
+            checkKeyedEvents();
+            checkDelayedAndNamed();
+
+            await().until(messages::backlog, MessageBacklog.NONE::equals);
+        }
+    }
+
+    private void checkOwners() {
+        Tenant.as("globex", () -> {
+            assertThatThrownBy(() -> existing("contract", "1001").clauses()).isInstanceOf(OtherTenantException.class);
+            assertThatThrownBy(() -> existing("draft", "acme/4711").clauses()).isInstanceOf(OtherTenantException.class);
+            assertThat(existing("draft", "2002").clauses()).containsExactly("of globex");
+            assertThat(existing("tariff", "basic").clauses()).containsExactly("rate of acme", "rate of globex");
+        });
+        Tenant.as("acme", () -> {
+            assertThat(existing("contract", "1001").clauses())
+                    .isEqualTo(IntStream.rangeClosed(1, KEYS)
+                            .mapToObj(i -> "clause " + i)
+                            .toList());
+            assertThat(existing("draft", "acme/4711").clauses()).containsExactly("of acme");
+        });
+        assertThat(existing("draft", "imported").clauses()).containsExactly("of nobody");
+    }
+
+    private void checkReceipts() {
+        Tenant.as("acme", () -> {
+            for (int i = 1; i <= KEYS; i++) {
+                assertThat(existing("contract", "1001").sign("key " + i, "clause " + i))
+                        .isEqualTo(i);
+            }
+            assertThatThrownBy(() -> existing("contract", "1001").sign("key 1", "another"))
+                    .isInstanceOf(RequestKeyException.class);
+            assertThat(existing("draft", "acme/4711").sign("key", "of acme")).isOne();
+            assertThat(existing("tariff", "basic").sign("key of acme", "rate of acme"))
+                    .isOne();
+            assertThat(existing("contract", "ended").end("last")).isOne();
+            assertThatThrownBy(() -> existing("contract", "ended").clauses())
+                    .isInstanceOf(ChildNotFoundException.class);
+        });
+        Tenant.as(
+                "globex",
+                () -> assertThat(existing("tariff", "basic").sign("key of globex", "rate of globex"))
+                        .isEqualTo(2));
+        assertThat(existing("draft", "imported").sign("key", "of nobody")).isOne();
+    }
+
+    private void checkRecurringReminders() {
+        String draft = EntityName.of("draft", "acme/4711");
+        assertThat(supervisor.operations().runNow(draft, "bill")).isTrue();
+
+        awaitFiled("bill acme/4711 / acme");
+        assertThat(supervisor.operations().child(draft).orElseThrow().schedules())
+                .extracting(ScheduleReport::name, ScheduleReport::schedule)
+                .containsExactlyInAnyOrder(
+                        tuple("bill", TenantsFixtureWriter.MONTHLY), tuple("audit", TenantsFixtureWriter.QUARTERLY));
+        assertThat(supervisor.operations().child("contract:1001").orElseThrow().schedules())
+                .extracting(ScheduleReport::schedule)
+                .containsExactly(TenantsFixtureWriter.MONTHLY);
+    }
+
+    private void checkKeyedEvents() {
+        sql.update("DELETE FROM returned");
+        messages.repeatAll("letter");
+
+        assertThat(awaitFiled("first" + OF_ACME, "second" + OF_ACME, "third" + OF_GLOBEX))
+                .map(line -> line.substring(0, line.indexOf(' ')))
+                .containsExactly("first", "second", "third");
+    }
+
+    private void checkDelayedAndNamed() {
+        Tenant.as("acme", () -> {
+            supervisor.events().cancel("nudge/2");
+            supervisor.messages().cancel("renewal");
+        });
+        supervisor.events().cancel("nudge/4");
+
+        ((DelayedMessages) messages)
+                .releaseWithin(Duration.between(Instant.now(), Instant.parse("2100-01-05T00:00:00Z")));
+
+        await().until(messages::backlog, MessageBacklog.NONE::equals);
+        awaitFiled(
+                "nudge of acme" + OF_ACME,
+                "nudge of globex" + OF_GLOBEX,
+                "nudge of a job",
+                "delayed" + OF_ACME,
+                "founding" + OF_ACME,
+                "from a job / globex");
+    }
+
+    /** Returns these lines in their order, and deletes them. */
+    private List<String> awaitFiled(String... lines) {
+        await().untilAsserted(() -> assertThat(filed()).containsExactlyInAnyOrder(lines));
+        List<String> found = filed();
+        sql.update("DELETE FROM filed");
+        return found;
+    }
+
+    private List<String> filed() {
+        return sql.queryForList("SELECT CONCAT_WS(' / ', text, tenant, author) FROM filed ORDER BY id", String.class);
+    }
+
+    private Contract existing(String type, String id) {
+        return supervisor.existingEntity(type, id, Contract.class);
+    }
+}
