@@ -148,7 +148,7 @@ final class ListenerMethod implements TransactionDriver.Party {
         End end = ExceptionRules.ofListener(parts.services().calls())
                 .classify(
                         failure,
-                        new ExceptionRules.Attempt(WorkKind.MESSAGE, null, begun, false, null),
+                        new ExceptionRules.FailedWork(WorkKind.MESSAGE, null, begun, false),
                         (expected, chosen) -> outcome.written() || (!chosen && isTransient(failure, outcome)));
         boolean rolledBack = begun && outcome.transaction() != null && !outcome.written();
         return Attempt.Failure.of(

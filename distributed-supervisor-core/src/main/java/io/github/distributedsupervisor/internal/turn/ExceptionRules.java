@@ -15,7 +15,6 @@ import io.github.distributedsupervisor.internal.turn.TurnRules.WorkKind;
 import io.github.distributedsupervisor.internal.turn.classes.ChildClass;
 import io.github.distributedsupervisor.internal.turn.transactions.BrokenTransactionException;
 import io.github.distributedsupervisor.internal.turn.transactions.DatabaseExceptions;
-import io.github.distributedsupervisor.internal.turn.transactions.Job;
 import io.github.distributedsupervisor.internal.turn.transactions.SeparateSqlException;
 import io.github.distributedsupervisor.internal.turn.transactions.UnknownCommitException;
 import io.github.distributedsupervisor.internal.turn.transactions.WorkInterruptedException;
@@ -48,11 +47,9 @@ public record ExceptionRules(Subject subject, ChildClass traits, Set<String> ofS
      * The work that has failed.
      *
      * @param begun false when its transaction could not begin
-     * @param accepted whether an interceptor or a commit has made the exception an answer, whatever its class is
-     * @param ofJob what a job has decided about the exception; null if none has
+     * @param accepted whether an interceptor, a commit or a job has made the exception an answer, whatever its class is
      */
-    public record Attempt(
-            WorkKind work, @Nullable Method method, boolean begun, boolean accepted, Job.@Nullable Decision ofJob) {}
+    public record FailedWork(WorkKind kind, @Nullable Method method, boolean begun, boolean accepted) {}
 
     /** Recognizes conflicts, time limits and outages. */
     public interface Database {
@@ -65,8 +62,8 @@ public record ExceptionRules(Subject subject, ChildClass traits, Set<String> ofS
         return new ExceptionRules(Subject.LISTENER, ChildClass.PLAIN, DENIALS, calls);
     }
 
-    public End classify(Throwable failure, Attempt attempt, Database database) {
-        boolean expected = isExpected(failure, attempt);
+    public End classify(Throwable failure, FailedWork work, Database database) {
+        boolean expected = isExpected(failure, work);
         if (failure instanceof UnknownCommitException) {
             return End.UNKNOWN_COMMIT;
         }
@@ -76,37 +73,37 @@ public record ExceptionRules(Subject subject, ChildClass traits, Set<String> ofS
         if (FatalError.of(failure) != null && (!expected || subject == Subject.LISTENER)) {
             return End.FATAL_ERROR;
         }
-        if (!attempt.begun() && !(failure instanceof LostTenantException)) {
+        if (!work.begun() && !(failure instanceof LostTenantException)) {
             return End.NO_TRANSACTION;
         }
         if (failure instanceof BrokenTransactionException) {
             return End.BROKEN_TRANSACTION;
         }
-        if (database.isTransient(expected, expected && isChosen(failure, attempt))) {
+        if (database.isTransient(expected, expected && isChosen(failure, work))) {
             return End.TRANSIENT_FAILURE;
         }
         if (!expected) {
             return End.CRASH;
         }
-        return asksForRetry(failure, attempt) ? End.RETRY_LATER : End.BUSINESS_EXCEPTION;
+        return asksForRetry(failure, work) ? End.RETRY_LATER : End.BUSINESS_EXCEPTION;
     }
 
-    private boolean isExpected(Throwable failure, Attempt attempt) {
-        if (attempt.work() == WorkKind.TIMER) {
+    private boolean isExpected(Throwable failure, FailedWork work) {
+        if (work.kind() == WorkKind.TIMER) {
             return false;
         }
-        if (attempt.accepted() || failure instanceof RetryLaterException || failure instanceof UncallableException) {
+        if (work.accepted() || failure instanceof RetryLaterException || failure instanceof UncallableException) {
             return true;
         }
         if (subject == Subject.LISTENER) {
             return false;
         }
-        if (attempt.work() == WorkKind.RUN && containsFailures()) {
+        if (work.kind() == WorkKind.RUN && containsFailures()) {
             return endsRun(failure);
         }
-        boolean ofAnotherSystem = attempt.work() == WorkKind.MESSAGE
+        boolean ofAnotherSystem = work.kind() == WorkKind.MESSAGE
                 && !calls.writer().classes().isOfApplication(failure.getClass().getName());
-        return (isChecked(failure) && !ofAnotherSystem) || isListed(failure) || isDeclared(attempt.method(), failure);
+        return (isChecked(failure) && !ofAnotherSystem) || isListed(failure) || isDeclared(work.method(), failure);
     }
 
     /** Whether an exception ends the reminder of an entity, instead of causing a retry. */
@@ -123,23 +120,20 @@ public record ExceptionRules(Subject subject, ChildClass traits, Set<String> ofS
         return !(failure instanceof Error || failure instanceof RuntimeException);
     }
 
-    private boolean asksForRetry(Throwable failure, Attempt attempt) {
-        if (attempt.ofJob() != null) {
-            return attempt.ofJob().runsAgain();
-        }
-        if (attempt.work() == WorkKind.RUN && !attempt.accepted() && postponesRun(failure)) {
+    private boolean asksForRetry(Throwable failure, FailedWork work) {
+        if (work.kind() == WorkKind.RUN && !work.accepted() && postponesRun(failure)) {
             return true;
         }
         if (failure instanceof InterruptedException && subject != Subject.LISTENER) {
-            return failure instanceof WorkInterruptedException || attempt.work() == WorkKind.MESSAGE;
+            return failure instanceof WorkInterruptedException || work.kind() == WorkKind.MESSAGE;
         }
         return failure instanceof RetryLaterException;
     }
 
-    private boolean isChosen(Throwable failure, Attempt attempt) {
+    private boolean isChosen(Throwable failure, FailedWork work) {
         return isListed(failure)
-                || isDeclared(attempt.method(), failure)
-                || (attempt.work().hasCaller()
+                || isDeclared(work.method(), failure)
+                || (work.kind().hasCaller()
                         && !(failure instanceof RuntimeException || DatabaseExceptions.isOne(failure)));
     }
 

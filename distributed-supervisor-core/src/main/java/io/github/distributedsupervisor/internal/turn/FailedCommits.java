@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.internal.turn;
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.internal.support.LogText;
+import io.github.distributedsupervisor.internal.turn.TurnDamageClassifier.Loss;
 import io.github.distributedsupervisor.internal.turn.transactions.ChildTransaction;
 import io.github.distributedsupervisor.internal.turn.transactions.HookedFactory;
 import org.jspecify.annotations.Nullable;
@@ -35,15 +36,6 @@ final class FailedCommits {
 
     /** The state for the next instance; null when the saved one is right, or there is no better one. */
     private @Nullable ChildChange before;
-
-    /** What a failed commit has made useless. */
-    enum Loss {
-        NONE,
-        /** The changes of the turn, which can be rolled back. */
-        TURN,
-        /** All that the instance has not saved. */
-        INSTANCE
-    }
 
     FailedCommits(InstanceParts parts, InstanceState state) {
         this.child = parts.child();

@@ -68,7 +68,9 @@ final class TurnEnds {
                 && kind != WorkKind.TIMER
                 && !child.isDisposed()
                 && child.isRefusal(child.get(), failure);
-        End end = failure == null ? ofResult(transaction) : ofFailure(work, failure, refused, transaction, boundary);
+        End end = failure == null
+                ? ofResult(transaction)
+                : ofFailure(new Facts(work, failure, refused, transaction, boundary));
         String why = switch (end) {
             case TRANSIENT_FAILURE, NO_TRANSACTION, UNKNOWN_COMMIT ->
                 explain(end, Objects.requireNonNull(failure), transaction);
@@ -140,75 +142,22 @@ final class TurnEnds {
     }
 
     private End ofResult(TransactionOutcome transaction) {
-        return ending.crashed() && child.isDurable() ? End.ABNORMAL_STOP : orRollback(End.RESULT, transaction);
+        if (ending.crashed() && child.isDurable()) {
+            return End.ABNORMAL_STOP;
+        }
+        return switch (transaction.stage()) {
+            case ROLLED_BACK -> End.ROLLBACK;
+            case COMMIT_FAILED -> End.REFUSED_COMMIT;
+            default -> End.RESULT;
+        };
     }
 
-    private static End orRollback(End end, TransactionOutcome transaction) {
-        return transaction.stage() == Stage.ROLLED_BACK
-                ? End.ROLLBACK
-                : transaction.stage() == Stage.COMMIT_FAILED ? End.REFUSED_COMMIT : end;
-    }
-
-    private End ofFailure(
-            Work work,
-            Throwable failure,
-            boolean refused,
-            TransactionOutcome transaction,
-            @Nullable Boundary boundary) {
-        WorkKind kind = work.kind();
-        ExceptionRules rules = rules();
-        boolean open = transaction.stage() == Stage.OPEN;
-        boolean commitsAnyway = open || commits.hasCommitted();
-        // as in a bean, an exception in noRollbackFor commits
-        boolean springCommits = rules.containsFailures()
-                && (commits.hasCommitted()
-                        || (open && !kind.isStored() && boundary != null && boundary.commitsDespite(failure)));
-        // a stop can cause any exception
-        boolean stopped = (boundary != null || kind == WorkKind.MESSAGE) && ending.wasInterrupted();
-        boolean isJob = rules.subject() == Subject.JOB;
-        boolean obstructed = kind == WorkKind.RUN && transaction.obstacleOf(failure) != Obstacle.NONE;
-        // only a job follows Spring's rules for a commit then
-        boolean givesUp = obstructed && (isJob || !open) && work.endsAt(ownObstacleOf(failure, transaction));
-        Job.Decision ofJob = givesUp ? null : work.decisionOn(failure);
-        boolean accepted = refused
-                || givesUp
-                || ofJob != null
-                || (failure instanceof Exception && (springCommits || commits.cameAfterCommit(failure)));
-        End end = rules.classify(
-                failure,
-                new ExceptionRules.Attempt(
-                        kind, work.method(), transaction.stage() != Stage.NOT_BEGUN, accepted, ofJob),
-                // inside the transaction, each conflict rolls back, even if a business exception wraps it
-                (isExpected, chosen) -> !givesUp
-                        && (isTransient(failure, isExpected, chosen && !open)
-                                || (!(failure instanceof Error) && (stopped || transaction.meetsSetback(failure)))
-                                || (obstructed && (isJob || !isExpected))));
-        boolean expected = end == End.BUSINESS_EXCEPTION || end == End.RETRY_LATER;
-        FailedCommits.Loss loss = commits.lossBy(failure);
-        if (!expected && end != End.CRASH) {
-            return end;
-        }
-        if (kind == WorkKind.ONCE_CALL && (ending.wasInterrupted() || (!expected && ending.isUnconfirmed(failure)))) {
-            return End.INTERRUPTION; // a stop can cause any exception
-        }
-        if (ending.crashed() || loss == FailedCommits.Loss.INSTANCE || failure instanceof Error) {
-            return expected ? End.ABNORMAL_STOP_WITH_ANSWER : End.CRASH;
-        }
-        if (transaction.stage() == Stage.COMMIT_FAILED && end == End.RETRY_LATER) {
-            return end;
-        }
-        if (transaction.stage() == Stage.COMMIT_FAILED || loss == FailedCommits.Loss.TURN) {
-            return expected ? End.REFUSED_COMMIT : End.FAILED_COMMIT;
-        }
-        if (kind == WorkKind.RUN && ending.wasInterrupted() && (expected || rules.containsFailures())) {
-            return End.INTERRUPTION;
-        }
-        if (end != End.BUSINESS_EXCEPTION) {
-            return end;
-        }
-        return failure instanceof InterruptedException && open
-                ? End.ROLLBACK
-                : orRollback(commitsAnyway ? End.COMMITTING_EXCEPTION : end, transaction);
+    private End ofFailure(FailedTurn turn) {
+        End ofException = turn.work() == WorkKind.RUN && turn.rules().subject() == Subject.JOB
+                ? JobFailureClassifier.classify(turn)
+                : TurnFailureClassifier.classify(turn);
+        // lossBy forgets the commit that the classifiers ask about, so it comes after them
+        return TurnDamageClassifier.classify(turn, ofException, commits.lossBy(turn.failure()));
     }
 
     /**
@@ -300,5 +249,119 @@ final class TurnEnds {
         return turn.outcome().instance() == Instance.CRASH || turn.end() == End.SEPARATE_SQL
                 ? Warning.CRASH
                 : Warning.NONE;
+    }
+
+    /** Answers the questions of the classifiers from the parts of this instance. */
+    private final class Facts implements FailedTurn {
+
+        private final Work work;
+        private final Throwable failure;
+        private final boolean refused;
+        private final TransactionOutcome transaction;
+        private final @Nullable Boundary boundary;
+        private final ExceptionRules rules = TurnEnds.this.rules();
+
+        Facts(
+                Work work,
+                Throwable failure,
+                boolean refused,
+                TransactionOutcome transaction,
+                @Nullable Boundary boundary) {
+            this.work = work;
+            this.failure = failure;
+            this.refused = refused;
+            this.transaction = transaction;
+            this.boundary = boundary;
+        }
+
+        @Override
+        public Throwable failure() {
+            return failure;
+        }
+
+        @Override
+        public ExceptionRules rules() {
+            return rules;
+        }
+
+        @Override
+        public WorkKind work() {
+            return work.kind();
+        }
+
+        @Override
+        public @Nullable Method method() {
+            return work.method();
+        }
+
+        @Override
+        public boolean wasRefused() {
+            return refused;
+        }
+
+        @Override
+        public boolean hasOwnTransaction() {
+            return boundary != null;
+        }
+
+        @Override
+        public Stage stage() {
+            return transaction.stage();
+        }
+
+        @Override
+        public boolean isInNoRollbackFor() {
+            return boundary != null && boundary.commitsDespite(failure);
+        }
+
+        @Override
+        public boolean hasCommittedApart() {
+            return commits.hasCommitted();
+        }
+
+        @Override
+        public boolean cameAfterCommit() {
+            return commits.cameAfterCommit(failure);
+        }
+
+        @Override
+        public boolean isConflictOrOutage(boolean expected, boolean chosen) {
+            return isTransient(failure, expected, chosen);
+        }
+
+        @Override
+        public boolean meetsSetback() {
+            return transaction.meetsSetback(failure);
+        }
+
+        @Override
+        public boolean isObstructedRun() {
+            return work.kind() == WorkKind.RUN && transaction.obstacleOf(failure) != Obstacle.NONE;
+        }
+
+        @Override
+        public boolean reachesRunLimit() {
+            return work.endsAt(ownObstacleOf(failure, transaction));
+        }
+
+        @Override
+        public Job.@Nullable Decision decisionOfJob() {
+            return work.decisionOn(failure);
+        }
+
+        @Override
+        public boolean wasInterrupted() {
+            return ending.wasInterrupted();
+        }
+
+        @Override
+        public boolean hasCrashed() {
+            return ending.crashed();
+        }
+
+        @Override
+        public boolean isOfUnconfirmedSave() {
+            return ending.isUnconfirmed(failure);
+        }
     }
 }
