@@ -16,8 +16,6 @@ import io.github.distributedsupervisor.exception.ChildStartException;
 import io.github.distributedsupervisor.exception.OutcomeUnknownException;
 import io.github.distributedsupervisor.internal.cluster.HazelcastEvents;
 import java.time.Duration;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -65,40 +63,6 @@ class CrashedNodeTest {
                 assertThat(cluster.first().whereis("counter-" + i)).isPresent();
             }
         }
-    }
-
-    @Test
-    void largeClusterSurvivesCrashOfItsRelay() {
-        try (TestCluster cluster = TestCluster.of(9, builder -> builder.quorum(Quorum.majority()))) {
-            cluster.startCounters(COUNT);
-            // longer than a lease, so that the children still run only if it was renewed
-            await().pollDelay(Duration.ofSeconds(6)).until(cluster::allRunning);
-            TestCluster.Node relay = Collections.min(cluster.nodes, Comparator.comparing(TestCluster.Node::id));
-            awaitThatItRelays(
-                    relay, cluster.nodes.stream().filter(node -> node != relay).toList());
-
-            cluster.nodes.remove(relay);
-            relay.crash();
-
-            await().until(() -> cluster.children().size() == COUNT && cluster.allRunning());
-        }
-    }
-
-    /** Without a relay, all nodes would get about the same number of requests. */
-    private static void awaitThatItRelays(TestCluster.Node relay, List<TestCluster.Node> others) {
-        await().until(() -> {
-            long own = operationsOf(relay);
-            long theirs =
-                    others.stream().mapToLong(CrashedNodeTest::operationsOf).sum();
-            await().pollDelay(Duration.ofSeconds(2)).until(() -> true);
-            long usual =
-                    (others.stream().mapToLong(CrashedNodeTest::operationsOf).sum() - theirs) / others.size();
-            return operationsOf(relay) - own > 2 * usual;
-        });
-    }
-
-    private static long operationsOf(TestCluster.Node node) {
-        return Util.getNodeEngine(node.hazelcast()).getOperationService().getExecutedOperationCount();
     }
 
     @Test

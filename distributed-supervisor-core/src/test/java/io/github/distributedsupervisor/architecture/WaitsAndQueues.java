@@ -66,7 +66,6 @@ final class WaitsAndQueues {
             "HeldAnswers", // mailbox.max-memory for all, and one answer more for each child
             "HintQueue", // for each child, the copies of its record that no later one replaces
             "Inbox", // one reply for each open message of a node, until that was silent for two minutes
-            "LeaseRelay", // one request for each node
             "ListenerQueue", // 32 MB and one event; more are dropped and counted
             "Mailbox", // mailbox.capacity for each child, mailbox.max-memory for all
             "Messenger", // answers without a callback thread: mailbox.max-memory, then asynchronous calls are refused

@@ -31,8 +31,6 @@ final class KnownNodes {
     /** The member keeps the last version, so that a supervisor that is built again announces greater ones. */
     private static final String LAST_VERSION = KnownNodes.class.getName() + ".version";
 
-    private static final int NOT_ANNOUNCED = -1;
-
     private final HazelcastInstance hazelcast;
     private final ConcurrentMap<String, Object> userContext;
     private final PartitionTable partitions;
@@ -47,9 +45,6 @@ final class KnownNodes {
     private final ConcurrentMap<String, Integer> placed = new ConcurrentHashMap<>();
     private volatile NodeState state = NodeState.ABSENT;
     private volatile long version;
-    /** The number of children that all other nodes have got from this one. */
-    private volatile int announcedChildren;
-
     private volatile String bottleneck = "";
 
     KnownNodes(NodeDirectory.Parts parts, PartitionTable partitions, ClusterTime time) {
@@ -114,16 +109,12 @@ final class KnownNodes {
         if (current != NodeState.ABSENT) {
             time.fix(); // not before, so that a standby still takes over the time of the active nodes
         }
-        int count = load.children();
-        if (count != announcedChildren) {
-            announceAgain(); // perhaps only some nodes get this number
-        }
         Standing standing = guard.standing();
         return new Announcement(
                 self(),
                 identity.nameOf(local),
                 current,
-                count,
+                load.children(),
                 settings + Releases.notes(standing != null && standing.row().marked(), readers),
                 version,
                 guard.electorate(),
@@ -205,32 +196,7 @@ final class KnownNodes {
     /** Returns the announcement that this node is about to send to all. */
     synchronized Announcement announce() {
         placed.remove(self());
-        Announcement own = own();
-        announcedChildren = own.children();
-        return own;
-    }
-
-    void announceAgain() {
-        announcedChildren = NOT_ANNOUNCED;
-    }
-
-    /** Whether the others have this node's number of children, and this node waits for none of their numbers. */
-    boolean countsAreAnnounced() {
-        return announcedChildren == load.children() && placed.isEmpty();
-    }
-
-    @Nullable
-    Roster roster() {
-        List<Announcement> nodes = new ArrayList<>();
-        for (String member : partitions.members()) {
-            Announcement announcement = of(member);
-            if (announcement != null && announcement.state() != NodeState.ABSENT) {
-                nodes.add(announcement);
-            } else if (member.equals(self()) || (announcement == null && !isNoneAt(member))) {
-                return null;
-            }
-        }
-        return Roster.of(nodes, guard.electorate());
+        return own();
     }
 
     /** See {@link NodeDirectory#electorate}. */

@@ -249,7 +249,7 @@ public final class LeaseKeeper {
             beginGracePeriod();
             stopChildren("its Hazelcast member has ended");
         } else if (!eager) {
-            policy.renew(asked, awaitsConfirmation());
+            policy.renew(asked);
         } else if (!suspended) {
             recover();
         }
@@ -261,12 +261,6 @@ public final class LeaseKeeper {
     }
 
     // ---- while the lease holds
-
-    private boolean awaitsConfirmation() {
-        synchronized (lock) {
-            return !confirmations.isEmpty();
-        }
-    }
 
     /** Renews the lease after answers that also prove that no other node had taken over when they were asked. */
     public void confirmed(Lease.Moment asked) {

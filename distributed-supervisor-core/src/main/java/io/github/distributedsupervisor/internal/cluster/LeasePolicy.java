@@ -6,7 +6,6 @@ import io.github.distributedsupervisor.internal.transport.NodeReply;
 import io.github.distributedsupervisor.internal.transport.NodeRequest;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Gets the lease of this node in the way of one mode. {@link LeaseKeeper} says when. On its thread, unless noted. */
@@ -33,9 +32,8 @@ public abstract class LeasePolicy {
      * Asks for the next lease while this one holds.
      *
      * @param asked the next lease starts then
-     * @param urgent whether somebody waits for the answers
      */
-    protected abstract void renew(Lease.Moment asked, boolean urgent);
+    protected abstract void renew(Lease.Moment asked);
 
     /** Asks for a lease when there is none. Returns why the children must stop; null while they may wait. */
     protected abstract @Nullable String recover(boolean outOfPatience);
@@ -68,16 +66,6 @@ public abstract class LeasePolicy {
 
     /** Any thread. */
     protected void close() {}
-
-    /** Handles the request of a node that asks for its lease through this one. Without a relay, it asks directly. Any thread. */
-    public void relay(NodeRequest.MembershipRequest.RelayLease request, Consumer<NodeReply> replyTo) {
-        replyTo.accept(NodeReply.RETRY);
-    }
-
-    /** Answers a relay with OK if this node confirms all leases in the bulletin. Any thread. */
-    public NodeReply confirm(NodeRequest.MembershipRequest.Bulletin bulletin) {
-        return NodeReply.NONE;
-    }
 
     /** Asks a node once. The action gets the answer or the failure, on any thread. */
     @SuppressWarnings("FutureReturnValueIgnored") // the next round asks again

@@ -50,8 +50,6 @@ public class NodeDirectory {
     private final Authority guard;
     private final KnownNodes known;
     private final ClusterTime time;
-    private long repetitions;
-    private volatile boolean majorityAgrees;
 
     /** What this node announces about its own work. Any thread. */
     public interface Load {
@@ -207,28 +205,8 @@ public class NodeDirectory {
                 var unused = transport.control(each, new MembershipRequest.Announce(own));
             });
         }
-        return exchangeWith(otherMembers(), own);
-    }
-
-    /**
-     * Like {@link #exchange}, for the sweeps. While a majority has the same {@link #roster} and the numbers of children
-     * are known, tells only one member, each time another.
-     */
-    public void repeatAnnouncement() {
-        if (majorityAgrees && known.countsAreAnnounced()) {
-            exchangeWith(otherMembers().skip(repetitions++ % members().size()).limit(1), own());
-        } else {
-            exchange();
-        }
-    }
-
-    /** Notes whether a majority had the same {@link #roster} as this one in its last lease round. */
-    public void majorityAgrees(boolean agree) {
-        majorityAgrees = agree;
-    }
-
-    private CompletableFuture<@Nullable Void> exchangeWith(Stream<String> members, Announcement own) {
-        CompletableFuture<@Nullable Void> answered = tell(members, new MembershipRequest.Announce(own), this::learn);
+        CompletableFuture<@Nullable Void> answered =
+                tell(otherMembers(), new MembershipRequest.Announce(own), this::learn);
         prune();
         guard.remember(otherMembers().filter(this::mayTakePart).collect(Collectors.toSet()), partitions.members());
         announceUp(own);
@@ -287,7 +265,6 @@ public class NodeDirectory {
 
     private void learn(String member, @Nullable NodeReply reply) {
         if (reply == null) {
-            known.announceAgain();
             return;
         }
         Announcement announcement = reply.announcement();
@@ -412,12 +389,6 @@ public class NodeDirectory {
      */
     public Map<String, Address> electorate() {
         return known.electorate();
-    }
-
-    /** Null unless this node takes part and all members have said whether they do. */
-    @Nullable
-    public Roster roster() {
-        return known.roster();
     }
 
     /** The cluster as this node sees it now. */

@@ -149,7 +149,6 @@ public final class CoordinatorAssembly {
                 queries,
                 directory,
                 guard,
-                keeper.policy,
                 assignments,
                 checks,
                 links::borrow);

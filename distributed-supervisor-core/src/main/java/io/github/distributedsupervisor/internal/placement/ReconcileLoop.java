@@ -157,7 +157,7 @@ public final class ReconcileLoop {
             return;
         }
         parts.open().answerIfControlHangs();
-        directory.repeatAnnouncement();
+        directory.exchange();
         parts.host().lookForStuckChildren();
         parts.atEachSweep().run();
         if (context.leases().holds()) {

@@ -3,7 +3,6 @@ package io.github.distributedsupervisor.internal.placement;
 import io.github.distributedsupervisor.internal.calls.content.Envelope;
 import io.github.distributedsupervisor.internal.calls.content.Reply;
 import io.github.distributedsupervisor.internal.cluster.Authority;
-import io.github.distributedsupervisor.internal.cluster.LeasePolicy;
 import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
 import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.support.LogText;
@@ -26,7 +25,6 @@ public record RequestHandler(
         ChildQueries queries,
         NodeDirectory directory,
         Authority guard,
-        LeasePolicy policy,
         Assignments assignments,
         Checks checks,
         BiConsumer<NodeRequest.LoanRequest, Consumer<NodeReply>> loans)
@@ -75,10 +73,6 @@ public record RequestHandler(
     private void handle(MembershipRequest request, Consumer<NodeReply> replyTo) {
         if (request instanceof MembershipRequest.AskLease lease) {
             replyTo.accept(confirmLease(lease.sender()));
-        } else if (request instanceof MembershipRequest.RelayLease lease) {
-            policy.relay(lease, replyTo);
-        } else if (request instanceof MembershipRequest.Bulletin bulletin) {
-            replyTo.accept(policy.confirm(bulletin));
         } else if (request instanceof MembershipRequest.Announce announce) {
             replyTo.accept(NodeReply.announced(directory.answer(announce.sender())));
         } else if (request instanceof MembershipRequest.Terminating terminating) {

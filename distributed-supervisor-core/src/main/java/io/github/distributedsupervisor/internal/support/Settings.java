@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param restartIntensity null if the application has set none, which differs from setting the default values
  * @param restartBackOff the same
  * @param failoverSlice how many records a node reads or claims at a time after the loss of another node
- * @param directNodes up to this number of members, each node asks all others for its lease
+ * @param directNodes with more members, a node pauses between retries for its lease and between routine checks
  */
 public record Settings(
         Duration callTimeout,

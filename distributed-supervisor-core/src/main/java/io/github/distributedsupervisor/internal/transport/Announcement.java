@@ -36,21 +36,4 @@ public record Announcement(
 
     /** What this node announces: the newest format that it reads. Nodes of 0.6.0 announce 11. */
     public static final int FORMAT = 12;
-
-    /** A shorter copy for a receiver that knows the electorate already. It changes nothing in that of the receiver. */
-    public Announcement withoutElectorate() {
-        return new Announcement(
-                node,
-                name,
-                state,
-                children,
-                settings,
-                version,
-                Electorate.NONE,
-                types,
-                time,
-                format,
-                standing,
-                bottleneck);
-    }
 }

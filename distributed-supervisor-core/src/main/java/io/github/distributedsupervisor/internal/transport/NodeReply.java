@@ -4,7 +4,6 @@ import io.github.distributedsupervisor.ChildFailure;
 import io.github.distributedsupervisor.internal.calls.content.Reply;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param status the result
  * @param number an incarnation, unless a method or a record of this class reads it as something else; in answers to
  *     COUNT the load of the process
- * @param text a readable reason, or {@link #confirmedBy}
+ * @param text a readable reason
  * @param failure the exception of a child that did not start
  * @param incarnations incarnations by the names of children; other numbers in answers to COUNT, INSPECT and IF_LOST
  * @param announcement the state of the node that replies
@@ -157,10 +156,6 @@ public record NodeReply(
         return isOk() ? text : null;
     }
 
-    public static NodeReply relayed(Announcement announcement, String confirmedBy) {
-        return new NodeReply(Status.OK, 0, confirmedBy, null, Map.of(), announcement);
-    }
-
     public static NodeReply announced(Announcement announcement) {
         return new NodeReply(Status.OK, 0, null, null, Map.of(), announcement);
     }
@@ -177,11 +172,6 @@ public record NodeReply(
     /** In an answer to LEASE: whether a quorum has ever confirmed the node that replies. */
     public boolean confirmedBefore() {
         return number > 0;
-    }
-
-    /** In an OK to RELAY_LEASE: the nodes that have confirmed the lease, as the roster encodes them. */
-    public String confirmedBy() {
-        return Objects.requireNonNull(text);
     }
 
     /** In a FAILED to START: whether the child is in quarantine, so that its name stays taken. */

@@ -172,20 +172,6 @@ public sealed interface NodeRequest {
 
         /** To all: am I still a member? A node that confirms this lets the sender run its children for one lease. */
         record AskLease(Announcement sender) implements MembershipRequest {}
-
-        /**
-         * To the relay of a large cluster: put my {@link AskLease} into your next {@link Bulletin}.
-         *
-         * @param digest of the roster of the sender
-         */
-        record RelayLease(Announcement sender, UUID digest) implements MembershipRequest {}
-
-        /**
-         * To all, from the relay: these nodes ask for their leases.
-         *
-         * @param senders as the roster with this {@code digest} encodes them
-         */
-        record Bulletin(String senders, UUID digest) implements MembershipRequest {}
     }
 
     /** Asks which children really run on a node. Never waits for the control thread. */
@@ -340,8 +326,12 @@ public sealed interface NodeRequest {
         PAUSE(ChildRequest.Pause.class),
         RESUME(ChildRequest.Resume.class),
         UNDRAIN(ChildRequest.Undrain.class),
-        RELAY_LEASE(MembershipRequest.RelayLease.class),
-        BULLETIN(MembershipRequest.Bulletin.class),
+        /**
+         * This and the next only keep their numbers taken. Nodes of 0.7 send them without a database if there are more
+         * than eight. They get NOT_UNDERSTOOD, and ask each node for their lease in the next of its four rounds.
+         */
+        RELAY_LEASE(null),
+        BULLETIN(null),
         START_MANY(ChildRequest.StartMany.class),
         UPDATE(ChildRequest.Update.class),
         DECLARED(Query.Declared.class),
@@ -350,12 +340,13 @@ public sealed interface NodeRequest {
         LEND(LoanRequest.Lend.class),
         ASK_LOANS(LoanRequest.AskLoans.class);
 
-        private static final Map<Class<?>, Kind> OF_CLASS =
-                Arrays.stream(values()).collect(Collectors.toUnmodifiableMap(kind -> kind.type, kind -> kind));
+        private static final Map<Class<?>, Kind> OF_CLASS = Arrays.stream(values())
+                .filter(kind -> kind.type != null)
+                .collect(Collectors.toUnmodifiableMap(kind -> kind.type, kind -> kind));
 
-        private final Class<? extends NodeRequest> type;
+        private final @Nullable Class<? extends NodeRequest> type;
 
-        Kind(Class<? extends NodeRequest> type) {
+        Kind(@Nullable Class<? extends NodeRequest> type) {
             this.type = type;
         }
     }

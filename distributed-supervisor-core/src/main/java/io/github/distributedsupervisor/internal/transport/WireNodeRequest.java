@@ -129,12 +129,6 @@ final class WireNodeRequest {
             terminating.children().forEach((child, status) -> numbers.put(child, ordinalOf(status)));
         } else if (request instanceof MembershipRequest.AskLease lease) {
             announcement = lease.sender();
-        } else if (request instanceof MembershipRequest.RelayLease lease) {
-            announcement = lease.sender();
-            id = lease.digest();
-        } else if (request instanceof MembershipRequest.Bulletin bulletin) {
-            name = bulletin.senders();
-            id = bulletin.digest();
         }
     }
 
@@ -205,8 +199,7 @@ final class WireNodeRequest {
             case ANNOUNCE -> new MembershipRequest.Announce(requireNonNull(announcement));
             case TERMINATING -> new MembershipRequest.Terminating(requireNonNull(announcement), name, statuses());
             case LEASE -> new MembershipRequest.AskLease(requireNonNull(announcement));
-            case RELAY_LEASE -> new MembershipRequest.RelayLease(requireNonNull(announcement), requireNonNull(id));
-            case BULLETIN -> new MembershipRequest.Bulletin(name, requireNonNull(id));
+            case RELAY_LEASE, BULLETIN -> throw new IOException("this version relays no leases");
             case ASK_TAKEOVER ->
                 new AuditRequest.AskTakeover(numbers, node == null ? Set.of() : Set.of(node.split(" ")), number);
             case COMPARE ->

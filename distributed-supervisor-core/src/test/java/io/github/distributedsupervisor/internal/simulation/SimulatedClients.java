@@ -71,7 +71,7 @@ final class SimulatedClients {
 
     void begin(long until) {
         for (int i = 0; i < 4; i++) {
-            startAgainAndAgain("child-" + i, simulation.fewChanges ? PATIENCE : until);
+            startAgainAndAgain("child-" + i, until);
         }
         if (simulation.scenario.hasPoison()) {
             List<String> crowd = new ArrayList<>(simulation.names.subList(CHILDREN, simulation.names.size()));
@@ -106,8 +106,8 @@ final class SimulatedClients {
             String name = i % 2 == 0 ? ENTITY : NAPPER;
             simulation.after(simulation.between(3_000, until), () -> wake(name));
         }
-        startAndTerminate(IN_TURN, simulation.fewChanges ? 0 : until);
-        simulation.callers.begin(simulation.fewChanges ? PATIENCE : until);
+        startAndTerminate(IN_TURN, until);
+        simulation.callers.begin(until);
         simulation.after(simulation.between(3_000, until), () -> operate(Account.NAME));
         simulation.after(
                 simulation.between(0, until),

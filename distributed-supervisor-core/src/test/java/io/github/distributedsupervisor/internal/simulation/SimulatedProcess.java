@@ -228,7 +228,7 @@ class SimulatedProcess implements RunningChild {
                     () -> endByItself(crashes ? StopReason.CRASHED : StopReason.NORMAL, crashes ? CRASH : null));
             return;
         }
-        if (!simulation.calm() && (isDurable() || (!simulation.fewChanges && simulation.chance(8)))) {
+        if (!simulation.calm() && (isDurable() || simulation.chance(8))) {
             saveCheckpoint(handled);
         }
         node.after(duration + simulation.between(20, 300), this::handle);

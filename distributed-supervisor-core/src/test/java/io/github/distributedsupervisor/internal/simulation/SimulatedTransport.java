@@ -53,7 +53,7 @@ final class SimulatedTransport implements Transport {
         requests++;
         watcher.accept(request);
         simulation.unrest.request(node, to, request);
-        if (request.kind() == NodeRequest.Kind.LEASE || request.kind() == NodeRequest.Kind.RELAY_LEASE) {
+        if (request.kind() == NodeRequest.Kind.LEASE) {
             simulation.faults.asksForLease(node);
         }
         CompletableFuture<NodeReply> answer = new CompletableFuture<>();

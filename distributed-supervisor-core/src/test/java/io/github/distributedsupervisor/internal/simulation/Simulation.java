@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Simulation {
 
-    /** From these last three digits of the seed on, leases go through a relay and a failover is done in slices. */
+    /** From these last three digits of the seed on, a failover is done in slices. */
     static final int AS_IF_LARGE = 850;
 
     static final Duration LEASE = Duration.ofSeconds(2);
@@ -144,8 +144,6 @@ final class Simulation {
     private int steps;
     private long versions;
     boolean asIfLarge;
-    /** Whether few changes wait for a confirmation of the lease. Only then do most leases go through the relay. */
-    final boolean fewChanges;
 
     private boolean calm;
     private Violation broken;
@@ -171,11 +169,7 @@ final class Simulation {
         boolean allRules = mode == Mode.MAJORITY && off.isEmpty();
         this.randomMachines = allRules ? (int) (Math.abs(seed) / 10 % 3) : 0;
         this.hasList = allRules && Math.abs(seed) / 30 % 2 == 1;
-        this.fewChanges = asIfLarge && random.nextInt(3) > 0;
-        this.idle = random.nextInt(4) == 0 || fewChanges;
-        if (fewChanges && random.nextBoolean()) {
-            leases = List.of(LEASE);
-        }
+        this.idle = random.nextInt(4) == 0;
         this.off = off;
         this.transactional =
                 mode == Mode.ROWS && Math.abs(seed) / 10 % 2 == 1 && Mitigation.OF_TRANSACTIONS.containsAll(off);

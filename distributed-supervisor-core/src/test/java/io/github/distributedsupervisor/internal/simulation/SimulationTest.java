@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
  * <p>The nodes consist of the real classes, because a model of the rules would drift from them. Only Hazelcast, the
  * network, threads, clocks, the database and the process of a child are simulated. Each seed chooses a
  * {@link Scenario}, in which users start, move and terminate children. Negative seeds have a slow network. Those that
- * end in 850 to 999 behave like a large cluster: they relay their leases and check their records in small slices.
+ * end in 850 to 999 behave like a large cluster: they check their records in small slices.
  *
  * <p>In the mode {@code ROWS}, nodes also propose random lists. Four children have the short tolerance, and some runs
  * of a job outlast it. A quarter of the seeds include nodes with only one tolerance, like those of 0.6.0.
@@ -74,8 +74,8 @@ import org.slf4j.LoggerFactory;
  * a script, as in {@code ClearedMapTest}, and no fixed seed.
  *
  * <p>Two rules have neither a seed nor a script: a failed start on one side of a network partition does not remove the
- * child of the other, and a record is not removed while its instance exists. The groups of {@code PoisonCheck}, the
- * check of a bulletin in {@code LeaseRelay}, and {@code GroupRules.applicants} have no switch.
+ * child of the other, and a record is not removed while its instance exists. The groups of {@code PoisonCheck} and
+ * {@code GroupRules.applicants} have no switch.
  */
 class SimulationTest {
 
@@ -133,7 +133,7 @@ class SimulationTest {
 
     @ParameterizedTest
     @EnumSource
-    void relayAndSlicesKeepThePromises(Mode mode) {
+    void slicesKeepThePromises(Mode mode) {
         assertThat(search(
                         Simulation.AS_IF_LARGE,
                         Simulation.AS_IF_LARGE + 20,

@@ -106,8 +106,7 @@ final class Unrest {
     private int allowed(Topic topic, Map<Topic, Integer> counts) {
         if (topic.receiver() != null) {
             return switch ((NodeRequest.Kind) topic.what()) {
-                case LEASE, RELAY_LEASE -> FOR_LEASES;
-                case BULLETIN -> 2 * FOR_LEASES; // the relay gathers requests for half a round
+                case LEASE -> FOR_LEASES;
                 case ANNOUNCE, COMPARE -> FOR_SWEEPS;
                 default -> 0;
             };

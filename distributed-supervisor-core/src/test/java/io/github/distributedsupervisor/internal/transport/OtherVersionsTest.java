@@ -41,6 +41,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Shows how a node handles requests and answers that only a newer version knows. */
 @Timeout(60)
@@ -123,6 +125,33 @@ class OtherVersionsTest {
         WireNodeReply reply = send(new FromNewerNode(MessagingSerializerHook.NODE_REQUEST));
         assertThat(reply.reply().status()).isEqualTo(NodeReply.Status.NOT_UNDERSTOOD);
         assertThat(reply.reply().text()).contains("ignored it");
+    }
+
+    /** After any answer but OK, a node of 0.7 asks each node for its lease, and its relay counts no confirmation. */
+    @ParameterizedTest
+    @ValueSource(strings = {"RELAY_LEASE", "BULLETIN"})
+    void refusesARelayedLeaseAtOnce(String kind) throws Exception {
+        byte[] sent = RequestBytesTest.pinned(kind);
+
+        WireNodeReply reply = send(new SupervisorOperation("s") {
+            @Override
+            void handOver(MessagingService service, String toSupervisor) {
+                throw new UnsupportedOperationException("sent only");
+            }
+
+            @Override
+            public int getClassId() {
+                return MessagingSerializerHook.NODE_REQUEST;
+            }
+
+            @Override
+            protected void writeInternal(ObjectDataOutput out) throws IOException {
+                out.write(sent);
+            }
+        });
+
+        assertThat(reply.reply().status()).isEqualTo(NodeReply.Status.NOT_UNDERSTOOD);
+        assertThat(reply.reply().text()).contains("relays no leases");
     }
 
     @Test

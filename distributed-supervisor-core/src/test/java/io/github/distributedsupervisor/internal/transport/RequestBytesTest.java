@@ -20,6 +20,7 @@ import io.github.distributedsupervisor.internal.transport.NodeRequest.Query;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Arrays;
+import java.util.EnumSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -87,8 +88,6 @@ class RequestBytesTest {
                 new Sample(new MembershipRequest.Announce(SENDER)),
                 new Sample(new MembershipRequest.Terminating(SENDER, "reason", Map.of("child", ChildStatus.RUNNING))),
                 new Sample(new MembershipRequest.AskLease(SENDER)),
-                new Sample(new MembershipRequest.RelayLease(SENDER, ID)),
-                new Sample(new MembershipRequest.Bulletin("senders", ID)),
                 new Sample(new AuditRequest.AskTakeover(Map.of("child", 5L), new TreeSet<>(Set.of("a", "b")), 0)),
                 new Sample(new AuditRequest.Compare("coordinator", Map.of("child", 5L), null)),
                 new Sample(new Query.Listing("pre", "in", ChildStatus.RUNNING, "type", true, 10, "after")),
@@ -126,7 +125,9 @@ class RequestBytesTest {
 
         assertThat(requests.stream().<Class<?>>map(Object::getClass))
                 .hasSameElementsAs(recordsOf(NodeRequest.class).toList());
-        assertThat(requests.stream().map(NodeRequest::kind)).containsOnly(NodeRequest.Kind.values());
+        assertThat(requests.stream().map(NodeRequest::kind))
+                .hasSameElementsAs(
+                        EnumSet.complementOf(EnumSet.of(NodeRequest.Kind.RELAY_LEASE, NodeRequest.Kind.BULLETIN)));
     }
 
     @Test
@@ -171,6 +172,10 @@ class RequestBytesTest {
     }
 
     private static byte[] pinned(Sample sample) throws IOException {
+        return pinned(sample.key());
+    }
+
+    static byte[] pinned(String key) throws IOException {
         Properties all = new Properties();
         for (String file : List.of(
                 "node-requests.properties",
@@ -182,7 +187,7 @@ class RequestBytesTest {
                 all.load(in);
             }
         }
-        assertThat(all).containsKey(sample.key());
-        return HexFormat.of().parseHex(all.getProperty(sample.key()));
+        assertThat(all).containsKey(key);
+        return HexFormat.of().parseHex(all.getProperty(key));
     }
 }

@@ -47,7 +47,7 @@ final class GroupLeases extends LeasePolicy {
     }
 
     @Override
-    protected void renew(Lease.Moment asked, boolean urgent) {
+    protected void renew(Lease.Moment asked) {
         guard.shortLease.look(children);
         Standing self = guard.standing();
         askedTerm = self.row().term();
@@ -85,7 +85,7 @@ final class GroupLeases extends LeasePolicy {
             return "the database does not list it as active any more";
         }
         if (!outOfPatience || lease.time().millis() - askedMillis >= group.periodMillis) {
-            renew(lease.now(), true);
+            renew(lease.now());
         }
         return outOfPatience ? "neither the database nor all active nodes confirm it" : null;
     }

@@ -5,20 +5,16 @@ import io.github.distributedsupervisor.internal.cluster.LeasePolicy;
 import io.github.distributedsupervisor.internal.placement.decisions.NodeState;
 import io.github.distributedsupervisor.internal.transport.Announcement;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
-import io.github.distributedsupervisor.internal.transport.NodeRequest;
-import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Renews the lease when a quorum of nodes has confirmed it, and relays the leases of others in a large cluster. */
+/** Renews the lease when a quorum of nodes has confirmed it. */
 final class QuorumLeases extends LeasePolicy {
 
     private final QuorumGuard guard;
-    private final LeaseRelay relay;
     private final DeathWatch deaths;
     private final LeaseRetries retries;
     private Set<String> lastConfirmedBy = Set.of();
@@ -38,7 +34,6 @@ final class QuorumLeases extends LeasePolicy {
     QuorumLeases(Parts parts, QuorumGuard guard, ProcessLocks locks) {
         super(parts);
         this.guard = guard;
-        this.relay = new LeaseRelay(context, parts.thread());
         this.deaths = new DeathWatch(parts, guard, locks);
         this.retries = new LeaseRetries(context.settings());
     }
@@ -55,7 +50,7 @@ final class QuorumLeases extends LeasePolicy {
     }
 
     @Override
-    protected void renew(Lease.Moment asked, boolean urgent) {
+    protected void renew(Lease.Moment asked) {
         directory.askNewMembers(); // a member may not have known this node when it was asked for the first time
         Set<String> before = guard.present();
         Set<String> peers = directory.electorate().keySet();
@@ -68,9 +63,6 @@ final class QuorumLeases extends LeasePolicy {
             count(directory.self(), round);
         }
         lastConfirmedBy = round.confirmedBy();
-        if (relay.ask(urgent, nodes -> isEnough(nodes, round))) {
-            return;
-        }
         Announcement own = directory.own();
         peers.forEach(peer -> askForLease(peer, own, (reply, failure) -> {
             boolean confirmedBefore = reply != null && reply.confirmedBefore();
@@ -92,11 +84,6 @@ final class QuorumLeases extends LeasePolicy {
         return other != null && other.state() != NodeState.ABSENT;
     }
 
-    private boolean isEnough(List<String> confirmedBy, Round round) {
-        confirmedBy.forEach(node -> count(node, round));
-        return round.over().get();
-    }
-
     /** Counts a node that has confirmed the lease. */
     private void count(String node, Round round) {
         round.confirmedBy().add(node);
@@ -112,7 +99,7 @@ final class QuorumLeases extends LeasePolicy {
     @Override
     protected @Nullable String recover(boolean outOfPatience) {
         if (retries.asksAll(directory.members().size(), lease.time().millis())) {
-            renew(lease.now(), true);
+            renew(lease.now());
         } else if (!outOfPatience) {
             tryOne();
         }
@@ -135,15 +122,5 @@ final class QuorumLeases extends LeasePolicy {
     @Override
     protected void moved() {
         retries.endPause();
-    }
-
-    @Override
-    public void relay(NodeRequest.MembershipRequest.RelayLease request, Consumer<NodeReply> replyTo) {
-        relay.relay(request, replyTo);
-    }
-
-    @Override
-    public NodeReply confirm(NodeRequest.MembershipRequest.Bulletin bulletin) {
-        return relay.confirm(bulletin);
     }
 }

@@ -47,12 +47,6 @@
  * starts, terminations and the actions of operators are answered only after the lease was confirmed once more. A read
  * that began without a lease is retried when the lease is back.
  *
- * <h2>In a large cluster</h2>
- *
- * <p>If each node asked all others, traffic would grow with the square of their number. With more than eight nodes, the
- * one with the lowest id therefore relays the requests ({@code LeaseRelay}). The relay decides nothing, so it needs no
- * election. A small group that granted all leases would need a consensus protocol.
- *
  * <h2>Who counts</h2>
  *
  * <p>A majority is more than half of the largest number of nodes that were connected at the same time, less
