@@ -73,7 +73,7 @@ final class EnvironmentVariables {
         }
     }
 
-    /** Returns the variables that seem to be meant for the supervisor, but set nothing. */
+    /** Returns the variables that have the prefix of the supervisor, but set nothing. */
     List<String> withoutEffect() {
         return names().filter(variable -> propertyOf(variable)
                         .map(this::valueOf)
@@ -89,9 +89,7 @@ final class EnvironmentVariables {
     }
 
     private Optional<String> propertyOf(String variable) {
-        return PropertyNames.split(variable)
-                .filter(PropertyNames.Prefixed::exact)
-                .flatMap(name -> PropertyNames.of(name.words(), supervisors));
+        return PropertyNames.split(variable).flatMap(words -> PropertyNames.of(words, supervisors));
     }
 
     private @Nullable Object valueOf(String property) {

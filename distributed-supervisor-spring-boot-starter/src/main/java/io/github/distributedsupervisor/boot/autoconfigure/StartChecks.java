@@ -35,7 +35,6 @@ final class StartChecks {
                 environment,
                 application.setUp().isDatabase(),
                 application.ofTest() != null || beanFactory.containsBean(HazelcastConfigs.OWN_CONFIG));
-        ImplausibleValues.warn(environment);
     }
 
     void checkBeans() {

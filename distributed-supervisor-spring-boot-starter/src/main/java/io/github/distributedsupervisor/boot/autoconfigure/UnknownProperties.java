@@ -22,9 +22,6 @@ import org.springframework.boot.context.properties.bind.handler.NoUnboundElement
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName.Form;
-import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
-import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
-import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
 
@@ -47,7 +44,6 @@ final class UnknownProperties {
             }
         }
         if (environment instanceof ConfigurableEnvironment configurable) {
-            warnOfPrefixes(configurable);
             EnvironmentVariables.of(configurable)
                     .forEach(variables -> variables.withoutEffect().stream()
                             .filter(variable -> !RemovedProperties.contains(variable))
@@ -60,23 +56,7 @@ final class UnknownProperties {
                 "The environment variable '{}' has no effect, because no property has this name, or another variable"
                         + " sets the same one.{}",
                 variable,
-                question(PropertyNames.split(variable).flatMap(name -> PropertyNames.nearest(name.words()))));
-    }
-
-    private static void warnOfPrefixes(ConfigurableEnvironment environment) {
-        for (ConfigurationPropertySource source : ConfigurationPropertySources.get(environment)) {
-            if (source instanceof IterableConfigurationPropertySource names
-                    && !EnvironmentVariables.isOfVariables(source)) {
-                names.stream()
-                        .filter(name -> !PropertyNames.ROOT.isAncestorOf(name))
-                        .forEach(name -> PropertyNames.split(name.toString())
-                                .ifPresent(near -> LOGGER.warn(
-                                        "The property '{}' has no effect, because it does not begin with '{}.'.{}",
-                                        name,
-                                        PropertyNames.PREFIX,
-                                        question(PropertyNames.nearest(near.words())))));
-            }
-        }
+                question(PropertyNames.split(variable).flatMap(PropertyNames::nearest)));
     }
 
     private static String question(Optional<String> meant) {

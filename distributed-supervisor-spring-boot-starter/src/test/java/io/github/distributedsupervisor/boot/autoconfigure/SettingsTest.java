@@ -21,17 +21,19 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.boot.context.properties.bind.BindHandler;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.mock.env.MockEnvironment;
+import org.springframework.util.unit.DataSize;
 
-/** A setting has the effect that was meant, or the start says that it has not. */
+/** A setting has an effect in each spelling, or the start says that it has none. */
 @Tag("slow")
 @ExtendWith(OutputCaptureExtension.class)
 class SettingsTest {
@@ -82,23 +84,16 @@ class SettingsTest {
         applications
                 .variable("DISTRIBUTED_SUPERVISOR_MIN_NODS", "majority")
                 .variable("DISTRIBUTED_SUPERVISOR_CLUSTER_MEMBER", "127.0.0.1")
-                .variable("DISTRIBUTED_SUPERVISER_LEASE", "5s")
                 .variable("DISTRIBUTED_SUPERVISOR_CALLTIMEOUT", "6s")
                 .variable("DISTRIBUTED_SUPERVISOR_CALL_TIMEOUT", "7s")
                 .variable("DISTRIBUTED_CACHE", "other")
-                .start(
-                        "distributed.supervisor.min-nodes=2",
-                        "spring.distributed-supervisor.lease=5s",
-                        PREFIX + "supervisors.rooms.cluster.port=5801");
+                .start(PREFIX + "supervisors.rooms.cluster.port=5801");
 
         assertThat(warnings(output))
-                .hasSize(7)
+                .hasSize(4)
                 .anyMatch(line -> line.matches(".*MIN_NODS.*no effect.*'distributed-supervisor.min-nodes'.*"))
                 .anyMatch(line -> line.matches(".*CLUSTER_MEMBER'.*'distributed-supervisor.cluster.members'.*"))
-                .anyMatch(line -> line.matches(".*SUPERVISER_LEASE.*'distributed-supervisor.lease'.*"))
                 .anyMatch(line -> line.matches(".*SUPERVISOR_CALLTIMEOUT.*no effect.*"))
-                .anyMatch(line -> line.matches(".*distributed.supervisor.min-nodes.*'distributed-supervisor.min-.*"))
-                .anyMatch(line -> line.matches(".*spring.distributed-supervisor.lease.*no effect.*"))
                 .anyMatch(line -> line.matches(".*supervisors.rooms.cluster.port.*no effect.*"));
     }
 
@@ -201,58 +196,15 @@ class SettingsTest {
     }
 
     @Test
-    void implausibleAmountsAreNamedWithTheirLikelySpelling(CapturedOutput output) {
-        Map<String, String> meant = Map.of(
-                "drain-timeout=30", "30s",
-                "call-timeout=${TIMEOUT:5}", "5s",
-                "handoff-timeout=10ms", "10s",
-                "restart.within=10", "10m",
-                "start-timeout=30000s", "30000ms",
-                "supervisors.rooms.rebalance.min-residency=60", "60s",
-                "max-state-size=4", "4MB",
-                "mailbox.max-memory=64", "64MB");
+    void numberWithoutUnitMeansMillisecondsOrBytes() {
+        MockEnvironment environment = new MockEnvironment()
+                .withProperty(PREFIX + "drain-timeout", "30")
+                .withProperty(PREFIX + "max-state-size", "4");
 
-        ApplicationContext context = applications.start(
-                meant.keySet().stream().map(each -> PREFIX + each).toArray(String[]::new));
+        SupervisorProperties properties = SupervisorProperties.bind(environment, BindHandler.DEFAULT);
 
-        assertThat(context.getBean(SupervisorProperties.class).drainTimeout()).isEqualTo(Duration.ofMillis(30));
-        assertThat(warnings(output)).hasSameSizeAs(meant.keySet());
-        meant.forEach((setting, spelling) -> assertThat(warnings(output))
-                .anyMatch(line -> line.contains(setting.split("=", -1)[0]) && line.contains("'" + spelling + "'")));
-    }
-
-    @Test
-    void plausibleAmountsAreNotNamed(CapturedOutput output) {
-        applications.start(
-                PREFIX + "drain-timeout=30000",
-                PREFIX + "sweep-interval=500",
-                PREFIX + "call-timeout=200ms",
-                PREFIX + "supervisors.rooms.call-timeout=5000",
-                PREFIX + "rebalance.stable-after=0",
-                PREFIX + "rebalance.min-residency=3600s",
-                PREFIX + "restart.within=5s",
-                PREFIX + "max-message-size=65536");
-
-        assertThat(warnings(output)).isEmpty();
-    }
-
-    @Test
-    void textThatYamlHasChangedIsNamed(CapturedOutput output, @TempDir Path folder) throws IOException {
-        Path file = Files.writeString(folder.resolve("application.yaml"), """
-                distributed-supervisor:
-                  node-name: 007
-                  min-nodes: 1
-                  nodes: [7, NO, "010", 1.10]
-                  rebalance:
-                """);
-
-        applications.start("spring.config.location=" + file.toUri());
-
-        assertThat(warnings(output))
-                .hasSize(3)
-                .anyMatch(line -> line.matches(".*node-name.*'7'.*\"007\".*"))
-                .anyMatch(line -> line.matches(".*'false'.*\"NO\".*"))
-                .anyMatch(line -> line.matches(".*'1.1'.*\"1.10\".*"));
+        assertThat(properties.drainTimeout()).isEqualTo(Duration.ofMillis(30));
+        assertThat(properties.maxStateSize()).isEqualTo(DataSize.ofBytes(4));
     }
 
     @Test

@@ -31,7 +31,7 @@ public final class NearestName {
      * The edit distance, ignoring case. See Levenshtein, "Binary codes capable of correcting deletions, insertions, and
      * reversals", 1966.
      */
-    public static int distance(String one, String other) {
+    private static int distance(String one, String other) {
         String from = one.toLowerCase(Locale.ROOT);
         String to = other.toLowerCase(Locale.ROOT);
         int[] row = new int[to.length() + 1];

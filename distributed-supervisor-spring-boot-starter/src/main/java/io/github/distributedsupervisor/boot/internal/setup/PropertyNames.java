@@ -24,28 +24,20 @@ public final class PropertyNames {
     public static final ConfigurationPropertyName ROOT = ConfigurationPropertyName.of(PREFIX);
 
     private static final String LETTERS_OF_PREFIX = "distributedsupervisor";
-    private static final int MOST_TYPOS = 2;
 
     private PropertyNames() {}
 
     /**
-     * A name that begins with the prefix, or nearly so.
-     *
-     * @param exact false when the prefix is misspelt or follows {@code spring}
-     * @param words those after the prefix, in lower case
+     * Returns the words after the prefix in the name of a property or of an environment variable, in lower case. Returns
+     * nothing for those of other libraries.
      */
-    public record Prefixed(boolean exact, List<String> words) {}
-
-    /** Splits the name of a property or of an environment variable. Returns nothing for those of other libraries. */
-    public static Optional<Prefixed> split(String name) {
+    public static Optional<List<String>> split(String name) {
         List<String> words = Stream.of(name.toLowerCase(Locale.ROOT).split("[^a-z0-9]+", -1))
                 .filter(word -> !word.isEmpty())
                 .toList();
-        int first = !words.isEmpty() && words.get(0).equals("spring") ? 1 : 0;
-        for (int end = first + 1; end <= first + 2 && end < words.size(); end++) {
-            int typos = NearestName.distance(String.join("", words.subList(first, end)), LETTERS_OF_PREFIX);
-            if (typos <= MOST_TYPOS) {
-                return Optional.of(new Prefixed(first == 0 && typos == 0, words.subList(end, words.size())));
+        for (int end = 1; end <= 2 && end < words.size(); end++) {
+            if (String.join("", words.subList(0, end)).equals(LETTERS_OF_PREFIX)) {
+                return Optional.of(words.subList(end, words.size()));
             }
         }
         return Optional.empty();

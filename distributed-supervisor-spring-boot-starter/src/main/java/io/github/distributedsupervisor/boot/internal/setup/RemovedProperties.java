@@ -25,10 +25,7 @@ public final class RemovedProperties {
 
     /** Whether a property or an environment variable is one of them, also for a further supervisor. */
     public static boolean contains(String name) {
-        return PropertyNames.split(name)
-                .filter(PropertyNames.Prefixed::exact)
-                .filter(split -> isRemoved(split.words()))
-                .isPresent();
+        return PropertyNames.split(name).filter(RemovedProperties::isRemoved).isPresent();
     }
 
     private static boolean isRemoved(List<String> words) {
