@@ -143,6 +143,12 @@
       <artifactId>spring-boot-jdbc</artifactId>
       <optional>true</optional>
     </dependency>
+    <!-- Optional: the store logs in with the settings of the application's pool, and repairs it after a failover. -->
+    <dependency>
+      <groupId>com.zaxxer</groupId>
+      <artifactId>HikariCP</artifactId>
+      <optional>true</optional>
+    </dependency>
     <!-- Optional: methods of children, and scheduled methods, that return a Mono or Flux. -->
     <dependency>
       <groupId>io.projectreactor</groupId>
@@ -262,11 +268,6 @@
     <dependency>
       <groupId>com.h2database</groupId>
       <artifactId>h2</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>com.zaxxer</groupId>
-      <artifactId>HikariCP</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

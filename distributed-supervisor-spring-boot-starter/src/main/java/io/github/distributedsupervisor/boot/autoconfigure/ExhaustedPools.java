@@ -2,24 +2,20 @@ package io.github.distributedsupervisor.boot.autoconfigure;
 
 import io.github.distributedsupervisor.DistributedSupervisorBuilder;
 import io.github.distributedsupervisor.boot.DistributedSupervisorCustomizer;
+import io.github.distributedsupervisor.boot.internal.jdbc.Hikari;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import javax.sql.DataSource;
-import org.springframework.beans.BeanWrapperImpl;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
-import org.springframework.boot.jdbc.DataSourceUnwrapper;
 import org.springframework.boot.jdbc.metadata.CompositeDataSourcePoolMetadataProvider;
 import org.springframework.boot.jdbc.metadata.DataSourcePoolMetadata;
 import org.springframework.boot.jdbc.metadata.DataSourcePoolMetadataProvider;
 import org.springframework.core.Ordered;
-import org.springframework.util.ClassUtils;
 
 /** Lets a timeout name a connection pool of the application that has no connection left for a child. */
 final class ExhaustedPools implements DistributedSupervisorCustomizer, SmartInitializingSingleton, Ordered {
-
-    private static final String HIKARI = "com.zaxxer.hikari.HikariConfigMXBean";
 
     private final ConfigurableListableBeanFactory beanFactory;
     private volatile List<Pool> pools = List.of();
@@ -40,13 +36,8 @@ final class ExhaustedPools implements DistributedSupervisorCustomizer, SmartInit
                     + " Call children outside transactions, because a larger pool may not help against that";
         }
 
-        /** HikariCP has it only after its start. */
         private String nameOfPool() {
-            ClassLoader loader = Pool.class.getClassLoader();
-            Object hikari = ClassUtils.isPresent(HIKARI, loader)
-                    ? DataSourceUnwrapper.unwrap(source, ClassUtils.resolveClassName(HIKARI, loader))
-                    : null;
-            return hikari == null ? "" : "'" + new BeanWrapperImpl(hikari).getPropertyValue("poolName") + "' ";
+            return Hikari.behind(source).map(pool -> "'" + pool.name() + "' ").orElse("");
         }
     }
 

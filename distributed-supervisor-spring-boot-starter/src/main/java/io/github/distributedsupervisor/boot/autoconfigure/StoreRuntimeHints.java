@@ -22,13 +22,12 @@ final class StoreRuntimeHints implements RuntimeHintsRegistrar {
         hints.reflection().registerType(ConnectionHolder.class, MemberCategory.INVOKE_DECLARED_METHODS);
         hints.reflection().registerType(AbstractRoutingDataSource.class, MemberCategory.INVOKE_DECLARED_METHODS);
         hints.resources().registerPattern(SchemaScript.FOLDER + "*.sql");
+        for (String type : List.of("com.zaxxer.hikari.pool.HikariPool", "com.zaxxer.hikari.pool.PoolEntry")) {
+            hints.reflection().registerTypeIfPresent(classLoader, type, MemberCategory.ACCESS_DECLARED_FIELDS);
+        }
         for (String type : List.of(
                 "com.zaxxer.hikari.HikariDataSource",
-                "com.zaxxer.hikari.HikariConfig",
-                "com.zaxxer.hikari.HikariConfigMXBean",
                 "com.zaxxer.hikari.HikariCredentialsProvider",
-                "com.zaxxer.hikari.util.Credentials",
-                "com.zaxxer.hikari.pool.HikariPool",
                 "com.mysql.cj.MysqlConnection",
                 "liquibase.integration.spring.SpringLiquibase",
                 "org.flywaydb.core.Flyway",
@@ -38,7 +37,6 @@ final class StoreRuntimeHints implements RuntimeHintsRegistrar {
                 "org.postgresql.util.PSQLException",
                 "org.postgresql.util.PSQLWarning",
                 "org.postgresql.util.ServerErrorMessage",
-                "org.springframework.jdbc.datasource.AbstractDriverBasedDataSource",
                 "org.springframework.jdbc.datasource.DataSourceTransactionManager",
                 "org.springframework.orm.jpa.JpaTransactionManager",
                 "jakarta.persistence.EntityManagerFactory")) {

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeanWrapper;
 import org.springframework.beans.DirectFieldAccessor;
+import org.springframework.beans.NotReadablePropertyException;
 import org.springframework.beans.PropertyAccessorFactory;
 import org.springframework.util.ClassUtils;
 
@@ -65,20 +66,22 @@ public record DriverSession(long id, String scope, AutoCloseable channel) {
                 default -> null;
             };
             return session != null && session.isOpen() ? session : null;
+        } catch (NotReadablePropertyException e) {
+            WatchedFields.warnOnce(physical, e);
+            return null;
         } catch (RuntimeException e) {
-            return null; // it is being closed, or this version of its driver is built differently
+            return null; // it is being closed
         }
     }
 
     /** With several hosts, the driver has one client for each. */
     private static @Nullable DriverSession ofMariaDb(Connection physical) {
         Object client = read(physical, "client");
-        DirectFieldAccessor fields = new DirectFieldAccessor(client);
-        if (fields.isReadableProperty("currentClient")) {
-            client = Objects.requireNonNull(fields.getPropertyValue("currentClient"));
+        if (new DirectFieldAccessor(client).isReadableProperty("currentClient")) {
+            client = Objects.requireNonNull(WatchedFields.read(client, "currentClient", Object.class));
         }
-        return read(client, "primary").equals(true)
-                        && new DirectFieldAccessor(client).getPropertyValue("socket") instanceof Socket socket
+        Socket socket = WatchedFields.read(client, "socket", Socket.class);
+        return socket != null && read(client, "primary").equals(true)
                 ? of(read(client, "context.threadId"), read(physical, "metaData.URL"), socket)
                 : null;
     }

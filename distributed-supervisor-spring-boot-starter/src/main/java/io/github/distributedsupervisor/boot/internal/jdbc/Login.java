@@ -1,5 +1,9 @@
 package io.github.distributedsupervisor.boot.internal.jdbc;
 
+import com.zaxxer.hikari.HikariCredentialsProvider;
+import com.zaxxer.hikari.HikariDataSource;
+import com.zaxxer.hikari.pool.HikariPool;
+import com.zaxxer.hikari.util.Credentials;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -8,26 +12,28 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
-import org.springframework.beans.BeanWrapper;
-import org.springframework.beans.PropertyAccessorFactory;
-import org.springframework.boot.jdbc.DataSourceUnwrapper;
 import org.springframework.jdbc.datasource.AbstractDriverBasedDataSource;
 import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 import org.springframework.util.ClassUtils;
 
 /**
  * Connects like a data source does, but past its pool and with time limits. Reads the settings for each connection, because
- * applications change their passwords while they run. Uses reflection, because the library does not depend on HikariCP.
+ * applications change their passwords while they run. The source is a plain one of Spring or a pool of
+ * HikariCP. That library is optional, so each method tests for the plain source first.
  */
 final class Login {
 
-    private static final String HIKARI = "com.zaxxer.hikari.HikariConfigMXBean";
+    /** HikariCP has them from version 7 on. */
+    private static final boolean HAS_PROVIDERS =
+            ClassUtils.isPresent("com.zaxxer.hikari.HikariCredentialsProvider", Login.class.getClassLoader());
+
     private static final String USES_GETTERS = "com.zaxxer.hikari.legacy.supportUserPassDataSourceOverride";
     private static final int CONNECT_SECONDS = 3;
     private static final int ANSWER_SECONDS = 10;
@@ -42,8 +48,9 @@ final class Login {
     private Login(DataSource given, DataSource source) {
         this.given = given;
         this.firstSource = source;
-        this.lifetimeMillis =
-                value(settingsOf(source), "maxLifetime") instanceof Long millis && millis > 0 ? millis : Long.MAX_VALUE;
+        long millis =
+                source instanceof AbstractDriverBasedDataSource ? 0 : ((HikariDataSource) source).getMaxLifetime();
+        this.lifetimeMillis = millis > 0 ? millis : Long.MAX_VALUE;
     }
 
     /** Returns null unless all settings of the connections are known. */
@@ -56,11 +63,9 @@ final class Login {
         if (given.isWrapperFor(AbstractRoutingDataSource.class)) {
             return null;
         }
-        ClassLoader loader = Login.class.getClassLoader();
-        if (ClassUtils.isPresent(HIKARI, loader)
-                && DataSourceUnwrapper.unwrap(given, ClassUtils.resolveClassName(HIKARI, loader))
-                        instanceof DataSource hikari) {
-            return hikari;
+        Optional<Hikari> pool = Hikari.behind(given);
+        if (pool.isPresent()) {
+            return pool.get().source();
         }
         return given.isWrapperFor(AbstractDriverBasedDataSource.class)
                 ? given.unwrap(AbstractDriverBasedDataSource.class)
@@ -76,7 +81,10 @@ final class Login {
     @Nullable
     String user() {
         try {
-            return text(settingsOf(source()), "username");
+            DataSource source = source();
+            return source instanceof AbstractDriverBasedDataSource plain
+                    ? plain.getUsername()
+                    : ((HikariDataSource) source).getUsername();
         } catch (SQLException | RuntimeException e) {
             return null;
         }
@@ -87,43 +95,49 @@ final class Login {
     }
 
     boolean hasProvider() {
-        return value(settingsOf(firstSource), "credentialsProvider") != null;
+        return HAS_PROVIDERS && firstSource instanceof HikariDataSource pool && pool.getCredentialsProvider() != null;
     }
 
     Connection connect() throws SQLException {
-        BeanWrapper settings = settingsOf(source());
-        BeanWrapper credentials = credentialsOf(settings);
-        Connection connection = open(settings, text(credentials, "username"), text(credentials, "password"));
-        try {
-            choosePlace(connection, settings);
-            return connection;
-        } catch (SQLException | RuntimeException e) {
-            connection.close();
-            throw e;
+        DataSource source = source();
+        if (source instanceof AbstractDriverBasedDataSource plain) {
+            String url = Objects.requireNonNull(plain.getUrl(), "the DataSource has no URL");
+            Connection connection =
+                    open(url, plain.getConnectionProperties(), plain.getUsername(), plain.getPassword());
+            return choosePlace(connection, plain.getCatalog(), plain.getSchema(), null);
         }
+        HikariDataSource pool = (HikariDataSource) source;
+        return choosePlace(open(pool), pool.getCatalog(), pool.getSchema(), pool.getConnectionInitSql());
     }
 
-    /** Asks only once, because a provider may issue another user each time. */
-    private static BeanWrapper credentialsOf(BeanWrapper settings) {
-        Object provider = value(settings, "credentialsProvider");
-        Object credentials = value(provider == null ? settings : settingsOf(provider), "credentials");
-        return credentials == null || (provider == null && Boolean.getBoolean(USES_GETTERS))
-                ? settings
-                : settingsOf(credentials);
+    private Connection open(HikariDataSource pool) throws SQLException {
+        Credentials credentials = HAS_PROVIDERS ? credentialsOf(pool) : null;
+        String user = credentials == null ? pool.getUsername() : credentials.getUsername();
+        String password = credentials == null ? pool.getPassword() : credentials.getPassword();
+        String url = pool.getJdbcUrl();
+        if (url != null && pool.getDataSourceClassName() == null && pool.getDataSource() == null) {
+            return open(url, pool.getDataSourceProperties(), user, password);
+        }
+        HikariPool started =
+                (HikariPool) Objects.requireNonNull(pool.getHikariPoolMXBean(), "the pool has not started");
+        DataSource driver = started.getUnwrappedDataSource();
+        return user == null ? driver.getConnection() : driver.getConnection(user, password);
     }
 
-    private Connection open(BeanWrapper settings, @Nullable String user, @Nullable String password)
+    /** Asks only once, because a provider may issue another user each time. Null where the getters of the pool count. */
+    private static @Nullable Credentials credentialsOf(HikariDataSource pool) {
+        HikariCredentialsProvider provider = pool.getCredentialsProvider();
+        if (provider != null) {
+            return provider.getCredentials();
+        }
+        return Boolean.getBoolean(USES_GETTERS) ? null : pool.getCredentials();
+    }
+
+    private Connection open(String url, @Nullable Properties ofSource, @Nullable String user, @Nullable String password)
             throws SQLException {
-        boolean pool = !(settings.getWrappedInstance() instanceof AbstractDriverBasedDataSource);
-        String url = text(settings, pool ? "jdbcUrl" : "url");
-        if (url == null || value(settings, "dataSourceClassName") != null || value(settings, "dataSource") != null) {
-            DataSource driver = (DataSource)
-                    Objects.requireNonNull(settings.getPropertyValue("hikariPoolMXBean.unwrappedDataSource"));
-            return user == null ? driver.getConnection() : driver.getConnection(user, password);
-        }
         Properties properties = new Properties();
-        if (value(settings, pool ? "dataSourceProperties" : "connectionProperties") instanceof Properties given) {
-            given.forEach((name, value) -> properties.setProperty(name.toString(), value.toString()));
+        if (ofSource != null) {
+            ofSource.forEach((name, value) -> properties.setProperty(name.toString(), value.toString()));
         }
         if (user != null) {
             properties.setProperty("user", user);
@@ -194,33 +208,27 @@ final class Login {
                 : Map.of();
     }
 
-    private static void choosePlace(Connection connection, BeanWrapper settings) throws SQLException {
-        connection.setAutoCommit(true);
-        String catalog = text(settings, "catalog");
-        if (catalog != null) {
-            connection.setCatalog(catalog);
-        }
-        String schema = text(settings, "schema");
-        if (schema != null) {
-            connection.setSchema(schema);
-        }
-        String first = text(settings, "connectionInitSql");
-        if (first != null) {
-            try (Statement statement = connection.createStatement()) {
-                statement.execute(first);
+    /** Closes the connection if that fails. */
+    private static Connection choosePlace(
+            Connection connection, @Nullable String catalog, @Nullable String schema, @Nullable String firstSql)
+            throws SQLException {
+        try {
+            connection.setAutoCommit(true);
+            if (catalog != null) {
+                connection.setCatalog(catalog);
             }
+            if (schema != null) {
+                connection.setSchema(schema);
+            }
+            if (firstSql != null) {
+                try (Statement statement = connection.createStatement()) {
+                    statement.execute(firstSql);
+                }
+            }
+            return connection;
+        } catch (SQLException | RuntimeException e) {
+            connection.close();
+            throw e;
         }
-    }
-
-    private static @Nullable String text(BeanWrapper settings, String name) {
-        return (String) value(settings, name);
-    }
-
-    private static @Nullable Object value(BeanWrapper settings, String name) {
-        return settings.isReadableProperty(name) ? settings.getPropertyValue(name) : null;
-    }
-
-    private static BeanWrapper settingsOf(Object bean) {
-        return PropertyAccessorFactory.forBeanPropertyAccess(bean);
     }
 }
