@@ -31,10 +31,13 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntConsumer;
 
 /** The customers of the booking application. Each repeats its request, on any replica, until it is answered. */
 final class BookingClients implements AutoCloseable {
+
+    private static final Duration BUDGET = Duration.ofSeconds(Long.getLong("faults.budget", 86_400));
 
     static final Duration PATIENCE = Duration.ofMinutes(3);
     static final String OK = "ok ";
@@ -242,6 +245,17 @@ final class BookingClients implements AutoCloseable {
                             .as("confirmed calls; the last failure was %s", lastFailure)
                             .isGreaterThan(before));
         }
+    }
+
+    /**
+     * Lets at least 100 calls pass after one of so many faults. It goes on until there are enough, or until the fault's
+     * share of {@code -Dfaults.budget} is used up.
+     */
+    void awaitShare(int faults, BooleanSupplier enough) {
+        long end = System.nanoTime() + BUDGET.dividedBy(faults).toNanos();
+        do {
+            awaitMore(100);
+        } while (!enough.getAsBoolean() && System.nanoTime() < end);
     }
 
     @Override

@@ -85,10 +85,9 @@ class DatabaseListenersIT {
                 bystanders.beginFailures();
                 all.get(i).cause().execute();
                 bookings.awaitWhole();
-                bookings.clients.awaitMore(Math.max(
-                        100,
-                        EVENTS * (i + 1) / all.size()
-                                - bookings.clients.confirmed().size()));
+                int enough = EVENTS * (i + 1) / all.size();
+                bookings.clients.awaitShare(
+                        all.size(), () -> bookings.clients.confirmed().size() >= enough);
                 assertThat(cluster.database.query(VIOLATIONS))
                         .as("after the %s", all.get(i).name())
                         .isEmpty();

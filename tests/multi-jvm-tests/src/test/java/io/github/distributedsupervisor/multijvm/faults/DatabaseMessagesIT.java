@@ -120,7 +120,7 @@ class DatabaseMessagesIT {
         }
     }
 
-    /** Spreads at least this number of transfers between the faults, and checks the tables after each. */
+    /** Spreads this number of transfers between the faults, if the budget allows it, and checks the tables after each. */
     private static void suffer(Bookings bookings, Bookings.Sql sql, int transfers, Fault... all) throws Throwable {
         List<Fault> faults = Fault.chosen(all);
         Bystanders bystanders = new Bystanders(bookings);
@@ -129,9 +129,8 @@ class DatabaseMessagesIT {
             bystanders.beginFailures();
             faults.get(i).cause().execute();
             bookings.awaitWhole();
-            do {
-                bookings.clients.awaitMore(100);
-            } while (transfersOf(bookings) < (long) transfers * (i + 1) / faults.size());
+            long enough = (long) transfers * (i + 1) / faults.size();
+            bookings.clients.awaitShare(faults.size(), () -> transfersOf(bookings) >= enough);
             assertThat(sql.query(VIOLATIONS))
                     .as("after the %s", faults.get(i).name())
                     .isEmpty();

@@ -181,7 +181,7 @@ class DatabaseTransactionsIT {
         }
     }
 
-    /** Spreads at least this number of calls between the faults, and checks the tables after each. */
+    /** Spreads this number of calls between the faults, if the budget allows it, and checks the tables after each. */
     private static void suffer(Bookings bookings, int calls, Fault... faults) throws Throwable {
         bookings.start();
         int share = calls / faults.length + 1;
@@ -189,7 +189,9 @@ class DatabaseTransactionsIT {
             long began = System.nanoTime();
             fault.cause().execute();
             bookings.awaitWhole();
-            bookings.clients.awaitMore(share);
+            int enough = bookings.clients.confirmed().size() + share;
+            bookings.clients.awaitShare(
+                    faults.length, () -> bookings.clients.confirmed().size() >= enough);
             bookings.awaitJob();
             bookings.assertTables("after the " + fault.name());
             System.out.println("SEEN " + LocalTime.now(ZoneId.systemDefault()) + " " + fault.name() + ": seconds="

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** Two nodes and a database outlast the loss of either node, a split, a pause during a start, and a node without the database. */
@@ -19,12 +20,18 @@ class DatabaseTwoNodesIT {
     private static final Duration BACK_AFTER = Duration.ofSeconds(6);
     private static final Duration PAUSE = Duration.ofMillis(Long.getLong("faults.pause", 30_000));
 
+    /** Replaces the default of {@code cluster.heartbeat-timeout}. */
+    private static final @Nullable String HEARTBEAT = System.getProperty("faults.heartbeat");
+
     private final Random random = new Random(Scenario.SEED);
     private final List<Duration> awayAfterKills = new ArrayList<>();
 
     @Test
     void childrenReturnAndNeverRunTwice() throws Exception {
         try (DatabaseCluster cluster = DatabaseCluster.create("two-nodes", 2)) {
+            if (HEARTBEAT != null) {
+                cluster.addOption("-Ddistributed-supervisor.cluster.heartbeat-timeout=" + HEARTBEAT);
+            }
             cluster.start(0, 1);
             cluster.awaitActive(0, 1);
             cluster.startChildren(0);

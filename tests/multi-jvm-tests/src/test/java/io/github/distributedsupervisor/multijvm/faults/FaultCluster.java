@@ -12,36 +12,34 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.util.FileSystemUtils;
 
 /** The nodes of a scenario, each in its own process, and the logs that they write. */
 final class FaultCluster implements AutoCloseable {
 
-    /** Contains a file with the result of each scenario, and a directory with its logs. */
-    static final Path ROOT = Path.of("target", "faults").toAbsolutePath();
+    /** Contains a file with the result of each scenario, and a directory with its logs. Each job has its own. */
+    static final Path ROOT =
+            Path.of("target", "faults", System.getProperty("job", "")).toAbsolutePath();
 
-    private static final int PORTS = 8;
     private static final Duration PATIENCE = Duration.ofSeconds(90);
     private static final Duration POLL = Duration.ofMillis(200);
     private static final Duration CALM = Duration.ofSeconds(4);
-    private static final Path CLASSES = ROOT.resolve("classes.jsa");
-
-    private static boolean archived;
 
     private final Scenario scenario;
     private final Path directory;
     private final Path ledgerSocket;
     private final FencedLedger ledger;
     private final String name;
-    private final int basePort = 27_100 + PORTS * ThreadLocalRandom.current().nextInt(500);
+    private final ReservedPorts ports = ReservedPorts.take();
     private final NodeProcess[] nodes;
     private final List<NodeProcess> all = new ArrayList<>();
     private final Map<NodeProcess, Long> pausedAt = new LinkedHashMap<>();
     private final List<Pause> pauses = new ArrayList<>();
+    private @Nullable ClassArchive archive;
     private long slowestHeal;
     private String classPath = ClassPaths.ofTheBuild();
 
@@ -73,32 +71,15 @@ final class FaultCluster implements AutoCloseable {
         return Files.createDirectories(directory);
     }
 
-    /**
-     * Starts all nodes at once and waits until they are one cluster. They load their classes from an archive, which
-     * halves the processor time of their start.
-     */
+    /** Starts all nodes at once and waits until they are one cluster. */
     void launchAll() throws Exception {
-        archiveClasses();
         for (int i = 0; i < nodes.length; i++) {
-            launch(i, "-XX:SharedArchiveFile=" + CLASSES);
+            launch(i);
         }
         for (NodeProcess node : nodes) {
             node.awaitReady();
         }
         awaitStatus(0, status -> status.get("nodes") == nodes.length);
-    }
-
-    private static synchronized void archiveClasses() throws Exception {
-        if (!archived) {
-            Files.deleteIfExists(CLASSES);
-            try (FaultCluster cluster =
-                    new FaultCluster(Scenario.named("classes").nodes(1))) {
-                cluster.launch(0, "-XX:ArchiveClassesAtExit=" + CLASSES);
-                cluster.node(0).awaitReady();
-                cluster.stop(0);
-            }
-            archived = true;
-        }
     }
 
     /** Nodes that are launched from now on use this Hazelcast instead of the one of the build. */
@@ -116,8 +97,8 @@ final class FaultCluster implements AutoCloseable {
     }
 
     /** Starts a node without waiting for it. */
-    void launch(int index, String... jvmOptions) throws IOException {
-        launch(index, FaultNode.class, List.of(jvmOptions));
+    void launch(int index) throws IOException {
+        launch(index, FaultNode.class, List.of());
     }
 
     void launch(int index, Class<?> main, List<String> jvmOptions) throws IOException {
@@ -126,6 +107,12 @@ final class FaultCluster implements AutoCloseable {
         command.add(NodeProcess.JAVA);
         command.add("-Djava.net.preferIPv4Stack=true");
         command.addAll(jvmOptions);
+        if (classPath.equals(ClassPaths.ofTheBuild())) {
+            if (archive == null) {
+                archive = new ClassArchive(main);
+            }
+            command.addAll(archive.options());
+        }
         command.addAll(List.of(
                 "-Xms32m",
                 "-Xmx" + scenario.heap,
@@ -148,9 +135,9 @@ final class FaultCluster implements AutoCloseable {
                 name,
                 "node-" + index,
                 addressOf(index),
-                basePort + index,
+                ports.ofNode(index),
                 IntStream.range(0, nodes.length)
-                        .mapToObj(i -> addressOf(i) + ":" + (basePort + i))
+                        .mapToObj(i -> addressOf(i) + ":" + ports.ofNode(i))
                         .toList(),
                 directory,
                 ledgerSocket,
@@ -356,6 +343,10 @@ final class FaultCluster implements AutoCloseable {
     @Override
     public void close() throws IOException {
         all.forEach(NodeProcess::kill);
+        ports.close();
+        if (archive != null) {
+            archive.publishList();
+        }
         ledger.close();
         Files.deleteIfExists(ledgerSocket.getParent());
     }
