@@ -8,13 +8,22 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Checks the programs of the seeds 1 to {@code -Dprograms}, or only that of {@code -Dprograms.seed}. */
+/**
+ * Checks the programs of the seeds 1 to {@code -Dprograms}, or only that of {@code -Dprograms.seed}.
+ *
+ * <p>With {@code -Dprograms.budget}, the seeds begin at a random one, and no program begins after so many seconds. The
+ * seeds in the list {@code -Dprograms.kept} come first.
+ */
 final class Search {
 
     /** A program mostly waits: for a commit, a restart or a sweep. */
@@ -33,6 +42,13 @@ final class Search {
 
     private final List<Failure> duringJoins = new ArrayList<>();
     private final @Nullable Long only = Long.getLong("programs.seed");
+    private final @Nullable Long budget = Long.getLong("programs.budget");
+    private final long first = budget == null ? 1 : ThreadLocalRandom.current().nextLong(1, 1_000_000_000_000L);
+    private final List<Long> kept = Stream.of(
+                    System.getProperty("programs.kept", "").split(","))
+            .filter(seed -> !seed.isEmpty())
+            .map(Long::valueOf)
+            .toList();
     private final int count;
 
     Search(Runner runner, int usualCount) {
@@ -45,24 +61,32 @@ final class Search {
         if (only != null) {
             return only < 0 ? List.of(List.of(only)) : List.of();
         }
-        return LongStream.rangeClosed(0, count / PROGRAMS_PER_JOIN)
-                .mapToObj(join -> LongStream.rangeClosed(1, Bystanders.MAX_BLOCKED)
-                        .mapToObj(i -> -(join * Bystanders.MAX_BLOCKED + i))
-                        .toList())
-                .toList();
+        Stream<List<Long>> ofKept = kept.stream().filter(seed -> seed < 0).map(List::of);
+        Stream<List<Long>> fresh = LongStream.rangeClosed(0, count / PROGRAMS_PER_JOIN)
+                .mapToObj(join -> LongStream.range(0, Bystanders.MAX_BLOCKED)
+                        .mapToObj(i -> -(first + join * Bystanders.MAX_BLOCKED + i))
+                        .toList());
+        return Stream.concat(ofKept, fresh).toList();
     }
 
     void checkDuringJoin(List<Long> seeds) {
-        duringJoins.addAll(checkAll(seeds));
+        duringJoins.addAll(checkAll(seeds, () -> true));
     }
 
     /** Fails with one shrunk program for each kind of mismatch. */
     void assertProgramsHold() {
-        LongStream seeds =
-                only != null ? LongStream.of(only).filter(seed -> seed >= 0) : LongStream.rangeClosed(1, count);
+        List<Long> seeds = (only != null
+                        ? Stream.of(only)
+                        : Stream.concat(
+                                kept.stream(),
+                                LongStream.range(first, first + count).boxed()))
+                .filter(seed -> seed >= 0)
+                .toList();
+        System.out.println("programs: first seed=" + (only != null ? only : first) + " kept=" + kept);
         long began = System.nanoTime();
         List<Failure> failures = new ArrayList<>(duringJoins);
-        failures.addAll(checkAll(seeds.boxed().toList()));
+        failures.addAll(
+                checkAll(seeds, () -> budget == null || System.nanoTime() - began < TimeUnit.SECONDS.toNanos(budget)));
         System.out.printf("%d programs took %d ms%n", checked.get(), (System.nanoTime() - began) / 1_000_000);
         if (!failures.isEmpty()) {
             throw new AssertionError(failed + " of " + checked + " programs have failed:"
@@ -72,8 +96,8 @@ final class Search {
         }
     }
 
-    private List<Failure> checkAll(List<Long> seeds) {
-        return concurrently(seeds, this::check).stream()
+    private List<Failure> checkAll(List<Long> seeds, BooleanSupplier hasTime) {
+        return concurrently(seeds, seed -> hasTime.getAsBoolean() ? check(seed) : Optional.<Failure>empty()).stream()
                 .flatMap(Optional::stream)
                 .toList();
     }
