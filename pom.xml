@@ -95,8 +95,13 @@
     <!-- JVM options of the test JVMs. They live for minutes: what the second compiler makes faster comes too late. -->
     <!-- With only the first compiler, the code cache would have 48 MB, which the tests of one JVM can fill. -->
     <argLine>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</argLine>
+    <!-- Most tests of clusters wait for one. -->
+    <surefire.forks>3</surefire.forks>
     <!-- Tests with the tag "slow" run with the profile of that name. -->
     <excludedGroups>slow</excludedGroups>
+
+    <!-- -Dshade.skip leaves out the jar of the benchmarks. -->
+    <shade.skip>false</shade.skip>
 
     <!-- True in the modules that are not published. -->
     <maven.deploy.skip>false</maven.deploy.skip>
@@ -170,6 +175,9 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-shade-plugin</artifactId>
           <version>${maven-shade-plugin.version}</version>
+          <configuration>
+            <skip>${shade.skip}</skip>
+          </configuration>
         </plugin>
         <plugin>
           <groupId>org.springframework.boot</groupId>
@@ -210,8 +218,7 @@
           <version>${surefire.version}</version>
           <configuration>
             <skipTests>${skipUnitTests}</skipTests>
-            <!-- Most tests of clusters wait for one. -->
-            <forkCount>3</forkCount>
+            <forkCount>${surefire.forks}</forkCount>
             <!-- Output of each test class: target/surefire-reports/*-output.txt -->
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
             <systemPropertyVariables>
@@ -380,6 +387,56 @@
         <groups>slow</groups>
         <excludedGroups/>
       </properties>
+    </profile>
+    <!--
+      -Djob=NAME only tests what an earlier "verify -DskipTests -DskipITs" has built. The files that it writes carry
+      the name, so that several jobs can run at once.
+    -->
+    <profile>
+      <id>job</id>
+      <activation>
+        <property>
+          <name>job</name>
+        </property>
+      </activation>
+      <properties>
+        <enforcer.skip>true</enforcer.skip>
+        <maven.source.skip>true</maven.source.skip>
+        <mdep.skip>true</mdep.skip>
+        <mdep.analyze.skip>true</mdep.analyze.skip>
+        <shade.skip>true</shade.skip>
+        <spring-boot.repackage.skip>true</spring-boot.repackage.skip>
+        <surefire.reportNameSuffix>${job}</surefire.reportNameSuffix>
+        <tempDir>surefire-${job}</tempDir>
+      </properties>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-resources-plugin</artifactId>
+              <configuration>
+                <skip>true</skip>
+              </configuration>
+            </plugin>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-compiler-plugin</artifactId>
+              <configuration>
+                <skipMain>true</skipMain>
+                <skip>true</skip>
+              </configuration>
+            </plugin>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-failsafe-plugin</artifactId>
+              <configuration>
+                <summaryFile>${project.build.directory}/failsafe-reports/failsafe-summary-${job}.xml</summaryFile>
+              </configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
     </profile>
     <!-- A Kotlin application on two nodes: ./mvnw -Pkotlin -pl tests/kotlin-tests -am -DskipUnitTests verify -->
     <profile>

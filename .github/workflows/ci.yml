@@ -7,6 +7,10 @@ on:
   schedule:
     - cron: "17 2 * * *"
   workflow_dispatch:
+    inputs:
+      mysql-servers:
+        description: '"all" before a release, or some of mariadb, mysql and mysql-8. Otherwise they take turns.'
+        required: false
 
 permissions:
   contents: read
@@ -64,9 +68,10 @@ jobs:
       - name: Run .ci/${{ matrix.script }}
         env:
           SCRIPT: ${{ matrix.script }}
+          MYSQL_SERVERS: ${{ inputs.mysql-servers }}
         run: |
           read -r script part <<<"$SCRIPT"
-          sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" "MODERN_JAVA_HOME=$JAVA_HOME_25_X64" \
+          sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" "MODERN_JAVA_HOME=$JAVA_HOME_25_X64" "MYSQL_SERVERS=$MYSQL_SERVERS" \
             "MAVEN_OPTS=-Dmaven.repo.local=$HOME/.m2/repository" bash ".ci/$script" ${part:+"$part"}
       - if: always()
         run: sudo chown -R "$USER" . ~/.m2
@@ -74,8 +79,11 @@ jobs:
         uses: actions/upload-artifact@v4
         with:
           name: logs-${{ strategy.job-index }}
+          include-hidden-files: true
           path: |
             **/target/surefire-reports
             **/target/failsafe-reports
             tests/multi-jvm-tests/target/faults/**/*.log
+            tests/multi-jvm-tests/target/faults/*/*.txt
             tests/multi-jvm-tests/target/faults/*.txt
+            .ci/failed-seeds
