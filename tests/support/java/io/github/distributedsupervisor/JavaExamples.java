@@ -33,15 +33,27 @@ public final class JavaExamples {
             }
         }
         return examples.stream()
-                .filter(example -> compiled.stream().noneMatch(source -> isPartOf(example, source)))
+                .filter(example -> {
+                    List<String> lines = linesOf(example);
+                    return compiled.stream().noneMatch(source -> hasInOrder(source, lines));
+                })
                 .toList();
     }
 
     /** Whether the compacted source has the example's lines in their order. */
     public static boolean isPartOf(String example, String source) {
+        return hasInOrder(source, linesOf(example));
+    }
+
+    private static List<String> linesOf(String example) {
+        return Stream.of(END_OF_LINE.split(COMMENT.matcher(example).replaceAll(""), -1))
+                .map(JavaExamples::compact)
+                .toList();
+    }
+
+    private static boolean hasInOrder(String source, List<String> lines) {
         int position = 0;
-        for (String line : END_OF_LINE.split(COMMENT.matcher(example).replaceAll(""), -1)) {
-            String code = compact(line);
+        for (String code : lines) {
             position = source.indexOf(code, position);
             if (position < 0) {
                 return false;

@@ -124,6 +124,7 @@ class DurableTest {
     private long balanceAfterAllWereKilled() {
         cluster.killAll();
         cluster.nodes.clear();
+        database.dropKilledNodes();
         cluster.add();
         return cluster.first().call("account", "read");
     }

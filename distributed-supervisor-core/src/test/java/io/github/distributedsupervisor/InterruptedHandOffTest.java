@@ -27,6 +27,7 @@ class InterruptedHandOffTest {
             List<StoredChild> rows = List.copyOf(database.children.values());
             cluster.killAll();
             cluster.nodes.clear();
+            database.dropKilledNodes();
             for (StoredChild row : rows) {
                 ChildRecord moving = RecordFormat.fromBytes(row.content())
                         .running(0)

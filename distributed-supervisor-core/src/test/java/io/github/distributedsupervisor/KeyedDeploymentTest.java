@@ -51,6 +51,7 @@ class KeyedDeploymentTest {
                 assertThatThrownBy(() -> client.apply(account, 6)).isInstanceOf(RequestKeyException.class);
                 assertThat(client.apply(account, 5)).isEqualTo(5);
             }
+            database.dropKilledNodes();
         }
     }
 }

@@ -94,6 +94,7 @@ class RecordConversionTest {
         assertThat(namesItsConstant("clerk-0")).isFalse();
         byte[] odd = database.children.get("clerk-2").content();
         strict = true;
+        database.dropKilledNodes();
 
         try (TestCluster cluster = start(null)) {
             await().until(() -> namesItsConstant("clerk-0") && namesItsConstant("clerk-1"));

@@ -114,9 +114,7 @@ public final class TestCluster implements AutoCloseable {
 
     static TestCluster of(int size, UnaryOperator<DistributedSupervisorBuilder> customizer) {
         TestCluster cluster = new TestCluster(customizer);
-        for (int i = 0; i < size; i++) {
-            cluster.add();
-        }
+        cluster.addTogether(size);
         await().until(cluster::partitionsSpread);
         cluster.nodes.forEach(Node::awaitLease);
         return cluster;
@@ -129,6 +127,23 @@ public final class TestCluster implements AutoCloseable {
 
     Node add() {
         return add(clock(() -> 0));
+    }
+
+    /**
+     * Starts all members before their supervisors. So no partition has to migrate, and no supervisor promises to confirm only the
+     * leases of the earlier nodes, for which a later one would wait four seconds.
+     */
+    void addTogether(int count) {
+        List<HazelcastInstance> members = new ArrayList<>();
+        try {
+            for (int i = 0; i < count; i++) {
+                members.add(startMember(watchWith(clock(() -> 0))));
+            }
+            members.forEach(this::add);
+        } catch (RuntimeException e) {
+            members.forEach(member -> member.getLifecycleService().terminate());
+            throw e;
+        }
     }
 
     Time clock(LongSupplier wrongMillis) {
@@ -146,18 +161,26 @@ public final class TestCluster implements AutoCloseable {
     }
 
     Node add(Time clock) {
-        return add(new ChildWatch() {
+        return add(watchWith(clock));
+    }
+
+    private static ChildWatch watchWith(Time clock) {
+        return new ChildWatch() {
             @Override
             public Time clock() {
                 return clock;
             }
-        });
+        };
     }
 
     Node add(ChildWatch watch) {
+        return add(startMember(watch));
+    }
+
+    private HazelcastInstance startMember(ChildWatch watch) {
         Config config = config(name);
         config.getUserContext().put(ChildWatch.KEY, watch);
-        return add(Hazelcast.newHazelcastInstance(config));
+        return Hazelcast.newHazelcastInstance(config);
     }
 
     /** Builds a supervisor on an existing member. */
@@ -368,6 +391,19 @@ public final class TestCluster implements AutoCloseable {
     @Override
     public void close() {
         nodes.forEach(node -> node.hazelcast().getLifecycleService().terminate());
-        nodes.forEach(node -> node.supervisor().close());
+        nodes.forEach(node -> closeWithoutWaiting(node.supervisor()));
+    }
+
+    /** A node of the database set-up would try for a whole lease to leave the list, which it cannot reach after its crash. */
+    private static void closeWithoutWaiting(DistributedSupervisor supervisor) {
+        boolean wasInterrupted = Thread.interrupted();
+        Thread.currentThread().interrupt();
+        try {
+            supervisor.close();
+        } finally {
+            if (!wasInterrupted) {
+                Thread.interrupted();
+            }
+        }
     }
 }

@@ -3,6 +3,7 @@ package io.github.distributedsupervisor;
 import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.LifecycleService;
 import io.github.distributedsupervisor.internal.cluster.NodeIdentity;
+import io.github.distributedsupervisor.internal.records.Group;
 import io.github.distributedsupervisor.internal.records.GroupStore;
 import io.github.distributedsupervisor.internal.records.rows.ClusterDatabase;
 import io.github.distributedsupervisor.internal.records.rows.DatabaseOfBuilder;
@@ -67,6 +68,14 @@ final class TestDatabase extends MemoryRows.Tables {
     /** Puts a node into the database set-up. */
     DistributedSupervisorBuilder serve(DistributedSupervisorBuilder builder) {
         return DatabaseOfBuilder.set(builder, new Connection());
+    }
+
+    /**
+     * Takes all nodes from the list after they were killed, so that the next node need not wait seven seconds for their leases.
+     * The rows of the children stay as these nodes have left them.
+     */
+    synchronized void dropKilledNodes() {
+        list = new Group(list.term() + 1, 0, Set.of(), 0, list.leaseMillis(), list.toleranceMillis(), list.marked());
     }
 
     private final class Connection implements ClusterDatabase, MemoryRows.Access {
