@@ -52,8 +52,9 @@ class AuditorTest {
     }
 
     private void startTwoNodes() {
-        first = cluster.add();
-        second = cluster.add();
+        cluster.addTogether(2);
+        first = cluster.nodes.get(0);
+        second = cluster.nodes.get(1);
         await().until(cluster::partitionsSpread); // a child whose move takes long is counted as missing
         cluster.startCounters(COUNT);
         await().until(() -> cluster.settledWherePlaced());

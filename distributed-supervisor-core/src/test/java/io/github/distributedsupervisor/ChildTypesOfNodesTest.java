@@ -13,6 +13,7 @@ import io.github.distributedsupervisor.spi.PlacementStrategy;
 import java.time.Duration;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,7 +35,7 @@ class ChildTypesOfNodesTest {
 
     private final Queue<String> starts = new ConcurrentLinkedQueue<>();
     private PlacementStrategy strategy = PlacementStrategy.partitionOwner();
-    private boolean novel;
+    private BooleanSupplier novel = () -> false;
     private final TestCluster cluster = new TestCluster(this::customize);
 
     private DistributedSupervisorBuilder customize(DistributedSupervisorBuilder builder) {
@@ -44,12 +45,21 @@ class ChildTypesOfNodesTest {
                 starts.add(id.name());
             }
         });
-        return novel ? builder.childType("novel", arguments -> new NovelChild()).onDemand(NOVEL) : builder;
+        return novel.getAsBoolean()
+                ? builder.childType("novel", arguments -> new NovelChild()).onDemand(NOVEL)
+                : builder;
     }
 
     private TestCluster.Node add(boolean withType) {
-        novel = withType;
+        novel = () -> withType;
         return cluster.add();
+    }
+
+    /** Returns the node that has the type. */
+    private TestCluster.Node addTwoWithoutAndOneWithTheType() {
+        novel = () -> cluster.nodes.size() == 2;
+        cluster.addTogether(3);
+        return cluster.nodes.get(2);
     }
 
     @AfterEach
@@ -65,9 +75,7 @@ class ChildTypesOfNodesTest {
     @ValueSource(booleans = {false, true})
     void childrenRunOnlyWhereTheirTypeIsKnown(boolean byLoad) {
         strategy = byLoad ? PlacementStrategy.leastLoaded() : PlacementStrategy.partitionOwner();
-        add(false);
-        add(false);
-        TestCluster.Node able = add(true);
+        TestCluster.Node able = addTwoWithoutAndOneWithTheType();
         for (int i = 0; i < COUNT; i++) {
             cluster.first().startChild(NOVEL.name("novel-" + i));
         }
@@ -90,9 +98,7 @@ class ChildTypesOfNodesTest {
 
     @Test
     void childrenWaitForNodeThatKnowsTheirType() {
-        add(false);
-        add(false);
-        TestCluster.Node able = add(true);
+        TestCluster.Node able = addTwoWithoutAndOneWithTheType();
         for (int i = 0; i < COUNT; i++) {
             cluster.first().startChild(NOVEL.name("novel-" + i));
         }

@@ -85,7 +85,20 @@ class ListenerTest {
         final List<Diary> diaries = new ArrayList<>();
         final TestCluster cluster;
 
+        /** The nodes join one after the other. */
         Observed(int size, NodeMonitoring monitoring) {
+            this(monitoring);
+            IntStream.range(0, size).forEach(i -> cluster.add());
+        }
+
+        /** Starts faster, for a test that is not about the joins of members. */
+        static Observed together(int size, NodeMonitoring monitoring) {
+            Observed observed = new Observed(monitoring);
+            observed.cluster.addTogether(size);
+            return observed;
+        }
+
+        private Observed(NodeMonitoring monitoring) {
             cluster = new TestCluster(builder -> {
                 Diary diary = new Diary();
                 diaries.add(diary);
@@ -93,7 +106,6 @@ class ListenerTest {
                         .childType(StubbornChild.class)
                         .listener(diary);
             });
-            IntStream.range(0, size).forEach(i -> cluster.add());
         }
 
         TestCluster.Node node(int index) {
@@ -180,7 +192,7 @@ class ListenerTest {
     @ParameterizedTest
     @ValueSource(strings = {"drain", "close"})
     void otherNodesHearTerminationBeforeChildrenMove(String how) {
-        try (Observed observed = new Observed(3, NodeMonitoring.EVERY_NODE)) {
+        try (Observed observed = Observed.together(3, NodeMonitoring.EVERY_NODE)) {
             TestCluster cluster = observed.cluster;
             cluster.startCounters(30);
             await().until(cluster::settledWherePlaced);
@@ -271,7 +283,7 @@ class ListenerTest {
 
     @Test
     void reopenedSupervisorIsReportedUpAndDownAgain() {
-        try (Observed observed = new Observed(3, NodeMonitoring.ONE_NODE)) {
+        try (Observed observed = Observed.together(3, NodeMonitoring.ONE_NODE)) {
             TestCluster.Node reopened = observed.node(2);
             String id = reopened.id();
             await().until(() -> observed.countOf("up " + id) == 1);
