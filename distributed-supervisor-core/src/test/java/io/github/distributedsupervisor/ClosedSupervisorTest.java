@@ -157,6 +157,21 @@ class ClosedSupervisorTest {
         }
     }
 
+    @Test
+    void crashedNodeDoesNotWaitForTheDatabaseThatItCannotReach() {
+        TestDatabase database = new TestDatabase();
+        try (TestCluster crashing =
+                TestCluster.of(1, builder -> database.serve(builder).lease(Duration.ofMinutes(1)))) {
+            // a failed statement of the first pass would also end the wait
+            await().pollDelay(TestCluster.SWEEP.multipliedBy(2)).until(() -> true);
+            crashing.nodes.get(0).crash();
+
+            assertThat(CompletableFuture.runAsync(crashing.first()::close, task -> new Thread(task).start()))
+                    .succeedsWithin(Duration.ofSeconds(30));
+            assertThat(database.list.nodes()).hasSize(1);
+        }
+    }
+
     /** Sends requests until the supervisor says that it is closed. */
     private static void ask(
             DistributedSupervisor supervisor, int caller, Queue<Future<?>> answers, Queue<Throwable> surprises) {

@@ -391,19 +391,6 @@ public final class TestCluster implements AutoCloseable {
     @Override
     public void close() {
         nodes.forEach(node -> node.hazelcast().getLifecycleService().terminate());
-        nodes.forEach(node -> closeWithoutWaiting(node.supervisor()));
-    }
-
-    /** A node of the database set-up would try for a whole lease to leave the list, which it cannot reach after its crash. */
-    private static void closeWithoutWaiting(DistributedSupervisor supervisor) {
-        boolean wasInterrupted = Thread.interrupted();
-        Thread.currentThread().interrupt();
-        try {
-            supervisor.close();
-        } finally {
-            if (!wasInterrupted) {
-                Thread.interrupted();
-            }
-        }
+        nodes.forEach(node -> node.supervisor().close());
     }
 }

@@ -101,7 +101,10 @@ final class GroupKeeper {
         wake();
     }
 
-    /** Completes when the list does not name this node; at once if it stays. Any thread. */
+    /**
+     * Completes when the list does not name this node; at once if it stays. A node whose Hazelcast member has ended gives up at the first
+     * statement that fails. Any thread.
+     */
     CompletableFuture<Boolean> retire(boolean forGood) {
         works = false;
         guard.wants(false, false);
@@ -119,7 +122,7 @@ final class GroupKeeper {
     void close() {
         closed = true;
         // not on a thread of the node, because these end next and drop their waiting tasks
-        guard.setup.successors().end(!unlisted.isDone());
+        guard.setup.successors().end(!unlisted.getNow(false));
     }
 
     /** Throws nothing, because the turns would not be repeated after that. */
@@ -212,6 +215,9 @@ final class GroupKeeper {
             guard.roles.databaseAnswered(failure);
             if (result == null) {
                 standby.interrupt();
+                if (closes && !guard.memberRuns()) {
+                    unlisted.complete(false);
+                }
             } else if (!closed) {
                 then.accept(result);
             }
