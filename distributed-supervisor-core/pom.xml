@@ -18,6 +18,8 @@
   <properties>
     <!-- More JVM options, for the tests of this module only. -->
     <core.argLine/>
+    <!-- About half of these tests wait for a cluster. -->
+    <surefire.forks>4</surefire.forks>
   </properties>
 
   <dependencies>

@@ -20,6 +20,8 @@
     <maven.deploy.skip>true</maven.deploy.skip>
     <!-- The one module that `spring-boot:run` runs. -->
     <spring-boot.run.skip>false</spring-boot.run.skip>
+    <!-- Each further JVM would load Spring again. -->
+    <surefire.forks>2</surefire.forks>
   </properties>
 
   <dependencies>

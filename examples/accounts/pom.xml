@@ -21,6 +21,8 @@
     <!-- An application uses what its starters bring along. -->
     <mdep.analyze.skip>true</mdep.analyze.skip>
     <spring-boot.run.skip>false</spring-boot.run.skip>
+    <!-- Each further JVM would load Spring and Hibernate again. -->
+    <surefire.forks>1</surefire.forks>
   </properties>
 
   <dependencies>

@@ -50,11 +50,12 @@ class ChangedValuesTest {
     }
 
     /** A copy that the codec makes without refusing any change. */
+    private final GraphCodec graphs = new GraphCodec(
+            getClass().getClassLoader(),
+            AllowedTypes.ofFormat7(Set.of(getClass().getPackageName())));
+
     private Object uncheckedCopyOf(Object value) {
-        return new GraphCodec(
-                        getClass().getClassLoader(),
-                        AllowedTypes.ofFormat7(Set.of(getClass().getPackageName())))
-                .of(value);
+        return graphs.of(value);
     }
 
     record Comment(String html) {
