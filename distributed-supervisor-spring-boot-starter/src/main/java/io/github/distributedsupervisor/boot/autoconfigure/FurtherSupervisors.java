@@ -8,6 +8,7 @@ import io.github.distributedsupervisor.boot.internal.setup.SupervisorProperties;
 import io.github.distributedsupervisor.boot.internal.setup.SupervisorProperties.DeclaredChild;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.StreamSupport;
 import org.springframework.aot.AotDetector;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.beans.factory.support.BeanDefinitionRegistryPostProcessor;
@@ -19,6 +20,7 @@ import org.springframework.boot.context.properties.bind.PropertySourcesPlacehold
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyState;
 import org.springframework.core.env.Environment;
 
 /**
@@ -40,6 +42,9 @@ final class FurtherSupervisors implements BeanDefinitionRegistryPostProcessor {
         if (AotDetector.useGeneratedArtifacts()) {
             return; // the supervisors that were configured when the application was built are registered already
         }
+        if (!anyIsConfigured()) {
+            return; // binding all properties is slow
+        }
         SupervisorProperties first = SupervisorProperties.bind(environment, BindHandler.DEFAULT);
         for (String name : first.supervisors().keySet()) {
             if (name.equals(first.name()) || registry.containsBeanDefinition(name)) {
@@ -50,6 +55,13 @@ final class FurtherSupervisors implements BeanDefinitionRegistryPostProcessor {
             }
             registry.registerBeanDefinition(name, definition(name));
         }
+    }
+
+    private boolean anyIsConfigured() {
+        ConfigurationPropertyName further = ConfigurationPropertyName.of(FURTHER);
+        return StreamSupport.stream(
+                        ConfigurationPropertySources.get(environment).spliterator(), false)
+                .anyMatch(source -> source.containsDescendantOf(further) == ConfigurationPropertyState.PRESENT);
     }
 
     private static RootBeanDefinition definition(String name) {

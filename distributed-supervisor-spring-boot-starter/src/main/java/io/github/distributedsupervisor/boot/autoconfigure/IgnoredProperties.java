@@ -37,12 +37,11 @@ final class IgnoredProperties implements BindHandler {
     }
 
     /** @param ownMember whether the starter has configured the Hazelcast member */
-    static void warn(Environment environment, boolean database, boolean ownMember) {
-        SupervisorProperties.Cluster cluster =
-                SupervisorProperties.bind(environment, BindHandler.DEFAULT).cluster();
-
-        boolean kubernetes = cluster.kubernetes().serviceDns() != null;
-        SupervisorProperties.bind(environment, new IgnoredProperties(ownMember, database, kubernetes));
+    static void warn(Environment environment, SupervisorProperties first, boolean database, boolean ownMember) {
+        boolean kubernetes = first.cluster().kubernetes().serviceDns() != null;
+        if (!ownMember || kubernetes || !first.supervisors().isEmpty()) { // binding all properties is slow
+            SupervisorProperties.bind(environment, new IgnoredProperties(ownMember, database, kubernetes));
+        }
     }
 
     @Override

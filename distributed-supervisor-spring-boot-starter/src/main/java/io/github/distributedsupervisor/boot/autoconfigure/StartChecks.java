@@ -33,6 +33,7 @@ final class StartChecks {
         UnknownProperties.warn(environment);
         IgnoredProperties.warn(
                 environment,
+                application.first(),
                 application.setUp().isDatabase(),
                 application.ofTest() != null || beanFactory.containsBean(HazelcastConfigs.OWN_CONFIG));
     }
