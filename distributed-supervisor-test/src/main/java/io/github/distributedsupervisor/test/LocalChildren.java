@@ -51,7 +51,7 @@ final class LocalChildren {
     }
 
     private Map<String, StoredSpec> declared() {
-        return types.declarations().children();
+        return types.declaredChildren();
     }
 
     List<ProbedLife> all() {

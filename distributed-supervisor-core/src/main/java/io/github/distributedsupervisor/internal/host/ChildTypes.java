@@ -254,6 +254,11 @@ public final class ChildTypes {
         declared = all;
     }
 
+    /** The declared children by their names. Unlike {@link #declarations}, this calculates nothing. */
+    public Map<String, StoredSpec> declaredChildren() {
+        return declared;
+    }
+
     public boolean declares(String name) {
         return declared.containsKey(name);
     }
