@@ -23,6 +23,7 @@ class RecordsInDatabaseTest {
         try (Replica node = new Replica(
                 database,
                 "spring.main.web-application-type=servlet",
+                "distributed-supervisor.sweep-interval=200ms",
                 "server.port=0",
                 "server.address=127.0.0.1",
                 "management.endpoints.web.exposure.include=supervisor")) {

@@ -59,6 +59,10 @@ class ContainmentTest extends ListenerCases {
 
     @Test
     void workThatSwallowsTheInterruptionOfAStopRollsBackAndRunsAgain() throws Exception {
+        withTheShippedLease(this::swallowTheInterruptionOfAStop);
+    }
+
+    private void swallowTheInterruptionOfAStop() throws Exception {
         List<String> inTransaction =
                 List.of("required", "transactional-message", "reminder", "plain-job", "transactional-job");
         List<String> all = Stream.concat(inTransaction.stream(), Stream.of("plain", "plain-message"))

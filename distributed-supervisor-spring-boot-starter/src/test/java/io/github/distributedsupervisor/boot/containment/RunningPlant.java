@@ -42,11 +42,30 @@ abstract class RunningPlant {
 
     @BeforeAll
     void start() {
+        start("lease=10s");
+    }
+
+    /** For a test that restarts its node, which then waits for more than two leases. */
+    void withTheShippedLease(Step test) throws Exception {
+        SupervisorCluster shared = cluster;
+        try {
+            start("lease=");
+            begin();
+            test.run();
+        } finally {
+            if (cluster != shared) {
+                cluster.close();
+                cluster = shared;
+            }
+        }
+    }
+
+    private void start(String lease) {
         Stream<String> own = Stream.of(
                         "cluster.name=plant-" + UUID.randomUUID(),
                         "store.initialize-schema=always",
                         "sweep-interval=200ms",
-                        "lease=10s",
+                        lease,
                         "drain-timeout=3s",
                         "messages.max-attempts=2",
                         "messages.initial-delay=10ms",

@@ -26,12 +26,16 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -54,9 +58,11 @@ import org.springframework.web.bind.annotation.RestControllerAdvice;
 import org.springframework.web.server.ResponseStatusException;
 
 /** Entities behind Spring MVC and WebFlux. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ProblemDetailsTest {
 
     private final HttpClient client = HttpClient.newHttpClient();
+    private final Map<String, ConfigurableApplicationContext> servers = new HashMap<>();
     private String address;
 
     interface Desk {
@@ -183,7 +189,7 @@ class ProblemDetailsTest {
     }
 
     private ConfigurableApplicationContext start(String web, String... properties) {
-        ConfigurableApplicationContext context = new SpringApplicationBuilder(Application.class)
+        return new SpringApplicationBuilder(Application.class)
                 .properties(
                         "spring.main.web-application-type=" + web,
                         "server.port=0",
@@ -197,8 +203,18 @@ class ProblemDetailsTest {
                         "distributed-supervisor.cluster.name=" + UUID.randomUUID())
                 .properties(properties)
                 .run();
+    }
+
+    /** Directs the requests to the application with this kind of web server, which the tests share. */
+    private ConfigurableApplicationContext use(String web) {
+        ConfigurableApplicationContext context = servers.computeIfAbsent(web, this::start);
         address = "http://127.0.0.1:" + context.getEnvironment().getProperty("local.server.port");
         return context;
+    }
+
+    @AfterAll
+    void stop() {
+        servers.values().forEach(ConfigurableApplicationContext::close);
     }
 
     private HttpResponse<String> get(String path) {
@@ -220,44 +236,42 @@ class ProblemDetailsTest {
     @ParameterizedTest
     @ValueSource(strings = {"servlet", "reactive"})
     void eachFailureHasItsStatus(String web) {
-        try (ConfigurableApplicationContext context = start(web)) {
-            expect("missing", 404, "");
-            expect("name", 400, "");
-            expect("unavailable", 503, "1");
-            expect("full", 503, "1");
-            expect("moved", 503, "1");
-            expect("busy", 503, "1");
-            expect("limited", 503, "90");
-            expect("late", 504, "");
-            expect("unknown", 504, "");
-            expect("repeated", 410, "");
-            expect("gone", 410, "");
-            expect("unpaid", 402, "");
-            expect("unsendable", 402, "");
-            expect("throttled", 429, "7");
-            expect("crash", 500, "");
-            assertThat(get("/now/gone").body()).contains("Sold");
-            assertThat(get("/now/throttled").body()).contains("\"limit\":5");
-            assertThat(get("/now/handled").body()).isEqualTo("mine");
+        ConfigurableApplicationContext context = use(web);
+        expect("missing", 404, "");
+        expect("name", 400, "");
+        expect("unavailable", 503, "1");
+        expect("full", 503, "1");
+        expect("moved", 503, "1");
+        expect("busy", 503, "1");
+        expect("limited", 503, "90");
+        expect("late", 504, "");
+        expect("unknown", 504, "");
+        expect("repeated", 410, "");
+        expect("gone", 410, "");
+        expect("unpaid", 402, "");
+        expect("unsendable", 402, "");
+        expect("throttled", 429, "7");
+        expect("crash", 500, "");
+        assertThat(get("/now/gone").body()).contains("Sold");
+        assertThat(get("/now/throttled").body()).contains("\"limit\":5");
+        assertThat(get("/now/handled").body()).isEqualTo("mine");
 
-            context.getBean(DistributedSupervisor.class)
-                    .entity("desk", "living room", Desk.class)
-                    .book("k", 1);
-            for (String route : List.of(
-                    "/desk:living%20room", "/desk:living~20room", "?contains=g%20r", "/explain/desk:living%20room")) {
-                assertThat(get("/actuator/supervisor" + route).body()).contains("desk:living room");
-            }
+        context.getBean(DistributedSupervisor.class)
+                .entity("desk", "living room", Desk.class)
+                .book("k", 1);
+        for (String route : List.of(
+                "/desk:living%20room", "/desk:living~20room", "?contains=g%20r", "/explain/desk:living%20room")) {
+            assertThat(get("/actuator/supervisor" + route).body()).contains("desk:living room");
         }
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"servlet", "reactive"})
     void answerThatWasNotKeptInvitesNoRepetition(String web) {
-        try (ConfigurableApplicationContext context = start(web)) {
-            assertThat(context.containsBean("supervisorProblems")).isTrue();
-            expect("repeated", 410, "");
-            assertThat(get("/now/repeated").body()).contains("Already carried out", "Do not send it again");
-        }
+        ConfigurableApplicationContext context = use(web);
+        assertThat(context.containsBean("supervisorProblems")).isTrue();
+        expect("repeated", 410, "");
+        assertThat(get("/now/repeated").body()).contains("Already carried out", "Do not send it again");
     }
 
     @Test

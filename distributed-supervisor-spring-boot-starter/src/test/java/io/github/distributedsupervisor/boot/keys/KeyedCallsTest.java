@@ -168,7 +168,8 @@ class KeyedCallsTest {
     }
 
     private ConfigurableApplicationContext start(String... properties) {
-        Stream<String> usual = Stream.of("distributed-supervisor.call-timeout=60s");
+        Stream<String> usual =
+                Stream.of("distributed-supervisor.call-timeout=60s", "distributed-supervisor.sweep-interval=200ms");
         return applications.start(
                 Bank.class,
                 Stream.of(Stream.of(mode), usual, Stream.of(properties))
