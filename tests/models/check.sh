@@ -101,8 +101,6 @@ cp "$models/names.pml" model.pml
 check holds SENDERS=2
 check holds CANCEL
 check holds SENDERS=3 CANCEL FAILURES=0
-check holds OLD_LISTENER MAY_RUN_REPLACED ONE_BY_ONE # a node of 0.6.0 loses no replacement
-check fails OLD_LISTENER                             # but runs what it has read ahead
 check fails ONLY_LOOKS                               # an attempt begins while its marker is still there
 check fails BEGUN_OUTDATES                           # a row outdates a lower one that commits during its attempt
 check fails MARKERS_FIRST                            # the markers are deleted before the rows are withdrawn

@@ -56,9 +56,6 @@ inline insert(to, first) {
 proctype Sender(byte me) {
   byte l;
   atomic {
-#ifdef ONE_BY_ONE
-    begun == committed;
-#endif
     before[me] = committed; begun = begun | BIT(me);
     cancelling = cancelling || CANCELS(me);
     insert(MARKER, DELAYED)
@@ -155,13 +152,9 @@ end:
      :: d_step { READY(5) -> r = 5 }
      fi;
      d_step {
-#ifndef OLD_LISTENER
        snapshot();
        withdrawn = state[r] == GONE || !named[r] || (outdated & BIT(r));
-#endif
-#ifndef MAY_RUN_REPLACED
        assert(withdrawn || !(replaced & BIT(sender[r]))); /* what was replaced or cancelled begins no attempt */
-#endif
 #ifdef ONLY_LOOKS
        outdated = 0; markers = 0;
 #endif
@@ -173,9 +166,7 @@ end:
      :: d_step { !withdrawn -> owed = owed & ~BIT(me) }; /* the method begins */
         if
         :: d_step {
-#ifndef OLD_LISTENER
              assert(state[r] == DUE); /* it can commit */
-#endif
              state[r] = GONE; r = 0
            }
         :: d_step { failures > 0 -> failures--; state[r] = (state[r] == DUE -> FAILED : state[r]) }; /* a dead letter */

@@ -182,12 +182,8 @@ public interface ChildContext {
      * schedule. So a new default takes effect at the child's next start, and a schedule that another method has set stays. A run
      * that is due, or is due within a minute, keeps its time. A new period counts from the beginning of the old one.
      *
-     * <p>A node of 0.6.0 would run it only once. So it cannot be set while such a node is in the cluster, and it ends after a
-     * rollback to that release.
-     *
      * @param name replaces the reminder of that name
      * @param schedule a cron expression with its zone, or a period
-     * @throws RetryLaterException while a node of 0.6.0 is in the cluster
      * @throws IllegalArgumentException when the schedule has no further time
      * @throws TooManyRemindersException when the child has 10,000 other reminders, of which each recurring one counts twice
      * @throws IllegalStateException when this is not called on the child's own thread

@@ -37,7 +37,7 @@ import java.time.Duration;
  * If that thread has published already, its transaction rolls back. Only a cancellation that overlaps with the commit can lose.
  *
  * <p>Publishers do not lock each other. The earlier row leaves the table and the meters at the next sweep, or at its turn if it
- * is due already. Until then, a node of 0.6.0 would still deliver it.
+ * is due already.
  *
  * @since 0.7.0
  */

@@ -25,10 +25,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A node does not share a cluster with one that announces the formats of an early release. */
+/** A node does not share a cluster with one that announces the format of a release before 0.7.0. */
 class OldReleaseTest {
 
-    private static final int OF_0_4 = 9;
     private static final int OF_0_6 = 11;
 
     private final TestCluster cluster = TestCluster.of(1, builder -> builder.childType(ReminderChild.class));
@@ -59,49 +58,8 @@ class OldReleaseTest {
     }
 
     @Test
-    void aNodeOfTheLastReleaseSeesOnlyTheNotesThatItKnows() {
-        assertThat(settingsShownTo(OF_0_6).lines())
-                .contains(
-                        "format=7 (the cluster is upgraded, and earlier versions cannot join it)",
-                        "entities=in use (versions before 0.3 cannot join this cluster)",
-                        "transactions=in use (versions before 0.4 cannot join this cluster)")
-                .noneMatch(line -> line.startsWith("release="));
-    }
-
-    @Test
     void anOldNodeSeesASettingThatItLacksAndSoDoesNotJoin() {
-        assertThat(settingsShownTo(OF_0_4)).containsPattern("(?m)^release=.*stop all nodes");
-    }
-
-    @Tag("slow")
-    @Test
-    void aRecurringReminderWaitsForANodeOfTheLastReleaseButNotForOneThatIsJoining() {
-        cluster.add();
-        cluster.nodes.forEach(TestCluster.Node::awaitLease);
-        other.attach(new Receiver() {
-            @Override
-            public void deliver(Envelope envelope, Consumer<Reply> replyTo) {}
-
-            @Override
-            public void control(NodeRequest request, Consumer<NodeReply> replyTo) {}
-        });
-        settingsShownTo(Announcement.FORMAT);
-        SupervisorNode self = cluster.nodes.get(0).self();
-        cluster.first().operations().drain(self); // a change of its state lets a node forget those that are joining
-        await().ignoreExceptions()
-                .untilAsserted(() -> cluster.first().operations().undrain(self));
-        SupervisorNode second = cluster.nodes.get(1).self();
-        await().ignoreExceptions()
-                .untilAsserted(() -> cluster.first().operations().drain(second));
-        ChildRef child =
-                cluster.first().startChild(ChildSpec.of(ReminderChild.class).name("billing"));
-
-        child.call("hourly, skipping");
-        assertThat(child.<Object>call("cancel")).isEqualTo(true);
-
-        settingsShownTo(OF_0_6);
-
-        assertThatThrownBy(() -> child.call("hourly, skipping")).isInstanceOf(RetryLaterException.class);
+        assertThat(settingsShownTo(OF_0_6)).containsPattern("(?m)^release=.*stop all nodes");
     }
 
     @Test
@@ -114,11 +72,11 @@ class OldReleaseTest {
             public void control(NodeRequest request, Consumer<NodeReply> replyTo) {
                 if (request instanceof MembershipRequest.Announce announce) {
                     replyTo.accept(NodeReply.announced(announcement(
-                            NodeState.READY, OF_0_4, announce.sender().settings())));
+                            NodeState.READY, OF_0_6, announce.sender().settings())));
                 }
             }
         });
 
-        assertThatThrownBy(cluster::add).hasMessageContainingAll("node 'old'", "before 0.6.0", "stop all nodes");
+        assertThatThrownBy(cluster::add).hasMessageContainingAll("node 'old'", "before 0.7.0", "stop all nodes");
     }
 }

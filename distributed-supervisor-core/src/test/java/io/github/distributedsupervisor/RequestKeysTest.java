@@ -249,20 +249,6 @@ class RequestKeysTest {
     }
 
     @Test
-    void aChildThatLeavesItsHostHasItsRecentReceiptsInItsRecordAgain() {
-        start(database::serve);
-        creditOthers(200);
-        assertThat(ReceiptEntries.gapIn(saved())).isNotNull();
-
-        cluster.first().close();
-
-        assertThat(ReceiptEntries.gapIn(saved())).isNull();
-        assertThat(Receipts.of(saved(), 0).bytesOfKeys())
-                .as("a node of 0.6.0 is full, and refuses the keys that are left out")
-                .isBetween(FULL_BYTES, 2 * FULL_BYTES);
-    }
-
-    @Test
     void aCallThatFreesItsKeyAfterACheckpointLeavesNoRow() {
         start(database::serve);
         CompletableFuture<Long> first = wallet.saveAndWait("key");
@@ -311,7 +297,6 @@ class RequestKeysTest {
         StoredChild backup = database.children.get(NAME);
         wallet.credit("paid", 100);
         creditOthers(20);
-        assertThat(ReceiptEntries.gapIn(saved())).isNotNull();
 
         synchronized (database) {
             database.children.put(NAME, backup);

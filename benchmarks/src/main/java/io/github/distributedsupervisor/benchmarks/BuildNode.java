@@ -10,7 +10,7 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Profile;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** A process of {@link BuildsBenchmark}. It uses only the API that release 0.6.0 has too. */
+/** A process of {@link BuildsBenchmark}. It uses only the API that release 0.7.0 has too. */
 final class BuildNode {
 
     private static final String PROFILE = "builds";
@@ -39,10 +39,6 @@ final class BuildNode {
 
     public static void main(String[] arguments) throws Exception {
         HostProcess.endOnFailure();
-        // Release 0.6.0 needs these settings to do what later builds do without them.
-        System.setProperty("distributed-supervisor.defaults", "v0.6");
-        System.setProperty("distributed-supervisor.cluster.type", "database");
-        System.setProperty("distributed-supervisor.store.initialize-schema", "always");
         BuildNode node =
                 new BuildNode(Deposits.start(Deposits.Application.class, Deposits.PROFILE, Orders.PROFILE, PROFILE));
         MeasuredNode.serve((command, number) -> new double[] {node.run(Command.valueOf(command), number)});
@@ -62,7 +58,6 @@ final class BuildNode {
         return Deposits.perSecond(callers, Deposits.children(supervisor, type));
     }
 
-    /** It is not {@link Stateful}, because release 0.6.0 would read {@code @Durable(false)} as {@code @Durable}. */
     @Profile(PROFILE)
     @SupervisedChild(value = "plain", onDemand = true)
     static class PlainChild implements Account, Child {

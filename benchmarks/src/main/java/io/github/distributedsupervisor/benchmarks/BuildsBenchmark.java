@@ -39,7 +39,7 @@ public final class BuildsBenchmark {
         List<String> folders =
                 Stream.of(arguments).filter(each -> !each.startsWith("-D")).toList();
         if (folders.isEmpty() || !folders.stream().map(Path::of).allMatch(Files::isDirectory)) {
-            throw new IllegalArgumentException("give the folders of other builds, such as .releases/96f325e4");
+            throw new IllegalArgumentException("give the folders of other builds, such as .releases/04773529");
         }
         Path jar = Path.of(System.getProperty("java.class.path"));
         List<Build> builds = new ArrayList<>();

@@ -19,7 +19,7 @@ import org.springframework.context.annotation.Profile;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.annotation.Transactional;
 
-/** The accounts, the application and the load that the benchmarks of calls share. It uses only the API that release 0.6.0 has too. */
+/** The accounts, the application and the load that the benchmarks of calls share. It uses only the API that release 0.7.0 has too. */
 final class Deposits {
 
     static final String PROFILE = "transactions";

@@ -15,7 +15,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Places orders, each of which is booked in a second transaction. It uses only the API that release 0.6.0 has too. */
+/** Places orders, each of which is booked in a second transaction. It uses only the API that release 0.7.0 has too. */
 final class Orders {
 
     static final String PROFILE = "orders";

@@ -23,7 +23,7 @@ import org.springframework.core.annotation.AliasFor;
  * {@linkplain io.github.distributedsupervisor.DurableMessages durable messages}.
  *
  * <p>One node chooses the next events of a listener, which keeps the order and the limits exact. It shares them with the
- * other nodes that have the bean, unless the method takes less than about 5 ms or a node of 0.6.0 is a member.
+ * other nodes that have the bean, unless the method takes less than about 5 ms.
  *
  * <h2>Keys</h2>
  *

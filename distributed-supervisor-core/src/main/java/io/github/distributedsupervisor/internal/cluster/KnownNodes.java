@@ -98,30 +98,24 @@ final class KnownNodes {
         }
     }
 
-    Announcement own() {
-        return ownFor(others.values());
-    }
-
-    /** The announcement of this node, with the notes that these readers must see. */
-    synchronized Announcement ownFor(Collection<Announcement> readers) {
+    synchronized Announcement own() {
         Member local = local();
         NodeState current = state();
         if (current != NodeState.ABSENT) {
             time.fix(); // not before, so that a standby still takes over the time of the active nodes
         }
-        Standing standing = guard.standing();
         return new Announcement(
                 self(),
                 identity.nameOf(local),
                 current,
                 load.children(),
-                settings + Releases.notes(standing != null && standing.row().marked(), readers),
+                settings,
                 version,
                 guard.electorate(),
                 types,
                 current == NodeState.ABSENT ? 0 : time.epochMillis(),
                 Announcement.FORMAT,
-                standing,
+                guard.standing(),
                 bottleneck);
     }
 

@@ -163,16 +163,6 @@ public class NodeDirectory {
         return isMember(id) || partitions.clients().contains(id);
     }
 
-    /** Whether each other member has announced that it reads this format. A node of an earlier release can join later. */
-    public boolean allRead(int format) {
-        return otherMembers().map(known::of).allMatch(other -> other != null && other.format() >= format);
-    }
-
-    /** Whether a member has announced that it does not read this format. One that has not answered yet does not count. */
-    public boolean anyLacks(int format) {
-        return otherMembers().map(known::of).anyMatch(other -> other != null && other.format() < format);
-    }
-
     /** Whether another member takes part. */
     public boolean knowsActiveNode() {
         return known.others().stream().anyMatch(other -> other.state() != NodeState.ABSENT && isMember(other.node()));
@@ -293,14 +283,12 @@ public class NodeDirectory {
             time.heard(announcement.time());
         }
         Announcement before = known.learn(announcement);
-        if (Releases.isTooOld(announcement)
-                && announcement.state() != NodeState.ABSENT
-                && (before == null || before.state() == NodeState.ABSENT)) {
+        if (announcement.isTooOld() && (before == null || !before.isTooOld())) {
             // the merge of a split cluster passes no check of settings
             LOG.error(
-                    "node '{}' has a release of this library before 0.6.0, and must not run in this cluster. {}",
+                    "node '{}' has a release of this library that is too old, and must not run in this cluster. {}",
                     announcement.name(),
-                    Releases.REMEDY);
+                    Announcement.REMEDY);
         }
         guard.learn(announcement, isMember(announcement.node()));
         if (before == null || !before.settings().equals(announcement.settings())) {
@@ -372,15 +360,6 @@ public class NodeDirectory {
 
     public Announcement own() {
         return known.own();
-    }
-
-    /**
-     * Learns an announcement, and returns the answer to it. The answer depends on the sender alone, because another
-     * thread may already have forgotten a sender that does not take part yet.
-     */
-    public Announcement answer(Announcement sender) {
-        learn(sender);
-        return known.ownFor(List.of(sender));
     }
 
     /**

@@ -33,6 +33,12 @@ public record NodeIdentity(@Nullable String name, Map<String, String> settings) 
     /** The settings that may differ during a rolling restart. */
     private static final Set<String> MAY_DIFFER = Set.of(LEASE, "min-nodes");
 
+    /** The announced lines that are no settings. Nodes of 0.7.0 send the first four, and leave out the last one too. */
+    private static final Set<String> NOTES = Set.of("format", "entities", "transactions", "cluster.records", "release");
+
+    /** A release before 0.7.0 takes this line for a setting that it lacks, and so does not join. */
+    private static final String RELEASE = "release=0.7.0 or later (" + Announcement.REMEDY + ")\n";
+
     public String nameOf(Member member) {
         return name != null ? name : addressOf(member);
     }
@@ -42,7 +48,7 @@ public record NodeIdentity(@Nullable String name, Map<String, String> settings) 
         StringBuilder text = new StringBuilder();
         settings.forEach((setting, value) ->
                 text.append(setting).append('=').append(value).append('\n'));
-        return text.toString();
+        return text.append(RELEASE).toString();
     }
 
     private static Map<String, String> parse(String settingsText) {
@@ -65,11 +71,11 @@ public record NodeIdentity(@Nullable String name, Map<String, String> settings) 
      * warning for settings that may differ during a rolling restart.
      */
     void requireSameAs(Collection<Announcement> others, Logger log) {
-        Releases.tooOldAmong(others).ifPresent(old -> {
-            throw new IllegalStateException("this node cannot join, because node '" + LogText.of(old.name())
-                    + "' has a release of this library before 0.6.0. " + Releases.REMEDY);
-        });
         for (Announcement other : others) {
+            if (other.isTooOld()) {
+                throw new IllegalStateException("this node cannot join, because node '" + LogText.of(other.name())
+                        + "' has a release of this library that is too old. " + Announcement.REMEDY);
+            }
             List<Difference> differences =
                     other.state() == NodeState.READY ? differencesFrom(other.settings()) : List.of();
             if (!differences.stream().allMatch(NodeIdentity::mayDiffer)) {
@@ -95,7 +101,7 @@ public record NodeIdentity(@Nullable String name, Map<String, String> settings) 
         Map<String, String> there = parse(settingsText);
         Set<String> all = new TreeSet<>(settings.keySet());
         all.addAll(there.keySet());
-        all.removeAll(Releases.NOTES);
+        all.removeAll(NOTES);
         return all.stream()
                 .map(setting -> new Difference(
                         setting, settings.getOrDefault(setting, NONE), there.getOrDefault(setting, NONE)))

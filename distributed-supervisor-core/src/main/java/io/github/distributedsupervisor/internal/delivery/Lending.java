@@ -345,12 +345,7 @@ final class Lending {
     private void send(String node, LoanRequest request, Consumer<@Nullable NodeReply> then) {
         var unused = nodes.send(node, request)
                 .whenCompleteAsync(
-                        (reply, failure) -> {
-                            // a node of 0.6.0 cannot read the question, and has no loans
-                            boolean isOlder = failure instanceof OutcomeUnknownException
-                                    && request instanceof LoanRequest.AskLoans;
-                            reader.change(() -> then.accept(isOlder ? NodeReply.NONE : reply));
-                        },
+                        (reply, failure) -> reader.change(() -> then.accept(reply)),
                         timer);
     }
 

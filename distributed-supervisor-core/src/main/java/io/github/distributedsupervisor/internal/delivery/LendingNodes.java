@@ -16,9 +16,6 @@ import java.util.concurrent.CompletableFuture;
 /** The cluster as the child of a listener sees it. Any thread. */
 record LendingNodes(NodeContext context, Borrower own) implements Lending.Nodes {
 
-    /** The first format whose listeners ask for the loans of their predecessors. */
-    private static final int FORMAT = 12;
-
     @Override
     public Lending.View view(String type) {
         try {
@@ -33,7 +30,7 @@ record LendingNodes(NodeContext context, Borrower own) implements Lending.Nodes 
         ClusterView view = directory.view();
         Set<String> witnesses = new HashSet<>(context.takeovers().witnesses(view));
         witnesses.add(view.self()); // it may have borrowed from the last instance
-        Set<String> takers = directory.allRead(FORMAT) ? view.nodesFor(type) : new HashSet<>();
+        Set<String> takers = view.nodesFor(type);
         takers.removeIf(node -> node.equals(view.self()) || directory.isSilent(node));
         return new Lending.View(witnesses, takers, context.takeovers().isClear(view.members()));
     }

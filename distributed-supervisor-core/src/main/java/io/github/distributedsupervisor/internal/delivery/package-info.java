@@ -35,7 +35,7 @@
  * <h2>Keys</h2>
  *
  * <p>The row of an event has a hash of its key. {@code KeysInTurn} goes round the keys in an index, and {@code KeyChoice}
- * picks among their first events. Nothing is written for a key, so operators and nodes of 0.6.0 cannot leave one locked.
+ * picks among their first events. Nothing is written for a key, so operators cannot leave one locked.
  *
  * <ul>
  *   <li><b>Each read of a key begins at its lowest id</b>, and looks for a failed event before that in the same statement.
@@ -62,7 +62,6 @@
  *   <li><b>With a rate, a loan expires after 0.1 s</b> of the common clock, so a node that wakes makes no burst.
  *   <li><b>With a rate, a terminated child asks all nodes once more.</b> Its successor has a new record, and counts the first
  *       interval from the last question that its node has got.
- *   <li><b>Nothing is lent beside a node of 0.6.0</b>, whose listener would not ask.
  * </ul>
  *
  * <h2>Outbox</h2>

@@ -50,11 +50,6 @@ public record HostParts(
             return 1;
         }
 
-        /** Whether another node is known not to read this format. */
-        default boolean anyLacks(int format) {
-            return false;
-        }
-
         /** An instance that was replaced has left. Its record may still name this node. */
         void replacedHasLeft(String name);
 

@@ -235,11 +235,6 @@ public class ProcessEvents implements ProcessOwner {
     }
 
     @Override
-    public boolean allRepeatReminders() {
-        return !parts.node().anyLacks(12);
-    }
-
-    @Override
     public void stateNotCaptured(RunningChild process, String why) {
         life.onControl(process, child -> life.events.stateNotCaptured(child, why));
     }

@@ -14,7 +14,7 @@ public final class TypeReplies {
     private static final String ON_DEMAND = "1001:";
     private static final String HANDLED = "1002:";
 
-    /** Tells a node without types from one of 0.6.0. */
+    /** A node of 0.7.0 takes an answer without it for incomplete. */
     private static final String TELLS = "1003:";
 
     private TypeReplies() {}
@@ -40,10 +40,9 @@ public final class TypeReplies {
                 }
             } else if (key.startsWith(HANDLED)) {
                 handled.computeIfAbsent(node.id(), id -> new HashMap<>()).put(type, number);
-            } else if (key.equals(TELLS)) {
-                handled.putIfAbsent(node.id(), new HashMap<>());
             }
         }));
-        return new Inventory.Types(all, onDemand, handled, allAnswered && handled.size() == replies.size());
+        replies.keySet().forEach(node -> handled.putIfAbsent(node.id(), Map.of()));
+        return new Inventory.Types(all, onDemand, handled, allAnswered);
     }
 }

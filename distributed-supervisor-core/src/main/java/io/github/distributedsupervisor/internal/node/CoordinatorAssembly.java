@@ -57,14 +57,12 @@ public final class CoordinatorAssembly {
      * @param undrain handles a request of another node to let this one take children again
      * @param updates sends a request to the coordinator of its child
      * @param atEachSweep must not block
-     * @param hasTenants whether entities get owners
      */
     public record Surroundings(
             Consumer<Consumer<NodeReply>> drain,
             Consumer<Consumer<NodeReply>> undrain,
             Function<NodeRequest.ChildRequest.Update, CompletableFuture<NodeReply>> updates,
-            Runnable atEachSweep,
-            boolean hasTenants) {}
+            Runnable atEachSweep) {}
 
     /** Creates the coordinator and the lease of a node, and completes the links. The simulation runs these parts too. */
     public static NodeParts coordinate(
@@ -79,7 +77,7 @@ public final class CoordinatorAssembly {
         Threads threads = context.threads();
         Time time = context.time();
         DeclarationWatch declarations = new DeclarationWatch(
-                context, types, new SameArguments(types.codec()), surroundings.updates(), surroundings.hasTenants());
+                context, types, new SameArguments(types.codec()), surroundings.updates());
         Optional<RecordConversion> conversion = types.codec() instanceof DefaultCodec codec
                 ? Optional.of(new RecordConversion(context, host, codec))
                 : Optional.empty();

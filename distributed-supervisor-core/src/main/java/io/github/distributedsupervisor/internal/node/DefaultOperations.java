@@ -297,7 +297,7 @@ final class DefaultOperations implements SupervisorOperations, NodeCondition.Sou
         }
     }
 
-    /** Declared children start in the background, and a node of 0.6.0 pauses only a job that has planned its runs. */
+    /** Declared children start in the background, and a node without the type of a job pauses it only once it has planned its runs. */
     private boolean mayGetSchedules(String name) {
         return parts.types().declares(name)
                 && reads.record(name)

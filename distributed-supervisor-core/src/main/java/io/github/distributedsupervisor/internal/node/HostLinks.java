@@ -45,11 +45,6 @@ public class HostLinks implements HostParts.Node {
     }
 
     @Override
-    public boolean anyLacks(int format) {
-        return links.context().directory().anyLacks(format);
-    }
-
-    @Override
     public int countNodesFor(String type) {
         return links.context().directory().view().nodesFor(type).size();
     }

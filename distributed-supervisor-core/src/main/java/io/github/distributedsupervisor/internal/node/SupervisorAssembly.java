@@ -68,8 +68,7 @@ public final class SupervisorAssembly {
                         replyTo -> base.runtime().get().drainAsAsked(replyTo),
                         replyTo -> base.runtime().get().undrainAsAsked(replyTo),
                         update -> coordinators.ask(update, settings.startTimeout()),
-                        senders::sweep,
-                        plan.calls().contexts().takesTenantOfCaller()));
+                        senders::sweep));
         NodeRuntime runtime =
                 base.runtime().set(new NodeRuntime(parts, senders.hostList(), cluster.events(), base.closed()));
         LocalNode node =

@@ -27,7 +27,7 @@ public final class DeclarationReplies {
     private DeclarationReplies() {}
 
     /** The number of the reply identifies its content. */
-    static NodeReply of(Declarations declarations, boolean hasTenants) {
+    static NodeReply of(Declarations declarations) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (DataOutputStream out = new DataOutputStream(bytes)) {
             write(declarations.children().values(), out);
@@ -36,8 +36,6 @@ public final class DeclarationReplies {
             for (String type : declarations.types()) {
                 out.writeUTF(type);
             }
-            // Nodes of 0.6.0 apply templates only if all nodes say true here. They would erase the owners of entities.
-            out.writeBoolean(!hasTenants);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -59,7 +59,6 @@ public final class DeclarationWatch {
 
     private final NodeContext context;
     private final ChildTypes types;
-    private final boolean hasTenants;
     private final Executor thread;
     private final BiPredicate<byte[], byte[]> sameArguments;
     private final LimitedWarnings warnings;
@@ -87,9 +86,7 @@ public final class DeclarationWatch {
             NodeContext context,
             ChildTypes types,
             BiPredicate<byte[], byte[]> sameArguments,
-            Function<ChildRequest.Update, CompletableFuture<NodeReply>> coordinators,
-            boolean hasTenants) {
-        this.hasTenants = hasTenants;
+            Function<ChildRequest.Update, CompletableFuture<NodeReply>> coordinators) {
         this.coordinators = coordinators;
         this.context = context;
         this.types = types;
@@ -104,7 +101,7 @@ public final class DeclarationWatch {
     /** Takes part with the current declarations of this node. */
     public void begin() {
         Declarations declarations = types.declarations();
-        own = new Own(declarations, DeclarationReplies.of(declarations, hasTenants));
+        own = new Own(declarations, DeclarationReplies.of(declarations));
         if (!declarations.children().isEmpty()) {
             thread.execute(() -> dueAtSweep.addAll(declarations.children().keySet()));
         }

@@ -74,7 +74,8 @@ public record RequestHandler(
         if (request instanceof MembershipRequest.AskLease lease) {
             replyTo.accept(confirmLease(lease.sender()));
         } else if (request instanceof MembershipRequest.Announce announce) {
-            replyTo.accept(NodeReply.announced(directory.answer(announce.sender())));
+            directory.learn(announce.sender());
+ replyTo.accept(NodeReply.announced(directory.own()));
         } else if (request instanceof MembershipRequest.Terminating terminating) {
             directory.terminating(terminating.sender(), terminating.reason(), terminating.children());
             replyTo.accept(NodeReply.ok(0));

@@ -13,7 +13,4 @@ public interface ReceiptStore {
 
     /** Deletes all rows of a child, and returns whether it had any. Blocks, and fails like {@link #find}. */
     boolean erase(String child);
-
-    /** False while a node of 0.6.0 may be a member. */
-    boolean isReadByAllNodes();
 }

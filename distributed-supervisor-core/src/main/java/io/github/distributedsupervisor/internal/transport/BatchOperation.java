@@ -7,7 +7,6 @@ import io.github.distributedsupervisor.exception.SupervisorException;
 import io.github.distributedsupervisor.internal.calls.content.Envelope;
 import io.github.distributedsupervisor.internal.records.RegistrySerialization;
 import io.github.distributedsupervisor.internal.support.FailureText;
-import io.github.distributedsupervisor.internal.transport.DeliverOperation.Message;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class BatchOperation extends SupervisorOperation {
 
     private @Nullable Batch<Envelope> sent;
-    private @Nullable Batch<Message> received;
+    private @Nullable Batch<WireEnvelope> received;
 
     BatchOperation() {}
 
@@ -30,7 +29,7 @@ final class BatchOperation extends SupervisorOperation {
 
     @Override
     void handOver(MessagingService service, String toSupervisor) {
-        Batch<Message> batch = Objects.requireNonNull(received);
+        Batch<WireEnvelope> batch = Objects.requireNonNull(received);
         service.inboxes
                 .of(batch.outbox())
                 .receive(batch, (message, replyTo) -> message.deliver(service, toSupervisor, replyTo), this::reply);
@@ -58,17 +57,17 @@ final class BatchOperation extends SupervisorOperation {
         out.writeLong(batch.first());
         out.writeInt(batch.messages().size());
         for (Envelope envelope : batch.messages()) {
-            WireFormat.writeNested(out, envelope, DeliverOperation::writeEnvelope);
+            WireFormat.writeNested(out, envelope, WireEnvelope::write);
         }
     }
 
     @Override
     protected void readInternal(ObjectDataInput in) throws IOException {
         super.readInternal(in);
-        List<Message> messages = new ArrayList<>();
+        List<WireEnvelope> messages = new ArrayList<>();
         received = new Batch<>(in.readLong(), in.readLong(), in.readLong(), messages);
         for (int left = in.readInt(); left > 0; left--) {
-            messages.add(Objects.requireNonNull(WireFormat.readNested(in, Message::read)));
+            messages.add(Objects.requireNonNull(WireFormat.readNested(in, WireEnvelope::read)));
         }
     }
 

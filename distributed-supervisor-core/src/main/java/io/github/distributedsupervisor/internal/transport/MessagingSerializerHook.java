@@ -10,7 +10,7 @@ import java.util.HashMap;
 /** Creates the objects that nodes send to each other. Hazelcast finds this class through {@code META-INF/services}. */
 public final class MessagingSerializerHook implements DataSerializerHook {
 
-    static final int DELIVER = 100;
+    // 100 and 104 are used up
     static final int NODE_REQUEST = 101;
     static final int REPLY = 102;
     static final int NODE_REPLY = 103;
@@ -35,7 +35,6 @@ public final class MessagingSerializerHook implements DataSerializerHook {
             return ofRegistry;
         }
         return switch (classId) {
-            case DELIVER -> new DeliverOperation();
             case NODE_REQUEST -> new NodeRequestOperation();
             case REPLY -> new WireReply();
             case NODE_REPLY -> new WireNodeReply();

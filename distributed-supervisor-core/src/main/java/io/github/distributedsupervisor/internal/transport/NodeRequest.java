@@ -272,7 +272,7 @@ public sealed interface NodeRequest {
          * To a host: how many messages are waiting for this child?
          *
          * @param recalls to all instead: the events of this child are deleted, so which of them do your listeners still
-         *     handle? A node of 0.6.0 answers the first question
+         *     handle?
          */
         record Inspect(String name, boolean recalls) implements Query {
 

@@ -40,7 +40,7 @@ public final class TlsChecks {
      * connections pass the handlers of this library.
      */
     static void checkPort(InetSocketAddress port, String hazelcast) {
-        Optional<String> answer = Greeting.of(port, GREETING_MILLIS).map(Greeting::answer);
+        Optional<String> answer = Greeting.answerOf(port, GREETING_MILLIS);
         if (answer.isEmpty()) {
             throw new MemberTlsException(
                     "This node cannot test its TLS, because its own port " + port + " does not answer. Let the firewall"

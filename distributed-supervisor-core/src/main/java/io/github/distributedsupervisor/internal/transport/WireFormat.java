@@ -29,7 +29,7 @@ final class WireFormat {
     /** Marks the optional field after that. */
     private static final byte SILENCE = 2;
 
-    /** Follows the standing of a node whose rows own the children. A node of 0.6.0 lists only those that send it. */
+    /** Follows the standing. A node of 0.7.0 lists only those that send it. */
     private static final int USES_ROWS = 1;
 
     private WireFormat() {}
@@ -152,7 +152,7 @@ final class WireFormat {
         } else {
             out.writeString("");
         }
-        out.writeBoolean(true); // nodes of 0.6.0 send batches only to a node that says this
+        out.writeBoolean(true); // a node of 0.7.0 skips one byte here
         Standing standing = announcement.standing();
         boolean more = !announcement.bottleneck().isEmpty();
         if (standing != null) {
@@ -233,11 +233,9 @@ final class WireFormat {
         long time = in.readLong();
         int format = in.position() < end ? in.readInt() : 0;
         Standing standing = in.position() < end ? readStanding(in) : null;
-        if (in.position() < end) {
-            in.readBoolean(); // whether it reads batches, which each node does that may take part
-        }
-        if (standing != null && (in.position() >= end || in.readByte() < USES_ROWS)) {
-            standing = standing.withoutAsking(); // it would run children by the records in its memory
+        in.position(Math.min(end, in.position() + (standing == null ? 1 : 2))); // the bytes for nodes of 0.7.0
+        if (standing != null && format < Announcement.OLDEST_FORMAT) {
+            standing = standing.withoutAsking(); // the merge of a split cluster passes no other check
         }
         String bottleneck = follows(BOTTLENECK, in, end) ? readText(in) : "";
         if (standing != null && follows(SILENCE, in, end)) {

@@ -25,7 +25,7 @@ final class InstanceState {
 
     private static final Logger LOG = LogText.logger(InstanceState.class);
 
-    /** So many bytes of receipts stay in the record although they have rows. A save hardly costs more for them. */
+    /** So many bytes of receipts stay in the record for ten minutes although they have rows, so a prompt retry needs no query. */
     private static final int FEW_RECEIPTS = 1_024;
 
     private final ChildObject child;
@@ -286,18 +286,15 @@ final class InstanceState {
 
     /** Lets the receipts leave the record whose rows are confirmed. That is no reason for a write, so it is called before one. */
     void settleReceipts() {
-        ReceiptStore store = receipts == null ? null : owner.owner().receipts();
-        if (receipts == null || store == null) {
+        if (receipts == null) {
             return;
         }
-        int fullBytes = services.calls().once().maxBytes();
         byte[] stored = storedReceipts.getAndSet(null);
         if (stored != null) {
             receipts.wereSaved(stored);
         }
-        if (receipts.bytesWithRows() > FEW_RECEIPTS
-                && (receipts.bytesOfKeys() > fullBytes || store.isReadByAllNodes())) {
-            receipts.dropThoseWithRows(fullBytes);
+        if (receipts.bytesWithRows() > FEW_RECEIPTS) {
+            receipts.dropThoseWithRows();
         }
     }
 

@@ -249,7 +249,7 @@ final class OnceCalls {
         long least = deadline + MARGIN_MILLIS;
         long expiry = Math.max(now + method.keepMillis(), least);
         Receipts.Receipt saved = id.isKey() && rows() != null
-                ? receipt.lasting(Math.max(now + method.recentMillis(), least))
+                ? receipt.lasting(Math.max(now + OnceMethod.SHORTEST.toMillis(), least))
                         .withRow(Math.max(expiry, receipt.expiresAt() + 1))
                 : receipt.lasting(expiry);
         state.receipts().put(saved);

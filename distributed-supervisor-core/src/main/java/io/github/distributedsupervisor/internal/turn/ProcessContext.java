@@ -220,10 +220,6 @@ final class ProcessContext implements ChildContext, JobContext {
             }
             return;
         }
-        if (!parts.owner().owner().allRepeatReminders()) {
-            throw new RetryLaterException("child '" + name() + "' cannot set the recurring reminder '" + name
-                    + "' yet, because a node of 0.6.0 would run it only once. Finish the update of all nodes");
-        }
         plan(name, firstOf(name, schedule, now()), recurrence);
     }
 
@@ -268,7 +264,7 @@ final class ProcessContext implements ChildContext, JobContext {
     @Override
     public boolean cancelReminder(String name) {
         boolean present = reminders.dueOf(name) != null;
-        if (present || reminders.recurrenceOf(name) != null) { // a node of 0.6.0 leaves the schedule behind
+        if (present || reminders.recurrenceOf(name) != null) { // a stored schedule can lack its reminder
             plan(name, null, null);
         }
         return present;

@@ -114,9 +114,4 @@ public interface ProcessOwner {
     default boolean wasCreatedOnDemand(String name) {
         return false;
     }
-
-    /** Whether no node is of a release that would run a recurring reminder only once. */
-    default boolean allRepeatReminders() {
-        return true;
-    }
 }

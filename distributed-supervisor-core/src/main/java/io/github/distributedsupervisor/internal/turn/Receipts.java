@@ -35,7 +35,6 @@ public final class Receipts {
     private int bytesOfNumbers;
     private int bytesWithRows;
     private long prunedAt;
-    private ReceiptEntries.@Nullable Gap gap;
 
     /** The last result of {@link #frame()}. */
     private byte @Nullable [] frame;
@@ -173,10 +172,7 @@ public final class Receipts {
         }
         Receipt last = null;
         while (in.hasRemaining()) {
-            ReceiptEntries.Gap gap = ReceiptEntries.readGap(in);
-            if (gap != null) {
-                all.gap = gap;
-                all.changed = true;
+            if (ReceiptEntries.skipGap(in)) {
                 continue;
             }
             Receipt next = read(in);
@@ -247,7 +243,7 @@ public final class Receipts {
         for (Receipt receipt : keys) {
             keysUntil = Math.max(keysUntil, receipt.expiresAt());
         }
-        long until = Math.max(keysUntil, gap == null ? 0 : gap.until());
+        long until = keysUntil;
         for (Sender sender : senders.values()) {
             until = Math.max(until, sender.until);
         }
@@ -256,9 +252,6 @@ public final class Receipts {
         senders.forEach(
                 (id, sender) -> write(id, out).putLong(sender.lowestOpen).putLong(sender.until));
         senders.values().forEach(sender -> sender.receipts.values().forEach(receipt -> write(receipt, out)));
-        if (gap != null) {
-            gap.writeTo(out);
-        }
         if (frame != null) {
             out.put(frame, frame.length - framedKeyBytes, framedKeyBytes);
         }
@@ -360,10 +353,8 @@ public final class Receipts {
         }
     }
 
-    /** Drops the receipts that have rows, and leaves a gap. */
-    public void dropThoseWithRows(int fullBytes) {
+    public void dropThoseWithRows() {
         for (Receipt receipt : keyed.values().stream().filter(Receipts::hasRow).toList()) {
-            gap = new ReceiptEntries.Gap(Math.max(receipt.until, gap == null ? 0 : gap.until()), fullBytes);
             cancel(receipt.id);
         }
     }
@@ -383,10 +374,6 @@ public final class Receipts {
             framedKeyBytes = 0;
         }
         changed |= senders.values().removeIf(sender -> sender.until <= now);
-        if (gap != null && gap.until() <= now) {
-            changed = true;
-            gap = null;
-        }
         bytesWithRows = 0;
         bytesOfKeys = 0;
         bytesOfDetails = 0;
@@ -396,7 +383,7 @@ public final class Receipts {
     }
 
     public int bytes() {
-        return bytesOfKeys + bytesOfDetails + bytesOfNumbers + (gap == null ? 0 : ReceiptEntries.BYTES);
+        return bytesOfKeys + bytesOfDetails + bytesOfNumbers;
     }
 
     /** The size of the receipts that have rows, with their details. */

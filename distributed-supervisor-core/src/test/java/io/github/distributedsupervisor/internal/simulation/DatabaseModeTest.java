@@ -158,7 +158,6 @@ class DatabaseModeTest {
         return new Group(term, 0, Set.of(nodes), 0, LEASE, TOLERANCE, false);
     }
 
-    /** A node of release 0.6.0 may write a first list without the mark, with all that ask, and adds the mark a moment later. */
     @Test
     void nodeAsksOnlyForAPlaceInAMarkedList() {
         SimulatedNode node = simulation.newNode(0);

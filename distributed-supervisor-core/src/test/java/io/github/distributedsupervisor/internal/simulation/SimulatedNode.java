@@ -91,15 +91,7 @@ final class SimulatedNode {
         });
     }
 
-    /** A node of 0.6.0 has one tolerance for all its children, and neither makes a promise about it nor knows one. */
-    enum Release {
-        PRESENT,
-        ONE_SHORT_TOLERANCE,
-        ONE_LONG_TOLERANCE
-    }
-
     private final int number;
-    private final Release release;
     private final Duration lease;
     /** How long it may take to stop the children when the lease has ended, in milliseconds. */
     private final long patience;
@@ -149,7 +141,6 @@ final class SimulatedNode {
 
     SimulatedNode(int number, Simulation simulation, SimulatedClock clock) {
         this.number = number;
-        this.release = simulation.releases.get(number % simulation.releases.size());
         this.lease = simulation.leases.get(number % simulation.leases.size());
         this.patience = Authority.marginOf(lease).toMillis();
         Settings settings = settings(lease, simulation.asIfLarge);
@@ -220,8 +211,7 @@ final class SimulatedNode {
                         reply -> {},
                         reply -> {},
                         update -> CompletableFuture.failedFuture(new AssertionError("there are no declarations")),
-                        messages::sweep,
-                        false));
+                        messages::sweep));
         messages.assemble(context, database);
     }
 
@@ -302,7 +292,7 @@ final class SimulatedNode {
                 GroupRules rules = new WeakRules(simulation);
                 long tolerance = simulation.forever
                         ? Group.FOREVER
-                        : (release == Release.ONE_SHORT_TOLERANCE ? 3 : 6) * lease.toMillis();
+                        : simulation.toleratedLeases.get(number % simulation.toleratedLeases.size()) * lease.toMillis();
                 GroupSetup setup = new GroupSetup(
                         groupId(),
                         database,
@@ -311,17 +301,6 @@ final class SimulatedNode {
                         tolerance,
                         role -> simulation.trace(this, role.kind()));
                 yield new GroupGuard(setup, rules, simulation.databaseFaults.changes(rules), time, own) {
-                    @Override
-                    public synchronized Standing standing() {
-                        return release == Release.PRESENT
-                                ? super.standing()
-                                : super.standing().withSilence(Group.FOREVER);
-                    }
-
-                    @Override
-                    public synchronized long waitMillis(long holdMillis) {
-                        return super.waitMillis(release == Release.PRESENT ? holdMillis : Group.FOREVER);
-                    }
 
                     @Override
                     public synchronized boolean mayBeOvertaken(long since, Set<String> earlier, Set<String> members) {
@@ -502,7 +481,7 @@ final class SimulatedNode {
 
     /** Whether the child has the short tolerance here. */
     boolean stopsEarly(String child) {
-        return simulation.mode == Mode.ROWS && release == Release.PRESENT && SimulatedClients.hasShortTolerance(child);
+        return simulation.mode == Mode.ROWS && SimulatedClients.hasShortTolerance(child);
     }
 
     boolean mayRun() {

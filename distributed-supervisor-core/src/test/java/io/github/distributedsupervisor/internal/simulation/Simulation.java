@@ -115,8 +115,8 @@ final class Simulation {
     /** New nodes get these leases in turn, as in a rolling restart that changes the setting. */
     List<Duration> leases = List.of(LEASE, LONGEST_LEASE, LEASE.dividedBy(2));
 
-    /** The same for the releases. */
-    List<SimulatedNode.Release> releases = List.of(SimulatedNode.Release.PRESENT);
+    /** The same for the outage tolerances, in leases. */
+    List<Integer> toleratedLeases = List.of(6);
 
     final Random random;
     final SimulatedNetwork network;
@@ -203,8 +203,7 @@ final class Simulation {
         int size = scenario.hasPoison() ? SimulatedFaults.MOST_NODES : FIRST_NODES + random.nextInt(3);
         machines = randomMachines;
         if (mode == Mode.ROWS && chance(25)) {
-            SimulatedNode.Release[] all = SimulatedNode.Release.values();
-            releases = Stream.generate(() -> all[chance(50) ? 0 : 1 + random.nextInt(2)])
+            toleratedLeases = Stream.generate(() -> chance(50) || random.nextInt(2) == 1 ? 6 : 3)
                     .limit(5)
                     .toList();
         }

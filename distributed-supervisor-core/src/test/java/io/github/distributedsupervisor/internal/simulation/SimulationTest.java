@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
  * end in 850 to 999 behave like a large cluster: they check their records in small slices.
  *
  * <p>In the mode {@code ROWS}, nodes also propose random lists. Four children have the short tolerance, and some runs
- * of a job outlast it. A quarter of the seeds include nodes with only one tolerance, like those of 0.6.0.
+ * of a job outlast it. A quarter of the seeds include nodes whose outage tolerance is three leases.
  *
  * <p>One child, the {@link Account}, takes real turns. {@link TurnReferee}, {@link SimulatedTable},
  * {@link MessageReferee} and {@link Unrest} describe their faults and checks. Only {@link MessageSimulationTest} sends

@@ -9,7 +9,6 @@ import io.github.distributedsupervisor.Schedule.Missed;
 import io.github.distributedsupervisor.internal.records.BetweenRuns;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.StoredSpec.PlannedRun;
-import io.github.distributedsupervisor.internal.simulation.SimulatedNode.Release;
 import io.github.distributedsupervisor.internal.transport.NodeRequest.ChildRequest;
 import java.time.Duration;
 import java.util.List;
@@ -316,27 +315,4 @@ class ToleranceRulesTest {
     /** The entity comes early if the host has promised that and the standby knows it, or if the whole list is short. */
     @ParameterizedTest
     @CsvSource({
-        "ONE_LONG_TOLERANCE, PRESENT, PRESENT, false",
-        "ONE_SHORT_TOLERANCE, PRESENT, PRESENT, false",
-        "ONE_SHORT_TOLERANCE, ONE_SHORT_TOLERANCE, PRESENT, true",
-        "PRESENT, ONE_LONG_TOLERANCE, PRESENT, true",
-        "PRESENT, ONE_SHORT_TOLERANCE, PRESENT, true",
-        "PRESENT, PRESENT, ONE_LONG_TOLERANCE, false",
-        "PRESENT, PRESENT, ONE_SHORT_TOLERANCE, false",
-    })
-    void nodesWithOneToleranceRunNothingTwice(Release ofHost, Release beside, Release ofStandby, boolean early) {
-        RowScript script = new RowScript();
-        script.simulation.releases = List.of(ofHost, beside, ofStandby);
-        SimulatedNode host = hostOfEntityAndWorker(script);
-        SimulatedNode other = script.add();
-        SimulatedNode standby = addStandby(script);
-
-        script.database.cutOff(host);
-        script.database.cutOff(other);
-        script.run(TOLERANCE);
-        assertThat(nodeOf(script, ENTITY)).isSameAs(early ? standby : host);
-        script.run(TOLERANCE);
-
-        assertThat(List.of(nodeOf(script, ENTITY), nodeOf(script, WORKER))).containsOnly(standby);
-    }
 }

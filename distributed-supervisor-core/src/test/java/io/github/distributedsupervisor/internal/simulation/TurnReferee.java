@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>When an instance begins, and at the end: State, reminder and receipts belong to one turn, which has not crashed. It
  *       follows all answered turns, and has their receipts. No answered termination is undone. The receipts are those in the
- *       record and those in rows. A record that lacks one has a gap, so that no node of 0.6.0 continues from it.
+ *       record and those in rows.
  *   <li>When a turn begins: It sees the reminder as the turn before has left it. Its key has not taken effect before, also
  *       not before a termination or expiry. A reminder runs only if it is set.
  *   <li>When an answer leaves: Its turn has not crashed, and agrees with all other answered turns. A key has one answer.
@@ -182,10 +182,6 @@ final class TurnReferee {
         check(
                 hasAll(receipts, turn.keys) && own.stream().allMatch(turn.keys::get),
                 "the state and the receipts are of different turns",
-                found);
-        check(
-                ReceiptEntries.gapIn(saved) != null || hasAll(inRecord, turn.keys),
-                "a record without a gap lacks a recent receipt",
                 found);
         if (!mayHaveLostAnswers() && !replaced) {
             checkFollows(turn, lastAnswered);

@@ -101,9 +101,21 @@ class OtherVersionsTest {
         @Override
         protected void writeInternal(ObjectDataOutput out) throws IOException {
             super.writeInternal(out);
-            if (classId == MessagingSerializerHook.DELIVER) {
-                out.writeString("child");
+            if (classId == MessagingSerializerHook.BATCH) {
+                out.writeLong(1); // its outbox
+                out.writeLong(0); // its number
+                out.writeLong(0); // that of its first message
+                out.writeInt(1);
+                WireFormat.writeNested(out, "child", (name, to) -> {
+                    to.writeString(name);
+                    writeUnknown(to);
+                });
+            } else {
+                writeUnknown(out);
             }
+        }
+
+        private static void writeUnknown(ObjectDataOutput out) throws IOException {
             out.writeByte(NEWER);
             out.writeLong(-1);
         }
@@ -156,42 +168,8 @@ class OtherVersionsTest {
 
     @Test
     void refusesUnknownMessageKindAtOnce() throws Exception {
-        WireReply reply = send(new FromNewerNode(MessagingSerializerHook.DELIVER));
-        assertThat(reply.reply()).isInstanceOf(Reply.Invalid.class);
-    }
-
-    @Test
-    void takesASingleMessageOutsideABatch() throws Exception {
-        Envelope envelope = new Envelope(
-                "child",
-                Envelope.Kind.CAST,
-                Payload.ofBytes(new byte[0]),
-                1_000,
-                List.of(),
-                UUID.randomUUID().toString(),
-                1,
-                0,
-                Map.of());
-
-        WireReply reply = send(new SupervisorOperation("s") {
-            @Override
-            void handOver(MessagingService service, String toSupervisor) {
-                throw new UnsupportedOperationException("sent only");
-            }
-
-            @Override
-            public int getClassId() {
-                return MessagingSerializerHook.DELIVER;
-            }
-
-            @Override
-            protected void writeInternal(ObjectDataOutput out) throws IOException {
-                super.writeInternal(out);
-                DeliverOperation.writeEnvelope(envelope, out);
-            }
-        });
-
-        assertThat(reply.reply()).isEqualTo(Reply.Accepted.INSTANCE);
+        BatchOperation.Replies replies = send(new FromNewerNode(MessagingSerializerHook.BATCH));
+        assertThat(replies.all).singleElement().extracting(each -> each.reply()).isInstanceOf(Reply.Invalid.class);
     }
 
     private interface Content {
@@ -311,7 +289,6 @@ class OtherVersionsTest {
         }
     }
 
-    /** A node of 0.6.0 takes any other mark than that of the bottleneck for the end. */
     @Test
     void silenceOnlyAddsToTheEndOfAnAnnouncement() throws IOException {
         Standing old = new Standing("id", Group.of(1, 2, "id", 3, 4, 5), null, false, true, true, 6, 7, Group.FOREVER);
@@ -342,21 +319,16 @@ class OtherVersionsTest {
                 bottleneck);
     }
 
-    /** A node of 0.6.0 sends 0 or nothing with its records in memory, 1 with rows, and 2 just before it marks the list. */
     @Test
-    void onlyANodeWithRowsAsksForAPlaceInTheList() throws IOException {
+    void aNodeThatIsTooOldAsksForNoPlaceInTheList() throws IOException {
         Standing asking =
                 new Standing("id", Group.of(1, 2, Group.MARK, 3, 4, 5), null, true, true, true, 6, 7, Group.FOREVER);
-        Announcement announcement = new Announcement(
-                "id", "name", NodeState.READY, 3, "", 7, Electorate.NONE, null, 0, Announcement.FORMAT, asking, "");
-        byte[] sent = bytesOf(announcement);
-        assertThat(sent).endsWith(1);
+        Announcement old =
+                new Announcement("id", "name", NodeState.READY, 3, "", 7, Electorate.NONE, null, 0, 11, asking, "");
 
-        assertThat(standingIn(Arrays.copyOf(sent, sent.length - 1)).asks()).isFalse();
-        for (byte last = 0; last <= 2; last++) {
-            sent[sent.length - 1] = last;
-            assertThat(standingIn(sent)).isEqualTo(last == 0 ? asking.withoutAsking() : asking);
-        }
+        assertThat(standingIn(bytesOf(old))).isEqualTo(asking.withoutAsking());
+        assertThat(standingIn(bytesOf(announcementOf(asking, "")))).isEqualTo(asking);
+        assertThat(bytesOf(announcementOf(asking, ""))).as("what a node of 0.7.0 looks for").endsWith(1, 1);
     }
 
     private static Standing standingIn(byte[] announcement) throws IOException {

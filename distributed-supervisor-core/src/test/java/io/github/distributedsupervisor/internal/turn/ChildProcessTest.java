@@ -121,29 +121,6 @@ class ChildProcessTest {
         assertThat(refused).succeedsWithin(SOON).asString().contains("'room' already has " + stored + " reminders");
     }
 
-    @Test
-    void aRecurringReminderWaitsUntilAllNodesWouldRepeatIt() {
-        CompletableFuture<Throwable> refused = new CompletableFuture<>();
-        Child reminding = new Child() {
-            @Override
-            public void onStart(ChildContext context) {
-                refused.complete(catchThrowable(() -> context.remind("beat", Schedule.every(SOON))));
-            }
-        };
-        ProcessOwner besideOldNode = new QuietOwner() {
-            @Override
-            public boolean allRepeatReminders() {
-                return false;
-            }
-        };
-        ProcessServices services = QuietOwner.services(threads, scheduler, error -> {}, permit);
-
-        new ChildProcess("room", 7, new Mailbox(1), services, QuietOwner.maker(reminding))
-                .start(null, SHUTDOWN, besideOldNode);
-
-        assertThat(refused).succeedsWithin(SOON).isInstanceOf(RetryLaterException.class);
-    }
-
     /** Records the scheduled tasks, so that a test can run them early. */
     private static final class RecordingScheduler extends ScheduledThreadPoolExecutor {
         final Queue<Runnable> scheduled = new ConcurrentLinkedQueue<>();

@@ -141,13 +141,7 @@ final class DatabaseMode implements CompatibleMembers, AutoCloseable {
                 owners,
                 properties.lease(),
                 this::toleranceMillis,
-                folder == null ? Successors.NONE : new LockFiles(folder),
-                () -> OldMembers.find(properties.cluster(), clusterName(), this::newMember));
-    }
-
-    private HazelcastInstance newMember(Config config) {
-        OwnMember own = beans.getBeanProvider(OwnMember.class).getIfAvailable();
-        return own == null ? Hazelcast.newHazelcastInstance(config) : own.createAsker(config);
+                folder == null ? Successors.NONE : new LockFiles(folder));
     }
 
     synchronized StoreSchema schema() {

@@ -92,7 +92,7 @@ abstract class RowTableContract {
     }
 
     private static StoredReceipt receipt(int key, long expiresAt) {
-        return new StoredReceipt(new UUID(-1, key), expiresAt, 100 + key, new byte[] {(byte) expiresAt, -1, 0});
+        return new StoredReceipt(new UUID(-1, key), expiresAt, new byte[] {(byte) expiresAt, -1, 0});
     }
 
     private static ReceiptTable.Key key(String child, int key) {
@@ -127,7 +127,7 @@ abstract class RowTableContract {
     }
 
     @Test
-    void receiptsAreReadAndDeletedInBoundedSteps() {
+    void receiptsAreDeletedInBoundedSteps() {
         withTable(table -> {
             StoredReceipt[] many = IntStream.rangeClosed(1, 250)
                     .mapToObj(key -> receipt(key, key))
@@ -135,12 +135,6 @@ abstract class RowTableContract {
             create(table, withReceipts("a", 5, many), withReceipts("b", 5, receipt(1, 999)));
             ReceiptTable receipts = table.receipts();
 
-            assertThat(receipts.recent("a", 346, 1, 2))
-                    .map(StoredReceipt::expiresAt)
-                    .containsExactly(249L, 248L);
-            assertThat(receipts.recent("a", 346, 3, 2))
-                    .map(StoredReceipt::expiresAt)
-                    .containsExactly(247L);
             assertThat(Stream.generate(() -> receipts.deleteExpired(100, 60)).limit(3))
                     .containsExactly(60, 40, 0);
             assertThat(Stream.generate(() -> receipts.deleteOf("a", 100)).limit(3))

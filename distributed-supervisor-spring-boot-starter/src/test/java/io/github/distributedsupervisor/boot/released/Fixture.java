@@ -136,7 +136,7 @@ final class Fixture {
                         "spring.datasource.username=" + database.user(),
                         "spring.datasource.password=" + database.password(),
                         "distributed-supervisor.node-name=" + node,
-                        "distributed-supervisor.cluster.port=" + FreePorts.ten(),
+                        "distributed-supervisor.cluster.port=" + FixtureWriter.somePort(),
                         "distributed-supervisor.cluster.lock-directory=" + locks)
                 .properties(Stream.of(settings)
                         .filter(setting -> !OF_WRITERS.matcher(setting).matches())

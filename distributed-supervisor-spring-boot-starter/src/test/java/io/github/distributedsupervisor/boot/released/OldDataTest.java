@@ -39,6 +39,7 @@ class OldDataTest {
     private static final long EPOCH_SECOND = 1_800_000_000;
     private static final long TOLERANCE = 120_000;
     private static final long HOLD = 4_000;
+    private static final long SILENCE = 9_000;
     private static final String NODE = "0123456789abcdef@10.0.0.7:5701";
 
     private final ScratchDatabase database = newDatabase();
@@ -53,7 +54,6 @@ class OldDataTest {
     private LongConsumer afterEachPause = millis -> {};
     private Runnable beforeTheMark = () -> {};
     private Successors successors = Successors.NONE;
-    private Supplier<List<String>> oldMembers = List::of;
 
     ScratchDatabase newDatabase() {
         return ScratchDatabase.h2();
@@ -71,8 +71,6 @@ class OldDataTest {
 
     @Test
     void newClusterGetsItsListAtOnce() {
-        oldMembers = () -> List.of("10.0.0.7:5701");
-
         open(SHOP);
 
         assertThat(list()).isEqualTo(Group.MARK);
@@ -108,7 +106,7 @@ class OldDataTest {
     }
 
     @Test
-    void silentListIsMarkedWhenNoLeaseCanBeLeft() {
+    void silentListIsMarkedAndPassesOnTheRestOfItsTolerance() {
         Owner rooms = new Owner("shop", "rooms");
         addList(SHOP, NODE, TOLERANCE);
         addList(rooms, NODE, TOLERANCE);
@@ -117,33 +115,8 @@ class OldDataTest {
 
         assertThat(sql.queryForList("SELECT nodes FROM supervisor_group", String.class))
                 .containsExactly(Group.MARK, Group.MARK);
-        assertThat(now).as("one wait for both").hasValue(TOLERANCE + HOLD);
-    }
-
-    @Test
-    void waitContinuesInTheNextProcessWhileTheListStaysTheSame() {
-        addList(SHOP, NODE, TOLERANCE);
-
-        startAndKillAfter(100_000);
-        sql.update("UPDATE supervisor_group SET beat = beat + 1");
-        startAndKillAfter(60_000);
-        startAndKillAfter(50_000);
-        long began = now.get();
-        open(SHOP);
-
-        assertThat(now.get() - began).isEqualTo(TOLERANCE + HOLD - 60_000 - 50_000);
-        assertThat(sql.queryForList("SELECT * FROM supervisor_member")).isEmpty();
-    }
-
-    private void startAndKillAfter(long millis) {
-        long end = now.get() + millis;
-        afterEachPause = time -> {
-            if (time > end) {
-                throw new IllegalStateException("killed");
-            }
-        };
-        assertThatThrownBy(() -> open(SHOP)).hasMessage("killed");
-        afterEachPause = time -> {};
+        assertThat(now).as("one wait for both").hasValue(SILENCE);
+        assertThat(waits()).containsExactly(TOLERANCE + HOLD - SILENCE, TOLERANCE + HOLD - SILENCE);
     }
 
     @Test
@@ -160,7 +133,8 @@ class OldDataTest {
         long began = now.get();
         open(SHOP);
 
-        assertThat(now.get() - began).isEqualTo(TOLERANCE + HOLD);
+        assertThat(now.get() - began).isEqualTo(SILENCE);
+        assertThat(waits()).containsExactly(TOLERANCE + HOLD - SILENCE);
         assertThat(list()).isEqualTo(Group.MARK);
     }
 
@@ -172,10 +146,11 @@ class OldDataTest {
         open(SHOP);
 
         assertThat(now).hasValue(3_000 + HOLD);
+        assertThat(waits()).containsExactly(0L);
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {0, 100_000})
+    @ValueSource(longs = {0, SILENCE - 1_000})
     void listThatBeatsFailsTheStart(long silentUntil) {
         addList(SHOP, NODE, TOLERANCE);
         addChildrenWithDueTimes(1);
@@ -225,32 +200,13 @@ class OldDataTest {
     }
 
     @Test
-    void childrenWithoutAListOpenOnlyWhenNoOldMemberAnswers() {
+    void childrenWithoutAListGetOne() {
         addChildrenWithDueTimes(1);
-        oldMembers = () -> List.of("10.0.0.7:5701");
 
-        assertThatThrownBy(() -> open(new Owner("shop", "without-children"), SHOP))
-                .hasMessageContaining("still answers at 10.0.0.7:5701");
-        assertThat(sql.queryForList("SELECT nodes FROM supervisor_group")).isEmpty();
-        oldMembers = List::of;
         open(SHOP);
 
         assertThat(list()).isEqualTo(Group.MARK);
         assertThat(dueTimes()).isZero();
-    }
-
-    @Test
-    void newNodeThatWasFasterIsNoOldMember() {
-        addChildrenWithDueTimes(1);
-        oldMembers = () -> {
-            addList(SHOP, Group.MARK + NODE, TOLERANCE);
-            return List.of("10.0.0.7:5701");
-        };
-
-        open(SHOP);
-
-        assertThat(list()).isEqualTo(Group.MARK + NODE);
-        assertThat(dueTimes()).isOne();
     }
 
     @Test
@@ -359,7 +315,7 @@ class OldDataTest {
     }
 
     private void open(Owner... owners) {
-        step().open(List.of(owners), Duration.ofSeconds(3), () -> TOLERANCE, successors, oldMembers);
+        step().open(List.of(owners), Duration.ofSeconds(3), () -> TOLERANCE, successors);
     }
 
     private OldData step() {
@@ -417,6 +373,10 @@ class OldDataTest {
 
     private String list() {
         return sql.queryForObject("SELECT nodes FROM supervisor_group", String.class);
+    }
+
+    private List<Long> waits() {
+        return sql.queryForList("SELECT wait_millis FROM supervisor_group", Long.class);
     }
 
     private int dueTimes() {

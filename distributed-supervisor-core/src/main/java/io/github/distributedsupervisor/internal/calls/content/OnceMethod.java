@@ -20,8 +20,6 @@ public record OnceMethod(int keyIndex, long keepMillis, boolean needsKey, List<S
     /** The default. An event or message is retried for up to seven days without using an attempt, and for 34 hours with. */
     public static final Duration USUAL = Duration.ofDays(14);
 
-    private static final Duration LONGEST_IN_LAST_RELEASE = Duration.ofHours(1);
-
     OnceMethod(int keyIndex, long keepMillis, boolean needsKey) {
         this(keyIndex, keepMillis, needsKey, List.of());
     }
@@ -38,11 +36,6 @@ public record OnceMethod(int keyIndex, long keepMillis, boolean needsKey, List<S
     /** Whether a late retry lets the time begin again. With a time of its own, an application may count on its end. */
     public boolean isRenewed() {
         return keepMillis == USUAL.toMillis();
-    }
-
-    /** How long a node of 0.6.0 would remember the key. */
-    public long recentMillis() {
-        return isRenewed() ? SHORTEST.toMillis() : Math.min(keepMillis, LONGEST_IN_LAST_RELEASE.toMillis());
     }
 
     /** The request key in a message, which has the signature and then the arguments. */

@@ -69,13 +69,13 @@ public class GroupRules {
 
     /**
      * How long before the question, at most, a listed node has sent a successful beat; {@link Group#FOREVER} if the answer
-     * does not tell. A node of 0.6.0 says only whether its own last beat lies within its tolerance.
+     * does not tell.
      */
     public long silenceMillis(Standing asker, Standing answer) {
         if (!answer.row().isSameChange(asker.row()) || !answer.row().lists(answer.id())) {
             return Group.FOREVER;
         }
-        return Math.min(answer.silenceMillis(), answer.hasBeaten() ? answer.toleranceMillis() : Group.FOREVER);
+        return answer.silenceMillis();
     }
 
     /**

@@ -150,7 +150,7 @@ final class ConfirmedReceipts {
     synchronized @Nullable StoredReceipt find(ChildRecord own, UUID key, long now) {
         OfChild known = children.get(own.name());
         Kept kept = known == null || !known.isNear(own.revision()) ? null : known.receipts.get(key);
-        return kept != null && kept.receipt.recentUntil() > now ? kept.receipt : null;
+        return kept != null && kept.receipt.expiresAt() > now ? kept.receipt : null;
     }
 
     /** Some receipts of this record's state that were not written since the database has last gone back. */
@@ -192,7 +192,7 @@ final class ConfirmedReceipts {
     synchronized void prune(long now) {
         for (int left = oldestFirst.size(); left > 0; left--) {
             Kept kept = oldestFirst.removeFirst();
-            if (kept.receipt.recentUntil() > now) {
+            if (kept.receipt.expiresAt() > now) {
                 oldestFirst.addLast(kept);
             } else {
                 forget(kept);

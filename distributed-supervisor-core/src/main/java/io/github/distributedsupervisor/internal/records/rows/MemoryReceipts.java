@@ -22,19 +22,6 @@ record MemoryReceipts(MemoryRows.Access access) implements ReceiptTable {
     }
 
     @Override
-    public List<StoredReceipt> recent(String child, long now, int skipped, int limit) {
-        return access.run(tables -> rowsOf(tables, child)
-                .map(Map.Entry::getValue)
-                .filter(receipt -> receipt.recentUntil() > now)
-                .sorted(Comparator.comparingLong(StoredReceipt::recentUntil)
-                        .reversed()
-                        .thenComparing(StoredReceipt::key))
-                .skip(skipped)
-                .limit(limit)
-                .toList());
-    }
-
-    @Override
     public int deleteExpired(long now, int limit) {
         return delete(
                 tables -> tables.receipts.entrySet().stream()

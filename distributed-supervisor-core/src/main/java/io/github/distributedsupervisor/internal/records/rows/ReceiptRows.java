@@ -26,14 +26,8 @@ import org.slf4j.Logger;
  * <p>A receipt is first saved in its child's record, so it is atomic with the state however that write ends. Each write of
  * the record also writes the receipt's row, until the instance has seen one confirmed. Only then may the receipt leave
  * the record. So a key that is in neither place has not been used.
- *
- * <p>A node of 0.6.0 reads only the record, and has promised to know a key for ten minutes or its {@code keepFor}. For that
- * time a receipt is <em>recent</em>. The record keeps the recent ones while they are few, or while such a node is a member.
- * Otherwise it has a {@link ReceiptEntries.Gap}, which is filled when the child leaves its host.
  */
 final class ReceiptRows implements ReceiptStore {
-
-    private static final Logger LOG = LogText.logger(ReceiptRows.class);
 
     private static final int FOUND_TOGETHER = 32;
 
@@ -157,49 +151,5 @@ final class ReceiptRows implements ReceiptStore {
         long now = parts.time().receiptMillis();
         rows.receipts.prune(now);
         return rows.query(same -> table.deleteExpired(now, Rows.PAGE)) == Rows.PAGE;
-    }
-
-    @Override
-    public boolean isReadByAllNodes() {
-        return parts.node().context().directory().allRead(ReceiptEntries.FORMAT);
-    }
-
-    /** Lets a node of 0.6.0 continue a child that has no host. If the database does not answer, the record stays as it is. */
-    CompletableFuture<ChildRecord> withoutGap(ChildRecord record) {
-        ReceiptEntries.Gap gap = record.isOutline() ? null : ReceiptEntries.gapIn(record.state());
-        if (gap == null) {
-            return CompletableFuture.completedFuture(record);
-        }
-        long now = parts.time().receiptMillis();
-        if (gap.until() <= now) {
-            return CompletableFuture.completedFuture(filled(record, List.of()));
-        }
-        return rows.call(() -> filled(record, recent(record.name(), now, gap.fullBytes())))
-                .exceptionallyAsync(
-                        failure -> {
-                            LOG.debug("cannot read the recent receipts of child '{}'", record.name(), failure);
-                            return record;
-                        },
-                        Runnable::run);
-    }
-
-    /** A node of 0.6.0 that is full refuses the keys that are left out. It stays full until they are no longer recent. */
-    private List<StoredReceipt> recent(String child, long now, int fullBytes) {
-        List<StoredReceipt> recent = new ArrayList<>();
-        long bytes = 0;
-        List<StoredReceipt> page;
-        do {
-            page = table.recent(child, now, recent.size(), Rows.PAGE);
-            for (int i = 0; i < page.size() && bytes < fullBytes; i++) {
-                recent.add(page.get(i));
-                bytes += ReceiptEntries.bytesOfKey(page.get(i));
-            }
-        } while (page.size() == Rows.PAGE && bytes < fullBytes);
-        return recent;
-    }
-
-    private static ChildRecord filled(ChildRecord record, List<StoredReceipt> recent) {
-        return record.checkpointed(ReceiptEntries.withoutGap(Objects.requireNonNull(record.state()), recent))
-                .numbered(record.revision(), record.changeId(), record.incarnation());
     }
 }

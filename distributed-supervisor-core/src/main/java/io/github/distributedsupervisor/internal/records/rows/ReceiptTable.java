@@ -14,9 +14,6 @@ public interface ReceiptTable {
     /** The results are in the order of the keys. */
     List<Optional<StoredReceipt>> find(List<Key> keys);
 
-    /** A page of a child's receipts that are still recent, beginning with the one that stays so for longest. */
-    List<StoredReceipt> recent(String child, long now, int skipped, int limit);
-
     /** Returns how many it has deleted. */
     int deleteExpired(long now, int limit);
 

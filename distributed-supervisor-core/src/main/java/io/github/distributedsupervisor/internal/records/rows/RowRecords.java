@@ -264,9 +264,7 @@ public class RowRecords extends RecordsInMap implements GroupRecords {
     /** Each way to end a child passes here. */
     private CompletableFuture<Outcome> write(
             @Nullable ChildRecord before, ChildRecord after, Function<ChildRecord, CompletableFuture<Outcome>> writer) {
-        Supplier<CompletableFuture<Outcome>> write = () -> after.host() != null || ChildRecord.same(before, after)
-                ? writer.apply(after)
-                : receipts.withoutGap(after).thenComposeAsync(writer, Runnable::run);
+        Supplier<CompletableFuture<Outcome>> write = () -> writer.apply(after);
         return !after.live() && before != null && before.live() && before.established() && before.transactional()
                 ? parts.node().end(before, write)
                 : write.get();

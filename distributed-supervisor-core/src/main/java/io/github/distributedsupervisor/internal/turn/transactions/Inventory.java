@@ -15,7 +15,7 @@ public interface Inventory {
      * @param all each type that a node knows
      * @param onDemand those whose children start with their first message
      * @param handled by the id of a node and the name of a listener, the events that the node has handled so far
-     * @param complete false if a node has not answered, or has a release that does not tell its types
+     * @param complete false if a node has not answered
      */
     record Types(Set<String> all, Set<String> onDemand, Map<String, Map<String, Long>> handled, boolean complete) {}
 

@@ -16,7 +16,7 @@ import java.util.UUID;
 /** Reads and deletes the receipts of one supervisor. {@link ReceiptWrites} writes them. */
 record JdbcReceiptTable(Statements statements, String table, Owner owner) implements ReceiptTable {
 
-    private static final String SELECT = "SELECT key_hash, expires_at, recent_until, content";
+    private static final String SELECT = "SELECT key_hash, expires_at, content";
     private static final String OF_CHILD = Owner.WHERE + " AND child_name = ?";
 
     /** A query for each key, so that no database chooses another plan than the primary key. */
@@ -31,25 +31,15 @@ record JdbcReceiptTable(Statements statements, String table, Owner owner) implem
         List<Optional<StoredReceipt>> found = new ArrayList<>(Collections.nCopies(keys.size(), Optional.empty()));
         statements
                 .of(Purpose.READ)
-                .query(sql.toString(), (row, number) -> Map.entry(row.getInt(5), read(row)), values)
+                .query(sql.toString(), (row, number) -> Map.entry(row.getInt(4), read(row)), values)
                 .forEach(row -> found.set(row.getKey(), Optional.of(row.getValue())));
         return found;
-    }
-
-    @Override
-    public List<StoredReceipt> recent(String child, long now, int skipped, int limit) {
-        String page = statements.dialect() == Dialect.MYSQL
-                ? " LIMIT " + limit + " OFFSET " + skipped
-                : " OFFSET " + skipped + " ROWS FETCH FIRST " + limit + " ROWS ONLY";
-        String sql = SELECT + " FROM " + table + OF_CHILD + " AND recent_until > 0 AND recent_until > ?"
-                + " ORDER BY recent_until DESC, key_hash DESC" + page;
-        return statements.of(Purpose.READ).query(sql, (row, number) -> read(row), owner.key(), child, now);
     }
 
     private static StoredReceipt read(ResultSet row) throws SQLException {
         ByteBuffer hash = ByteBuffer.wrap(row.getBytes(1));
         return new StoredReceipt(
-                new UUID(hash.getLong(), hash.getLong()), row.getLong(2), row.getLong(3), row.getBytes(4));
+                new UUID(hash.getLong(), hash.getLong()), row.getLong(2), row.getBytes(3));
     }
 
     /** The order keeps each database on the index, whatever its statistics say. */

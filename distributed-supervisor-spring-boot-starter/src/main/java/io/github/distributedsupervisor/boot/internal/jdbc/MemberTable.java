@@ -29,7 +29,7 @@ public final class MemberTable {
     /** Follows the id of a client, and its Hazelcast name, which hides the row from earlier releases. */
     static final String OF_CLIENT = "~client";
 
-    /** Follows the id of a process. Releases before 0.5.0 lack it, and nodes of 0.6.0 look for it. */
+    /** Follows the id of a process. A client of 0.7.0 does not join nodes without it. */
     private static final String READS_11 = "/11";
 
     /** Follows that, if the id is the hash of a generated key. */
@@ -123,19 +123,18 @@ public final class MemberTable {
     }
 
     /** A process that is no client. */
-    public record Node(String address, String hazelcastName, boolean readsFormat11) {}
+    public record Node(String address, String hazelcastName) {}
 
     /** Includes the nodes with another version of Hazelcast. */
     public List<Node> nodesSeenWithin(Duration age) {
-        String sql = "SELECT address, hazelcast_name, process_id FROM " + table + OF_CLUSTER + " AND seen_at > " + now
+        String sql = "SELECT address, hazelcast_name FROM " + table + OF_CLUSTER + " AND seen_at > " + now
                 + " - INTERVAL '" + age.toSeconds() + "' SECOND";
         return runner
                 .query(
                         sql,
                         (row, number) -> new Node(
                                 row.getString(1),
-                                row.getString(2),
-                                row.getString(3).contains(READS_11)),
+                                row.getString(2)),
                         cluster)
                 .stream()
                 .filter(node -> !node.hazelcastName().endsWith(OF_CLIENT))
@@ -144,7 +143,7 @@ public final class MemberTable {
 
     /**
      * Refuses to join nodes that have found the same tables through a search path with another first schema. Children
-     * and events would run on both, and so write into both schemas. Nodes of 0.6.0 do not tell their schema.
+     * and events would run on both, and so write into both schemas.
      */
     public void requireSameSchema() {
         if (schemaMark.isEmpty()) {

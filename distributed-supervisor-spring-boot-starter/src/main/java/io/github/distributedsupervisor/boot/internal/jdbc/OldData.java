@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.boot.internal.jdbc;
 
+import io.github.distributedsupervisor.internal.cluster.database.StandbyWatch;
 import io.github.distributedsupervisor.boot.internal.setup.InvalidSupervisorSetupException;
 import io.github.distributedsupervisor.boot.internal.setup.ProcessRole;
 import io.github.distributedsupervisor.internal.cluster.database.GroupRules;
@@ -27,8 +28,9 @@ import org.springframework.util.function.SingletonSupplier;
  * The step of the start that gives each supervisor a list with the mark, before the member joins.
  *
  * <p>A list without the mark, or children without a list, come from nodes that kept the valid records in their memory.
- * Such nodes may run any child, even one whose row says that it sleeps, so all of them must have ended. The step waits
- * for that, prepares the rows, and then writes an empty list with the mark, which the first node takes at once.
+ * All of them must have been stopped, so the step refuses a list that still beats. Otherwise it prepares the rows, and
+ * writes an empty list with the mark, which the first node takes at once. The old nodes may only be cut off from the
+ * database, so that list lets the children that they ran wait for the rest of their outage tolerance.
  *
  * <p>That last statement is the only one that decides anything, and it demands that the list has not changed or beaten
  * since the wait began. So several nodes may take the step at once, and after a crash the next one continues it.
@@ -40,7 +42,10 @@ public final class OldData {
     private static final long POLL_MILLIS = 250;
     private static final int STATEMENT_SECONDS = 9;
 
-    /** Nodes that are just stopping get this many leases, and so do those of 0.6.0 that are about to write the mark. */
+    /** A node that reaches the database beats several times within so many leases. */
+    private static final int LEASES_OF_SILENCE = 3;
+
+    /** Nodes that are just stopping get this many leases. */
     private static final int LEASES_OF_PATIENCE = 5;
 
     private final Statements statements;
@@ -108,17 +113,14 @@ public final class OldData {
      * @param lease that of this node
      * @param toleranceMillis that of this node, which stands in for that of nodes whose list is gone
      * @param successors knows the nodes that have died on this machine
-     * @param oldMembers looks for nodes that run without a list, and returns their addresses
      */
     public void open(
             List<Owner> owners,
             Duration lease,
             LongSupplier toleranceMillis,
-            Successors successors,
-            Supplier<List<String>> oldMembers) {
-        SingletonSupplier<List<String>> once = SingletonSupplier.of(oldMembers);
+            Successors successors) {
         List<Opening> pending = new ArrayList<>();
-        owners.forEach(owner -> pending.add(new Opening(owner, lease, toleranceMillis, successors, once::obtain)));
+        owners.forEach(owner -> pending.add(new Opening(owner, lease, toleranceMillis, successors)));
         try {
             while (!advance(pending)) {
                 time.pause(POLL_MILLIS);
@@ -155,9 +157,9 @@ public final class OldData {
     }
 
     /** The incarnations of a term that is at least the epoch second exceed all earlier ones, also those without a list. */
-    private static Group markedAfter(Group old, long epochMillis) {
+    private static Group markedAfter(Group old, long waitMillis, long epochMillis) {
         long term = Math.max(old.term() + 1, epochMillis / 1_000);
-        return Group.of(term, 0, Group.MARK, 0, old.leaseMillis(), old.toleranceMillis());
+        return Group.of(term, 0, Group.MARK, waitMillis, old.leaseMillis(), old.toleranceMillis());
     }
 
     private GroupStore listOf(Owner owner) {
@@ -178,29 +180,28 @@ public final class OldData {
         private final Duration lease;
         private final LongSupplier toleranceMillis;
         private final Successors successors;
-        private final Supplier<List<String>> oldMembers;
         private final GroupStore store;
-        private final Silence silence;
+        private final StandbyWatch watch = new StandbyWatch();
         private @Nullable Long beganMillis;
         private Set<String> awaited = Set.of();
         private Group row = Group.NONE;
+
+        /** How long the old nodes may still run children if they are cut off. */
+        private long restMillis;
 
         Opening(
                 Owner owner,
                 Duration lease,
                 LongSupplier toleranceMillis,
-                Successors successors,
-                Supplier<List<String>> oldMembers) {
+                Successors successors) {
             this.owner = owner;
             this.lease = lease;
             this.toleranceMillis = toleranceMillis;
-            this.silence = new Silence(statements, tables, owner, time::millis);
             this.successors = successors;
-            this.oldMembers = oldMembers;
             this.store = listOf(owner);
         }
 
-        /** Reads the list, and returns whether no old node can run children. */
+        /** Reads the list, and returns whether no old node has beaten for long enough. */
         boolean isReady() {
             row = store.read();
             if (row.marked() || (row.equals(Group.NONE) && !store.hasChildren())) {
@@ -211,17 +212,14 @@ public final class OldData {
                 return false; // the members may include a new node that has written the list meanwhile
             }
             beganMillis = Objects.requireNonNullElse(beganMillis, time.millis());
-            Silence.Millis still = silence.see(watched);
-            long needed = silenceMillis(watched, successors.cannotAgree(watched.nodes()));
-            // after an outage of the database, nodes that still run need a moment to beat again
-            boolean ended = still.total() >= needed && still.own() >= Math.min(needed, watched.holdMillis());
-            if (!ended && !watched.nodes().isEmpty()) {
-                awaitOrRefuse(watched, needed, still.own() == 0, time.millis() - beganMillis);
+            long still = watch.see(watched, time.millis());
+            long silence = silenceMillis(watched, successors.cannotAgree(watched.nodes()));
+            long needed = silence == Group.FOREVER ? silence : Math.min(silence, LEASES_OF_SILENCE * watched.leaseMillis());
+            restMillis = Math.max(0, silence - still);
+            if (still < needed && !watched.nodes().isEmpty()) {
+                awaitOrRefuse(watched, needed, still == 0, time.millis() - beganMillis);
             }
-            if (ended && row.equals(Group.NONE)) {
-                refuseOldMembers();
-            }
-            return ended;
+            return still >= needed;
         }
 
         /**
@@ -275,41 +273,23 @@ public final class OldData {
             if (!watched.nodes().equals(awaited) && neededMillis != Group.FOREVER) {
                 awaited = watched.nodes();
                 LOGGER.info(
-                        "{} This node starts when they have left, or have been silent for {} s. If all of them have"
-                                + " ended, this statement shortens the wait: {}",
+                        "{} This node starts when they have left, or have been silent for {} s. The children that they"
+                                + " ran then wait for the rest of their outage tolerance.",
                         found,
-                        neededMillis / 1_000,
-                        removal);
-            }
-        }
-
-        private void refuseOldMembers() {
-            List<String> members = oldMembers.get();
-            // a new node writes the mark before its member starts, so it is no old one
-            if (!members.isEmpty() && !store.read().marked()) {
-                throw new InvalidSupervisorSetupException(
-                        "The table '" + tables.child() + "' has children of " + nameOf(owner)
-                                + " from nodes that use the database only as their store, and such a node still"
-                                + " answers at " + String.join(" or ", members)
-                                + ". This node would run all children a second time.",
-                        "Stop all old nodes, and then start the new ones, which continue with the children.");
+                        neededMillis / 1_000);
             }
         }
 
         /** Returns false if the list is no longer the one that was ready. */
         boolean mark() {
-            boolean marked = row.marked() || writeMark();
-            if (marked) {
-                silence.forget();
-            }
-            return marked;
+            return row.marked() || writeMark();
         }
 
         private boolean writeMark() {
             OldRows rows = new OldRows(statements, tables, owner);
             while (store.read().equals(row)) {
                 if (!rows.changeSome()) {
-                    Group next = markedAfter(row, time.epochMillis());
+                    Group next = markedAfter(row, restMillis, time.epochMillis());
                     return row.equals(Group.NONE) ? store.insert(next) : store.replaceIfStill(row, next);
                 }
             }

@@ -18,9 +18,12 @@ import java.util.function.IntFunction;
  */
 record ReceiptWrites(Dialect dialect, String table, Owner owner) {
 
-    private static final List<String> CHANGING = List.of("content", "recent_until", "expires_at");
+    private static final List<String> CHANGING = List.of("content", "expires_at");
     private static final List<String> KEY = List.of("cluster_name", "supervisor_name", "child_name", "key_hash");
-    private static final String COLUMNS = ChildColumns.each(KEY, "#") + ", " + ChildColumns.each(CHANGING, "#");
+
+    /** The last column has no default, and only a node of 0.7.0 reads it. */
+    private static final String COLUMNS = ChildColumns.each(KEY, "#") + ", " + ChildColumns.each(CHANGING, "#") + ", recent_until";
+
     private static final String NEW_COLUMNS =
             ChildColumns.each(KEY, "new_#") + ", " + ChildColumns.each(CHANGING, "new_#");
 
@@ -53,7 +56,6 @@ record ReceiptWrites(Dialect dialect, String table, Owner owner) {
                 child,
                 bytesOf(receipt.key()),
                 receipt.content(),
-                receipt.recentUntil(),
                 receipt.expiresAt());
     }
 
@@ -80,7 +82,7 @@ record ReceiptWrites(Dialect dialect, String table, Owner owner) {
     /** For PostgreSQL, as part of the statement that writes the children. It leaves out those not among the written names. */
     Sql within(List<Row> rows, String writtenNames) {
         String source = "SELECT ?::text AS new_cluster_name, ?::text AS new_supervisor_name, * FROM unnest(?::text[],"
-                + " ?::bytea[], ?::bytea[], ?::int8[], ?::int8[]) AS n (new_child_name, new_key_hash, "
+                + " ?::bytea[], ?::bytea[], ?::int8[]) AS n (new_child_name, new_key_hash, "
                 + ChildColumns.each(CHANGING, "new_#") + ") WHERE new_child_name IN (" + writtenNames + ")";
         return Sql.of(
                 upsert(source),
@@ -88,7 +90,6 @@ record ReceiptWrites(Dialect dialect, String table, Owner owner) {
                 array("text", rows, row -> row.child().name(), String[]::new),
                 array("bytea", rows, row -> bytesOf(row.receipt().key()), byte[][]::new),
                 array("bytea", rows, row -> row.receipt().content(), byte[][]::new),
-                array("int8", rows, row -> row.receipt().recentUntil(), Long[]::new),
                 array("int8", rows, row -> row.receipt().expiresAt(), Long[]::new));
     }
 
@@ -104,7 +105,7 @@ record ReceiptWrites(Dialect dialect, String table, Owner owner) {
             case H2 -> "CAST(? AS VARBINARY)";
         };
         return "SELECT " + ChildColumns.each(KEY.subList(0, 3), text + " AS new_#") + ", " + bytes
-                + " AS new_key_hash, " + bytes + " AS new_content, " + number() + " AS new_recent_until, " + number()
+                + " AS new_key_hash, " + bytes + " AS new_content, " + number()
                 + " AS new_expires_at";
     }
 
@@ -114,7 +115,7 @@ record ReceiptWrites(Dialect dialect, String table, Owner owner) {
 
     /** MySQL assigns from left to right, so the expiry comes last. */
     private String upsert(String source) {
-        String insertion = " (" + COLUMNS + ") SELECT " + NEW_COLUMNS + " FROM (" + source + ") s";
+        String insertion = " (" + COLUMNS + ") SELECT " + NEW_COLUMNS + ", 0 FROM (" + source + ") s";
         return switch (dialect) {
             case POSTGRESQL ->
                 "INSERT INTO " + table + " AS r" + insertion + " ON CONFLICT (" + ChildColumns.each(KEY, "#")
@@ -128,7 +129,7 @@ record ReceiptWrites(Dialect dialect, String table, Owner owner) {
                         + ChildColumns.each(KEY, "r.# = s.new_#").replace(",", " AND")
                         + " WHEN MATCHED AND expires_at < new_expires_at THEN UPDATE SET "
                         + ChildColumns.each(CHANGING, "# = new_#") + " WHEN NOT MATCHED THEN INSERT (" + COLUMNS
-                        + ") VALUES (" + NEW_COLUMNS + ")";
+                        + ") VALUES (" + NEW_COLUMNS + ", 0)";
         };
     }
 }

@@ -109,7 +109,7 @@ public final class HazelcastConfigs {
         return cluster.members().stream().allMatch(HazelcastConfigs::isLoopback) ? portsFrom(cluster) : 1;
     }
 
-    static int portsFrom(Cluster cluster) {
+    private static int portsFrom(Cluster cluster) {
         return Math.min(PORTS, Cluster.LAST_PORT - cluster.port() + 1);
     }
 

@@ -156,10 +156,6 @@ public final class JoiningClient implements ClientMember {
                     + "' cannot join the nodes of '" + LogText.of(nodes.get(0).hazelcastName())
                     + "'. Give it their version of Hazelcast and their SSL bundle, if they have one");
         }
-        String earlier = earlierAmong(nodes);
-        if (earlier != null) { // it would treat the end of this client as the loss of a node
-            throw new NodeUnavailableException("this client cannot join, because " + earlier);
-        }
         return addresses;
     }
 
@@ -195,15 +191,6 @@ public final class JoiningClient implements ClientMember {
         } catch (IOException taken) {
             endpoint.setPort(0);
         }
-    }
-
-    private static @Nullable String earlierAmong(List<MemberTable.Node> nodes) {
-        return nodes.stream()
-                .filter(node -> !node.readsFormat11())
-                .findFirst()
-                .map(node -> "the node at " + LogText.of(node.address())
-                        + " has a release of this library before 0.6.0. To upgrade from it, stop all nodes first")
-                .orElse(null);
     }
 
     private synchronized void shutDown() {

@@ -63,11 +63,6 @@ public final class OwnMember implements AutoCloseable {
         return plain(config);
     }
 
-    /** Creates a member that lives for one question to nodes of an earlier release, and so has their kind of connections. */
-    public HazelcastInstance createAsker(Config config) {
-        return tls != null ? tls.newMember(config) : Hazelcast.newHazelcastInstance(config);
-    }
-
     private static HazelcastInstance withKey(Config config, KnownPeers peers) {
         if (config.getAdvancedNetworkConfig().getEndpointConfigs().size() > 1) {
             throw new InvalidSupervisorSetupException(

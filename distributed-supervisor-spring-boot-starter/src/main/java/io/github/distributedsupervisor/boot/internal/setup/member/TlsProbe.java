@@ -38,7 +38,7 @@ public final class TlsProbe {
     }
 
     /** Leaves out what is no single host, such as a range of addresses. */
-    static Stream<InetSocketAddress> resolve(String member, int usualPort, int ports) {
+    private static Stream<InetSocketAddress> resolve(String member, int usualPort, int ports) {
         try {
             URI uri = new URI("//" + member).parseServerAuthority();
             int first = uri.getPort() < 0 ? usualPort : uri.getPort();
@@ -52,10 +52,6 @@ public final class TlsProbe {
     }
 
     private static boolean usesTls(InetSocketAddress address) {
-        return greet(address).filter(peer -> peer.answer().equals(Greeting.TLS)).isPresent();
-    }
-
-    static Optional<Greeting> greet(InetSocketAddress address) {
-        return Greeting.of(address, TIMEOUT_MILLIS);
+        return Greeting.answerOf(address, TIMEOUT_MILLIS).filter(Greeting.TLS::equals).isPresent();
     }
 }

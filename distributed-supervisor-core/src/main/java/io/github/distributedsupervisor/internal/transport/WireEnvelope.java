@@ -12,24 +12,19 @@ import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** One message from a node of 0.6.0, which sends a {@link BatchOperation} only to a node whose announcement it has. */
-final class DeliverOperation extends SupervisorOperation {
+/**
+ * The bytes of one message in a {@link BatchOperation}, and what its receiver has read from them.
+ *
+ * @param unreadable why there is no envelope
+ */
+record WireEnvelope(@Nullable Envelope envelope, String unreadable) {
 
-    private Message message = new Message(null, "");
-
-    /**
-     * A message as its receiver has read it.
-     *
-     * @param unreadable why there is no envelope
-     */
-    record Message(@Nullable Envelope envelope, String unreadable) {
-
-        static Message read(ObjectDataInput in) {
+        static WireEnvelope read(ObjectDataInput in) {
             try {
-                return new Message(readEnvelope(in), "");
+                return new WireEnvelope(readEnvelope(in), "");
             } catch (IOException | RuntimeException e) {
                 // from a newer version; if this were thrown, the caller might get no answer
-                return new Message(null, FailureText.summaryOf(e));
+                return new WireEnvelope(null, FailureText.summaryOf(e));
             }
         }
 
@@ -48,19 +43,8 @@ final class DeliverOperation extends SupervisorOperation {
                 receiver.deliver(envelope, reply -> replyTo.accept(service.encoded(supervisor, name, reply)));
             }
         }
-    }
 
-    @Override
-    void handOver(MessagingService service, String toSupervisor) {
-        message.deliver(service, toSupervisor, reply -> respond(new WireReply(reply)));
-    }
-
-    @Override
-    public int getClassId() {
-        return MessagingSerializerHook.DELIVER;
-    }
-
-    static void writeEnvelope(Envelope e, ObjectDataOutput out) throws IOException {
+    static void write(Envelope e, ObjectDataOutput out) throws IOException {
         out.writeString(e.name());
         out.writeByte(e.kind().ordinal());
         out.writeByteArray(e.payload().encodedBytes());
@@ -70,12 +54,6 @@ final class DeliverOperation extends SupervisorOperation {
         out.writeLong(e.sequence());
         WireFormat.writeList(out, e.callers(), (caller, to) -> to.writeString(caller));
         WireFormat.writeMap(out, e.headers(), (header, to) -> to.writeString(header));
-    }
-
-    @Override
-    protected void readInternal(ObjectDataInput in) throws IOException {
-        super.readInternal(in);
-        message = Message.read(in);
     }
 
     private static Envelope readEnvelope(ObjectDataInput in) throws IOException {
