@@ -55,6 +55,8 @@ check fails JOB RUN_UNSAVED           # a run begins before the row announces it
 cp "$models/transactions.pml" model.pml
 check holds TAKES=3
 check holds RESTORES=1
+check holds DURABLE RESTORES=1
+check fails DURABLE RESTORES=1 WRITE_BACK # a durable child brings back a state whose request keys are lost
 check fails NO_FENCE                  # a transaction commits whoever owns the row
 check fails BLIND_TAKE                # a take does not demand the version that it has read
 check fails KEEP_MEMORY               # the instance keeps its fields after a rollback

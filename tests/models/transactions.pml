@@ -2,6 +2,7 @@
  * One transactional child on two nodes without any lease (docs/design/transactions.md). Each effect is one bit, in the state and
  * in the application's tables, and it is repeated until an instance has it. Saves and commits can arrive late, the answer to a
  * commit can be lost, and the database can go back once. A host that leaves without a write may say so in the map.
+ * With -DDURABLE, the child has no transaction: a save commits each turn, and the tables are the rows of its request keys.
  * Assumed: the leap of a take, which depends on the time, never leads to a revision that the database has lost.
  * Not modelled: sleep, termination, batches, progress.
  */
@@ -37,6 +38,7 @@ byte lead[2];                      /* by how much the entry of a take leads its 
 Record open; byte openEffect;      /* what the transaction that holds the lock has written */
 bit commitUnderWay, awaited;
 Record save[2];                    /* the host's last save, which can arrive at any time and repeatedly */
+byte saveEffect[2];                /* what that save writes beside the row */
 bit saving[2];                     /* the host waits until that save is decided */
 
 #define h _pid
@@ -45,6 +47,7 @@ bit saving[2];                     /* the host waits until that save is decided 
 #define leave step[h] = gone; clear(own[h]); saving[h] = 0; memory[h] = 0; effect[h] = 0; lead[h] = 0
 #define next(a, newState) a.incarnation = own[h].incarnation; a.revision = own[h].revision + 1; \
   a.change = own[h].revision + 1; a.state = newState
+#define write copy(row, save[h]); tables = tables | saveEffect[h]
 #define isLetGo (entry.revision > row.revision && entry.revision <= row.revision + LET_GO)
 
 #ifdef KEEP_MEMORY
@@ -92,7 +95,7 @@ bit saving[2];                     /* the host waits until that save is decided 
 #ifdef READ_FROM_MEMORY
 #define mayAnswer true
 #else
-#define mayAnswer (lock == FREE && isCurrent)
+#define mayAnswer (lock == FREE && isCurrent && !(saving[h] && saveEffect[h]))
 #endif
 hidden byte once, agree, fresh;
 
@@ -125,12 +128,17 @@ end:
   :: d_step { step[h] == idle && !saving[h] && !(memory[h] & 1) -> effect[h] = 1; memory[h] = memory[h] | 1; step[h] = inMethod }
   :: d_step { step[h] == idle && !saving[h] && !(memory[h] & 2) -> effect[h] = 2; memory[h] = memory[h] | 2; step[h] = inMethod }
   :: d_step { step[h] == inMethod || step[h] == rolledBack -> takeBack }
+#ifdef DURABLE
+  :: d_step { step[h] == inMethod && !saving[h] && turns < 4 ->
+       turns++; next(save[h], memory[h]); saveEffect[h] = effect[h]; saving[h] = 1; effect[h] = 0; step[h] = idle }
+#else
   :: d_step { step[h] == inMethod && !saving[h] && lock == FREE && turns < 4 && fenceHolds ->
        turns++; lock = h; awaited = 1; next(open, memory[h]); openEffect = effect[h]; step[h] = fenced;
 #ifdef SAVE_BEFORE_COMMIT
        copy(save[h], open)
 #endif
      }
+#endif
   :: d_step { step[h] == fenced -> commitUnderWay = 1; step[h] = commitSent }
   :: d_step { step[h] == committed ->
        own[h].revision++; own[h].change = own[h].revision; own[h].state = memory[h]; effect[h] = 0; step[h] = idle }
@@ -142,9 +150,9 @@ end:
 #endif
 
   /* another change of the record, such as that of a stop */
-  :: d_step { mayChange && !saving[h] && changes < CHANGES -> changes++; next(save[h], stateToSave); saving[h] = 1 }
-  :: d_step { save[h].revision && lock == FREE && saveHolds -> copy(row, save[h]) }
-  :: d_step { saving[h] && lock == FREE && saveHolds -> copy(row, save[h]); copy(own[h], save[h]); saving[h] = 0 }
+  :: d_step { mayChange && !saving[h] && changes < CHANGES -> changes++; next(save[h], stateToSave); saveEffect[h] = 0; saving[h] = 1 }
+  :: d_step { save[h].revision && lock == FREE && saveHolds -> write }
+  :: d_step { saving[h] && lock == FREE && saveHolds -> write; copy(own[h], save[h]); saving[h] = 0 }
 
   /* with fastFailover, a turn without a transaction is answered only if its save could change the row */
   :: d_step { step[h] == idle && mayAnswer -> fresh = (memory[h] == tables); assert(fresh) }
