@@ -124,7 +124,7 @@ public interface SupervisorListener {
 
     /**
      * The database has lost changes that it had confirmed, for example because a backup was restored while the nodes ran.
-     * The nodes write back the records that they hold. Called only with the JDBC store, on each node that notices it.
+     * Durable children continue from what the database has. Called only with the JDBC store, on each node that notices it.
      *
      * @param problem what has shown it and what to do, as a text for operators
      */

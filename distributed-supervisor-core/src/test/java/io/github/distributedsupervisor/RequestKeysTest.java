@@ -290,22 +290,6 @@ class RequestKeysTest {
         assertThat(wallet.balance()).isEqualTo(1);
     }
 
-    @Test
-    void aChildThatKeepsItsStateWhenTheDatabaseGoesBackKeepsItsRecentKeys() {
-        start(database::serve);
-        wallet.balance();
-        StoredChild backup = database.children.get(NAME);
-        wallet.credit("paid", 100);
-        creditOthers(20);
-
-        synchronized (database) {
-            database.children.put(NAME, backup);
-            database.receipts.clear();
-        }
-
-        assertThat(wallet.credit("paid", 100)).isEqualTo(100);
-    }
-
     /** Restores a backup from before the key "paid" and the others. */
     private void payAndLoseIt(int others) {
         wallet.balance();
@@ -318,21 +302,27 @@ class RequestKeysTest {
         }
     }
 
-    @Test
-    void theRowsThatTheDatabaseHasLostAreWrittenAgain() {
-        start(database::serve);
-        payAndLoseIt(20);
-
-        await().until(() -> database.receipts.size() == 21);
-        pass(Duration.ofMinutes(3));
-        await().until(() -> database.children.get(NAME).phase().equals("PASSIVE"));
-        pass(Duration.ofDays(1));
-
+    /** Only a child that has forgotten both the key and its money takes the payment again, and once. */
+    private void assertPaymentWentBack() {
+        await().ignoreExceptions().until(wallet::balance, balance -> balance == 0);
         assertThat(wallet.credit("paid", 100)).isEqualTo(100);
+        assertThat(wallet.credit("paid", 100)).isEqualTo(100);
+        assertThat(wallet.balance()).isEqualTo(100);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 20})
+    void stateAndKeysGoBackWithTheDatabase(int others) {
+        start(database::serve);
+
+        payAndLoseIt(others);
+
+        assertPaymentWentBack();
+        assertThat(database.receipts).hasSize(1);
     }
 
     @Test
-    void theyAlsoReturnIfTheBackupLacksTheChild() {
+    void aChildThatTheBackupLacksBeginsAnew() {
         start(database::serve);
         wallet.credit("paid", 100);
         creditOthers(20);
@@ -342,43 +332,30 @@ class RequestKeysTest {
             database.receipts.clear();
         }
 
-        await().until(() -> database.receipts.size() == 21);
+        assertPaymentWentBack();
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {0, 20, 2_100})
-    void aSaveBeforeTheNextSweepBringsThemBack(int others) {
-        start(database::serve, LONG_SWEEP);
-        payAndLoseIt(others);
-
-        wallet.credit("next", 1);
-
-        assertThat(database.receipts).hasSize(others + 2);
-    }
-
-    @Test
-    void soDoesTheEndOfTheChild() {
+    @ValueSource(strings = {"paid", "next"})
+    void aCallBeforeTheNextSweepContinuesFromTheRow(String key) {
         start(database::serve, LONG_SWEEP);
         payAndLoseIt(20);
 
-        cluster.first().terminateChild(NAME);
-        pass(Duration.ofDays(1));
+        assertThat(wallet.credit(key, 100)).isEqualTo(100);
 
-        assertThat(wallet.credit("paid", 100)).isEqualTo(100);
-        assertThat(wallet.balance()).isZero();
+        assertThat(wallet.balance()).isEqualTo(100);
+        assertThat(database.receipts).hasSize(1);
     }
 
     @Test
-    void soDoesTheLastSaveOfANodeThatLeaves() {
+    void aNodeThatLeavesDoesNotSaveWhatTheDatabaseHasLost() {
         start(database::serve, LONG_SWEEP);
         payAndLoseIt(20);
 
         cluster.close();
         start(database::serve);
-        pass(Duration.ofDays(1));
 
-        assertThat(wallet.credit("paid", 100)).isEqualTo(100);
-        assertThat(wallet.balance()).isEqualTo(100);
+        assertPaymentWentBack();
     }
 
     @Test
@@ -399,25 +376,6 @@ class RequestKeysTest {
         assertThat(wallet.credit("paid", 100)).isEqualTo(100);
         assertThat(wallet.balance()).isEqualTo(100);
         assertThat(database.receipts).hasSize(1);
-    }
-
-    @Test
-    void aSleepingChildWhoseStateHasReturnedGetsItsKeysBackToo() {
-        start(database::serve);
-        wallet.credit("paid", 100);
-        creditOthers(20);
-        sleep();
-        Wallet other = cluster.first().entity("wallet", "other", Wallet.class);
-        other.balance();
-        StoredChild backup = database.children.get("wallet:other");
-        other.credit("shows the loss", 1);
-
-        synchronized (database) {
-            database.children.put(backup.name(), backup);
-            database.receipts.clear();
-        }
-
-        await().until(() -> database.receipts.size() == 22);
     }
 
     private void sleep() {

@@ -58,7 +58,6 @@ final class WaitsAndQueues {
             "ChildThread", // a few commands of the supervisor
             "ChildTimers", // one entry for each timer
             "CollectionForms", // makes the queues that a message or state contains
-            "ConfirmedReceipts", // a thirty-second of the heap; the oldest are dropped
             "ElasticExecutor", // one entry for each child without a free thread
             "EventDispatcher", // see ListenerQueue
             "EventRing", // 51,000 unwritten events by default, 8 to 77 MB; the oldest are dropped

@@ -163,7 +163,7 @@ final class LocalNode implements LocalSending {
     }
 
     private void ended(ChildRecord child) {
-        if (child.transactional()) {
+        if (child.followsRow()) {
             delivery().ended(child);
         }
     }

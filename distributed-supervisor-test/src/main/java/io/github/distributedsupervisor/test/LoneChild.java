@@ -133,7 +133,7 @@ final class LoneChild implements InstanceMaker {
     }
 
     void requireTransactional() {
-        if (!life.record().transactional()) {
+        if (!life.record().followsRow()) {
             throw new IllegalStateException(
                     "child '" + life.name() + "' has no commits, because it is not @Durable(transactional = true)");
         }

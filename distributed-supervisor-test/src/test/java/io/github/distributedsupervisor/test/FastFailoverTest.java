@@ -462,7 +462,7 @@ class FastFailoverTest {
         supervisor.call(name, "read");
 
         assertThat(otherNode.row(name).history().restarts()).isOne();
-        assertThat(otherNode.row(name).transactional()).isFalse();
+        assertThat(otherNode.row(name).followsRow()).isTrue();
     }
 
     @Test

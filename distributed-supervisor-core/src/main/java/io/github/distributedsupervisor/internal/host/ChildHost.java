@@ -367,7 +367,7 @@ public class ChildHost {
         child.addStartWaiter(replyTo);
         children.catalog.hosts(record);
         child.failedOverAt = reason == StartReason.FAILOVER ? time.epochMillis() : 0;
-        if (reason == StartReason.FAILOVER && record.transactional()) {
+        if (reason == StartReason.FAILOVER && record.followsRow()) {
             parts.node().failedOver(child.name);
         }
         life.start(child);

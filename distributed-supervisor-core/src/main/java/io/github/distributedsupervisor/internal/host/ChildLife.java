@@ -182,11 +182,11 @@ final class ChildLife {
     /** Its {@code onStart} has returned. */
     void started(HostedChild child) {
         RunningChild process = child.process();
-        boolean transactional = process.isTransactional();
+        boolean followsRow = child.writer.followsRow(process);
         child.writer.changeIf(
-                record -> record.phase() != Phase.RUNNING || record.transactional() != transactional,
+                record -> record.phase() != Phase.RUNNING || record.followsRow() != followsRow,
                 record -> record.running(FailedStarts.afterStart(record.history()), time.epochMillis())
-                        .transactional(transactional),
+                        .followsRow(followsRow),
                 () -> {
                     if (child.leaving()) {
                         return; // it is being stopped
@@ -240,7 +240,7 @@ final class ChildLife {
             remove(child, FailureText.withoutStack(failure), NodeReply.declined(failure.message()));
         } else if (answer != null && !CrashRestarts.hasMuchToLose(child.record())) {
             removeUnwanted(child, failure, answer);
-        } else if (CrashRestarts.repeatsStart(child.record(), thrown)) {
+        } else if (CrashRestarts.repeatsStart(child.record(), parts.node().isTransactional(child.record()), thrown)) {
             failures.failedToStartAgain(child.name, child.record().spec().type(), failure);
             if (answer != null) {
                 answerWaitingCalls(child, answer);
@@ -290,7 +290,7 @@ final class ChildLife {
     private void removeUnwanted(HostedChild child, ChildFailure failure, Reply.Failed answer) {
         ChildRecord record = child.record();
         NodeReply reply = NodeReply.answered(failure, answer, record.state() != null);
-        if (record.established() || record.transactional() || record.state() != null) {
+        if (record.established() || record.followsRow() || record.state() != null) {
             remove(child, failure, reply);
             return;
         }
@@ -547,7 +547,7 @@ final class ChildLife {
             }
             case REPLACEMENT -> {
                 forget(child, null);
-                if (child.isTransactional()) {
+                if (child.followsRow()) {
                     parts.records().letGo(child.record());
                 }
                 parts.node().replacedHasLeft(child.name);

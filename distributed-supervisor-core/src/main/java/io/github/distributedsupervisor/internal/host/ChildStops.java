@@ -180,13 +180,13 @@ public final class ChildStops {
      */
     public void releaseDurable(ClusterView view) {
         for (HostedChild child : children.all()) {
-            boolean needsDatabase = child.isTransactional()
+            boolean needsDatabase = child.followsRow()
                     || (child.is(Stage.RUNNING) && (child.process().needsDatabase() || isIdleJob(child)));
             String target = needsDatabase ? view.placementOf(child.record().spec()) : null;
             if (target == null || target.equals(view.self())) {
                 continue;
             }
-            if (child.isTransactional()) {
+            if (child.followsRow()) {
                 stopWithoutWrite(child); // its hand-off would wait for the database
             } else {
                 child.process().giveUpCheckpoint(); // its stop would wait for the save
@@ -199,7 +199,7 @@ public final class ChildStops {
         return parts.node().announcesRuns(child.record()) && !child.process().delaysStop();
     }
 
-    /** Stops the instance of a transactional child whose last commit the database has lost. */
+    /** Stops the instance of a child that follows its row, and whose last save the database has lost. */
     public void stopOutdated(ChildRecord outdated) {
         HostedChild child = children.find(outdated.name());
         if (child != null && child.record().incarnation() == outdated.incarnation()) {

@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.host;
 
+import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.RestartIntensity;
@@ -120,12 +121,17 @@ public final class ChildTypes {
     /** The types that may receive durable messages. A factory need not tell its class, and that of a job does not. */
     public Set<String> receivers() {
         Set<String> all = known();
-        all.removeIf(type -> listenerOf(type) == null
-                && (kindOf(type) == TypeKind.JOB
-                        || !classOf(type)
-                                .map(found -> ChildClass.of(found).transactional())
-                                .orElse(true)));
+        all.removeIf(type -> listenerOf(type) == null && (kindOf(type) == TypeKind.JOB || !mayBeTransactional(type)));
         return all;
+    }
+
+    /** Whether the child has been transactional, and its class still is or does not tell. */
+    public boolean isTransactional(ChildRecord record) {
+        return record.followsRow() && mayBeTransactional(record.spec().type());
+    }
+
+    private boolean mayBeTransactional(String type) {
+        return classOf(type).map(found -> ChildClass.of(found).transactional()).orElse(true);
     }
 
     /** Whether a child is known not to be reentrant. Its name need not tell its type. */

@@ -227,6 +227,12 @@ final class ChildWriter {
         return fastFailover;
     }
 
+    /** What the record says once this instance has written it. Any thread. */
+    boolean followsRow(RunningChild process) {
+        return process.isTransactional()
+                || (process.isDurable() && services.records().isStored());
+    }
+
     private ChildRecord promised(ChildRecord changed) {
         if (fastFailover) {
             return services.records().withFastFailover(changed);
@@ -292,7 +298,7 @@ final class ChildWriter {
             attempt(
                     record,
                     before -> RecordChanges.applied(write.change, before, services.time())
-                            .transactional(write.process.isTransactional()),
+                            .followsRow(followsRow(write.process)),
                     Runnable::run,
                     outcome -> ended(write, outcome));
         }
@@ -322,7 +328,7 @@ final class ChildWriter {
         }
         next(false);
         for (Confirmations.Awaited each : write.awaited) {
-            services.confirmations().await(each, written, outcome, () -> writeAgain(write.process, each));
+            services.confirmations().await(each, outcome, () -> writeAgain(write.process, each));
         }
     }
 

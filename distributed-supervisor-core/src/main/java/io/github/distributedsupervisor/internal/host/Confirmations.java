@@ -19,7 +19,6 @@ import org.jspecify.annotations.Nullable;
 record Confirmations(RecordSaves records, Supplier<CompletableFuture<@Nullable Void>> lease, Timer timer) {
 
     private static final long LIMIT_MILLIS = 30_000;
-    private static final long STORE_RETRY_MILLIS = 500;
 
     /**
      * What the changes in one write wait for.
@@ -45,35 +44,16 @@ record Confirmations(RecordSaves records, Supplier<CompletableFuture<@Nullable V
     }
 
     /** @param writeAgain makes another write for which the same future waits */
-    void await(Awaited awaited, ChildRecord written, Outcome outcome, Runnable writeAgain) {
+    void await(Awaited awaited, Outcome outcome, Runnable writeAgain) {
         CompletableFuture<Checkpoint> confirmed = awaited.confirmed();
-        boolean durable = awaited.kind() == Confirmation.DURABLE;
         if (confirmed.isDone()) {
             return;
         }
         if (!outcome.backedUp()) {
             writeAgain.run();
-        } else if (durable && records.isStored() && !outcome.stored()) {
-            awaitStore(written, confirmed, writeAgain);
         } else {
             confirm(outcome.stored() ? Checkpoint.STORED : Checkpoint.IN_CLUSTER, confirmed);
         }
-    }
-
-    /** After a save that was superseded or refused, the next write shows whether the instance was replaced. */
-    private void awaitStore(ChildRecord written, CompletableFuture<Checkpoint> confirmed, Runnable writeAgain) {
-        CompletableFuture<Boolean> saved = records.whenStored(written);
-        var unused = saved.thenAcceptAsync(
-                stored -> {
-                    if (stored) {
-                        confirm(Checkpoint.STORED, confirmed);
-                    } else {
-                        timer.unlessDone(confirmed, STORE_RETRY_MILLIS, writeAgain);
-                    }
-                },
-                Runnable::run);
-        // the wait ends with the confirmation, or a long outage would keep each state in memory
-        var unusedToo = confirmed.whenCompleteAsync((where, failure) -> saved.complete(false), Runnable::run);
     }
 
     private void confirm(Checkpoint where, CompletableFuture<Checkpoint> confirmed) {

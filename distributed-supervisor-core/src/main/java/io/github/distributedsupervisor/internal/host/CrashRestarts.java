@@ -78,10 +78,10 @@ record CrashRestarts(@Nullable RestartBackOff chosenBackOff, Time time) {
     }
 
     /** Whether a child is started again after its start has failed. */
-    static boolean repeatsStart(ChildRecord record, Throwable thrown) {
+    static boolean repeatsStart(ChildRecord record, boolean transactional, Throwable thrown) {
         return record.established()
                 && (record.spec().restart() != Restart.TEMPORARY
-                        || record.transactional()
+                        || transactional
                         || thrown instanceof ChildStateUnreadableException); // its state must be kept
     }
 

@@ -67,7 +67,12 @@ public record HostParts(
             return false;
         }
 
-        /** A transactional child has come here from a lost host. */
+        /** Whether the child has been transactional, and its class still is or does not tell. */
+        default boolean isTransactional(ChildRecord record) {
+            return record.followsRow();
+        }
+
+        /** A child that follows its row has come here from a lost host. */
         default void failedOver(String name) {}
 
         /** Whether it is known before the start of a child that its class has {@code fastFailover}. */

@@ -312,8 +312,8 @@ public final class HostedChild {
     }
 
     /** Its record says so from the end of its first start. */
-    boolean isTransactional() {
-        return record().transactional() || process.isTransactional();
+    boolean followsRow() {
+        return record().followsRow() || writer.followsRow(process);
     }
 
     /**

@@ -147,8 +147,8 @@ public final class Purge {
     }
 
     /** A new child takes over the receipts in a tombstone. A transactional one may have handled a message to the old one. */
-    private static boolean mayHaveInherited(ChildRecord successor) {
-        return successor.transactional() || ReceiptFrame.isIn(successor.state());
+    private boolean mayHaveInherited(ChildRecord successor) {
+        return parts.types().isTransactional(successor) || ReceiptFrame.isIn(successor.state());
     }
 
     private boolean empty(ChildRecord tombstone) {

@@ -138,7 +138,7 @@ public final class Claims {
         if (postponesExpiry(record)) {
             return; // its spec is about to be updated
         }
-        if (record.phase() == Phase.PASSIVE && record.transactional()) {
+        if (record.phase() == Phase.PASSIVE && record.followsRow()) {
             var unused = hasMessages
                     .apply(record.name())
                     .thenAcceptAsync(

@@ -31,7 +31,8 @@ import org.jspecify.annotations.Nullable;
  * @param history its restarts, failures and last move
  * @param changedAt when it entered this phase on this host, in epoch millis. For a sleeping child that expires, since
  *     when it is idle
- * @param transactional whether its state belongs to rows of the application, so that only its own row counts
+ * @param followsRow whether its state belongs to other rows, such as its receipts and those of the application. Then only
+ *     its own row counts, and no later copy in the map or on a node
  */
 public record ChildRecord(
         StoredSpec spec,
@@ -46,7 +47,7 @@ public record ChildRecord(
         byte @Nullable [] state,
         RestartHistory history,
         long changedAt,
-        boolean transactional) {
+        boolean followsRow) {
 
     /** The type of the failure that explains why a record cannot be read. */
     public static final String UNREADABLE = "unreadable record";
@@ -223,7 +224,7 @@ public record ChildRecord(
                 previous == null ? null : previous.receipts(now),
                 RestartHistory.NONE,
                 now,
-                previous != null && previous.transactional);
+                previous != null && previous.followsRow);
     }
 
     /** Notes in a new record that the child is on this node because its first start has failed on another. */
@@ -407,11 +408,11 @@ public record ChildRecord(
                 state,
                 history,
                 changedAt,
-                transactional);
+                followsRow);
     }
 
-    public ChildRecord transactional(boolean now) {
-        return now == transactional
+    public ChildRecord followsRow(boolean now) {
+        return now == followsRow
                 ? this
                 : new ChildRecord(
                         spec,
@@ -430,7 +431,7 @@ public record ChildRecord(
     }
 
     /**
-     * This record of a transactional child after its host has given it up without a write. The id of its change follows
+     * This record of a child that follows its row, after its host has given it up without a write. The id of its change follows
      * from this one, so that it counts only while the row has that change. With the same id, the map would take it for a
      * repetition of this change, and would not write it.
      */
@@ -438,7 +439,7 @@ public record ChildRecord(
         UUID following = new UUID(~changeId.getMostSignificantBits(), changeId.getLeastSignificantBits());
         return change(phase == Phase.STOPPING ? phase : Phase.RELEASED, null, null, changedAt)
                 .numbered(newRevision, following, incarnation)
-                .transactional(true);
+                .followsRow(true);
     }
 
     public ChildRecord stopping(long now) {
@@ -551,7 +552,7 @@ public record ChildRecord(
                 state,
                 history,
                 changedAt,
-                transactional);
+                followsRow);
     }
 
     ChildRecord change(Phase newPhase, @Nullable String newHost, @Nullable String newTarget, long now) {
@@ -568,7 +569,7 @@ public record ChildRecord(
                 state,
                 history,
                 now,
-                transactional);
+                followsRow);
     }
 
     private ChildRecord with(
@@ -586,7 +587,7 @@ public record ChildRecord(
                 newState,
                 newHistory,
                 changedAt,
-                transactional);
+                followsRow);
     }
 
     private static long nextIncarnation(long previous, long lowest) {

@@ -52,16 +52,6 @@ public final class ReceiptEntries {
      * @param alsoOpen whether to include the calls without an answer. While such a call runs, it can still free its key
      */
     public static List<StoredReceipt> unsaved(byte @Nullable [] saved, boolean alsoOpen) {
-        return asRows(saved, alsoOpen, (row, recentUntil) -> row);
-    }
-
-    /** The receipts that have rows, as rows that expire when they are no longer recent. The record does not know more. */
-    public static List<StoredReceipt> withRows(byte @Nullable [] saved) {
-        return asRows(saved, true, (row, recentUntil) -> row == HAS_ROW ? recentUntil : NO_ROW);
-    }
-
-    /** @param expiry of a row, from what the receipt tells of it; a receipt without a positive one is left out */
-    private static List<StoredReceipt> asRows(byte @Nullable [] saved, boolean alsoOpen, LongBinaryOperator expiry) {
         if (saved == null || !ReceiptFrame.isIn(saved)) {
             return List.of();
         }
@@ -69,9 +59,7 @@ public final class ReceiptEntries {
         ByteBuffer in = ReceiptFrame.entriesOf(saved);
         for (int at = in.position(), next; at < in.limit(); at = next) {
             next = endOf(in, at);
-            long row = next < in.limit() && hasDetailsAt(in, at, next) ? in.getLong(next + VALUE_AT) : NO_ROW;
-            long recentUntil = in.getLong(at + UNTIL_AT);
-            long expiresAt = expiry.applyAsLong(row, recentUntil);
+            long expiresAt = next < in.limit() && hasDetailsAt(in, at, next) ? in.getLong(next + VALUE_AT) : NO_ROW;
             if (expiresAt > 0 && (alsoOpen || next - at > BYTES)) {
                 byte[] content = Arrays.copyOfRange(saved, at, endOf(in, next));
                 ByteBuffer.wrap(content).putLong(next - at + VALUE_AT, HAS_ROW);

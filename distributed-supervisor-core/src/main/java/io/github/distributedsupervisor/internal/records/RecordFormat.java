@@ -29,15 +29,15 @@ public final class RecordFormat {
     /** Like 2, for a record with receipts. An earlier release would take them for a state that it may discard. */
     static final byte WITH_RECEIPTS = 8;
 
-    /** Like 8, for a transactional child. An earlier release would write its record back after a restore. */
-    static final byte TRANSACTIONAL = 9;
+    /** Like 8, for a child that follows its row. An earlier release would write its record back after a restore. */
+    static final byte FOLLOWS_ROW = 9;
     /** Each number takes four or eight bytes. */
     static final byte FIXED_WIDTH = 1;
     /** Older than 1 and 2. It is 1 without planned runs, and names the library's exceptions in their first package. */
     static final byte EARLIEST = 4;
 
     private static final byte LAST_USED = 6;
-    private static final Set<Byte> READABLE = Set.of(EARLIEST, FIXED_WIDTH, VERSION, WITH_RECEIPTS, TRANSACTIONAL);
+    private static final Set<Byte> READABLE = Set.of(EARLIEST, FIXED_WIDTH, VERSION, WITH_RECEIPTS, FOLLOWS_ROW);
 
     /** Room for all that {@link ChildRecord#bytes} leaves out, so that a buffer with a large state need not grow. */
     private static final int SMALL_PARTS_BYTES = 512;
@@ -74,8 +74,8 @@ public final class RecordFormat {
                 ReceiptEntries.unsaved(record.state(), record.host() == null));
     }
 
-    public static boolean isTransactional(StoredChild child) {
-        return child.content().length > 0 && child.content()[0] == TRANSACTIONAL;
+    public static boolean followsRow(StoredChild child) {
+        return child.content().length > 0 && child.content()[0] == FOLLOWS_ROW;
     }
 
     public static ChildRecord fromBytes(byte[] bytes) throws IOException {
@@ -89,7 +89,7 @@ public final class RecordFormat {
     private static void write(ChildRecord record, WireValues.Writer<StoredSpec> specs, DataOutput out)
             throws IOException {
         out.writeByte(
-                record.transactional() ? TRANSACTIONAL : ReceiptFrame.isIn(record.state()) ? WITH_RECEIPTS : VERSION);
+                record.followsRow() ? FOLLOWS_ROW : ReceiptFrame.isIn(record.state()) ? WITH_RECEIPTS : VERSION);
         specs.write(record.spec(), out);
         writeNumber(record.revision(), out);
         writeId(record.changeId(), out);
@@ -124,6 +124,6 @@ public final class RecordFormat {
                 in.readBytes(),
                 FailureFormat.readHistory(in),
                 in.readLong(),
-                version == TRANSACTIONAL);
+                version == FOLLOWS_ROW);
     }
 }

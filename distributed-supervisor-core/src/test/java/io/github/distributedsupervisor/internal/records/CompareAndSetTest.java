@@ -67,7 +67,7 @@ class CompareAndSetTest {
 
     @Test
     void childIsLetGoAlthoughTheMapHasTheLastChangeOfItsHost() {
-        ChildRecord last = apply(null, TestRecords.created(1).running(2).transactional(true));
+        ChildRecord last = apply(null, TestRecords.created(1).running(2).followsRow(true));
 
         apply(last, last.letGo(last.revision() + 1));
 

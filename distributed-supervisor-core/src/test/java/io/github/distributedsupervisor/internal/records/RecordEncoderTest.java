@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 class RecordEncoderTest {
 
     private final RecordEncoder encoder = new RecordEncoder();
-    private final ChildRecord first = TestRecords.created(1).transactional(true);
+    private final ChildRecord first = TestRecords.created(1).followsRow(true);
 
     @Test
     void writesTheUsualBytesWhileTheSpecChanges() {

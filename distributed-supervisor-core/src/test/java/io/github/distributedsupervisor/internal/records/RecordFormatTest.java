@@ -159,7 +159,7 @@ class RecordFormatTest {
 
     @Test
     void onlyATransactionalChildHasFormat9AndKeepsItUntilItsNameIsFree() throws IOException {
-        ChildRecord transactional = RECORD.transactional(true);
+        ChildRecord transactional = RECORD.followsRow(true);
         ChildRecord tombstone = transactional.removed(null, 1);
         ChildRecord next = ChildRecord.create(RECORD.spec(), tombstone, "host", UUID.randomUUID(), 2);
 
@@ -167,8 +167,8 @@ class RecordFormatTest {
                 List.of(transactional, transactional.passive(null, 0, 1).claimedBy("host", 2), tombstone, next)) {
             byte[] bytes = RecordFormat.toBytes(each);
             assertThat(bytes[0]).isEqualTo((byte) 9);
-            assertThat(RecordFormat.fromBytes(bytes).transactional()).isTrue();
+            assertThat(RecordFormat.fromBytes(bytes).followsRow()).isTrue();
         }
-        assertThat(RecordFormat.toBytes(transactional.transactional(false))).isEqualTo(RecordFormat.toBytes(RECORD));
+        assertThat(RecordFormat.toBytes(transactional.followsRow(false))).isEqualTo(RecordFormat.toBytes(RECORD));
     }
 }

@@ -181,7 +181,7 @@ final class AccountProcess extends SimulatedProcess implements InstanceMaker {
 
     @Override
     public boolean isDurable() {
-        return true;
+        return simulation.uses(Mitigation.DURABLE_FOLLOWS_ROW);
     }
 
     @Override

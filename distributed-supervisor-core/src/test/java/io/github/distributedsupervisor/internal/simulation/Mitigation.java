@@ -97,10 +97,11 @@ public enum Mitigation {
     READ_WRITES(Mode.ROWS, null, "a child that may be taken at once answers a read only when its row has changed"),
     COMMIT_OWNS_ROW(Mode.ROWS, null, "a transaction commits only if the row is as its host has confirmed it last"),
     UNKNOWN_ENDS_WRITES(Mode.ROWS, null, "after an unknown commit, the host writes nothing more"),
-    SAVE_FOLLOWS_ROW(Mode.ROWS, null, "the save of a transactional child replaces no older row");
+    SAVE_FOLLOWS_ROW(Mode.ROWS, null, "the save of a transactional child replaces no older row"),
+    DURABLE_FOLLOWS_ROW(Mode.ROWS, null, "a durable child without transactions follows its row too");
 
     /** {@link TransactionRulesTest} has their scripts. */
-    static final Set<Mitigation> OF_TRANSACTIONS = Set.of(COMMIT_OWNS_ROW, UNKNOWN_ENDS_WRITES, SAVE_FOLLOWS_ROW);
+    static final Set<Mitigation> OF_TRANSACTIONS = Set.of(COMMIT_OWNS_ROW, UNKNOWN_ENDS_WRITES, SAVE_FOLLOWS_ROW, DURABLE_FOLLOWS_ROW);
 
     final Mode mode;
     /**

@@ -13,11 +13,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Plays the faults of a transactional child step by step, with and without the rule that each needs. */
+/** Plays the faults of a child that follows its row step by step, with and without the rule that each needs. */
 class TransactionRulesTest {
 
     /** Only decides that the account is transactional, and varies the delays. */
     private static final long SEED = 10;
+
+    /** With this one, the account is only durable. */
+    private static final long DURABLE_SEED = 0;
+
+    /** So many receipts do not stay in the record. */
+    private static final int MANY_KEYS = 30;
 
     /** A reminder that keeps the account awake. */
     private static final long SOON = 9_000;
@@ -92,6 +98,46 @@ class TransactionRulesTest {
         });
     }
 
+    enum AfterRestore {
+        NOTHING,
+        CALL,
+        RESTART,
+        KILL
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void stateAndKeysOfADurableChildGoBackTogether(AfterRestore next) {
+        restoreAfterManyCalls(new Play(DURABLE_SEED), next);
+    }
+
+    @Test
+    void durableChildThatWroteItsStateBackWouldLoseItsKeys() {
+        assertThatThrownBy(() -> restoreAfterManyCalls(new Play(DURABLE_SEED, Mitigation.DURABLE_FOLLOWS_ROW), AfterRestore.RESTART))
+                .hasMessageContaining("the state and the receipts are of different turns");
+    }
+
+    private static void restoreAfterManyCalls(Play play, AfterRestore next) {
+        Runnable restore = play.simulation.table.backUp();
+        for (int i = 0; i < MANY_KEYS; i++) {
+            play.callWith(Fate.COMMITTED);
+        }
+        SimulatedProcess first = play.instance();
+        restore.run();
+
+        switch (next) {
+            case NOTHING -> play.simulation.runFor(5 * Simulation.SWEEP);
+            case CALL -> play.callWith(Fate.COMMITTED);
+            case RESTART -> first.node().transport().asked(new ChildRequest.Restart(Account.NAME, first.incarnation()), reply -> {});
+            case KILL -> play.simulation.end(first.node(), 0);
+        }
+        play.simulation.runFor(Simulation.SWEEP);
+
+        play.callWith(Fate.COMMITTED);
+        assertThat(play.instance()).isNotSameAs(first);
+        play.simulation.referee.turns.endsWith(play.simulation.database.recordOf(Account.NAME));
+    }
+
     /** Three nodes, and an account that has answered its first call. */
     private static final class Play {
 
@@ -99,7 +145,11 @@ class TransactionRulesTest {
         private final List<SimulatedProcess> begun = new ArrayList<>();
 
         Play(Mitigation... off) {
-            simulation = new Simulation(Mode.ROWS, SEED, Set.of(off), false);
+            this(SEED, off);
+        }
+
+        Play(long seed, Mitigation... off) {
+            simulation = new Simulation(Mode.ROWS, seed, Set.of(off), false);
             simulation.calmDown();
             simulation.leases = List.of(Simulation.LEASE);
             simulation.referee.onBegin(begun::add);

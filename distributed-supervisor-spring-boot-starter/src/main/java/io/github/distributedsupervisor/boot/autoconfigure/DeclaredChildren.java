@@ -146,7 +146,7 @@ final class DeclaredChildren {
     }
 
     /**
-     * Starts those permanent children again whose rows the database has lost. The nodes write back neither a transactional nor
+     * Starts those permanent children again whose rows the database has lost. The nodes write back neither a durable nor
      * a sleeping child. A child that was terminated has a row for an hour, and stays away. Does not block.
      */
     void startLost(JdbcClusterDatabase rows) {

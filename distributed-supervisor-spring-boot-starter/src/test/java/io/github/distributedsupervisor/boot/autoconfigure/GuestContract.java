@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
+import io.github.distributedsupervisor.ChildSpec;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -144,17 +145,17 @@ abstract class GuestContract {
         nodes.get(0).supervisor.terminateChild("counter-" + TERMINATED);
         nodes.get(0).add(SLEEPER, 100);
         IntStream.of(TERMINATED, SLEEPER).forEach(nodes.get(0)::awaitEvicted);
-        String versions = "SELECT child_name, CASE WHEN removed THEN -1 ELSE revision END FROM supervised_child"
-                + " WHERE child_name LIKE 'counter-_' ORDER BY child_name";
+        nodes.get(0).supervisor.startChild(ChildSpec.of("feed").name("feed")).call(7);
         await().during(Duration.ofSeconds(4)).until(() -> !output.getAll().contains("went back"));
-        List<Map<String, Object>> before = database.sql().queryForList(versions);
 
         restore("shop");
 
         long began = System.nanoTime();
-        await().until(() -> database.sql().queryForList(versions).equals(before));
+        await().ignoreExceptions().until(() -> IntStream.range(0, 10).allMatch(counter -> nodes.get(1).add(counter, 0) == 0));
+        await().until(() -> database.sql().queryForList("SELECT phase FROM supervised_child WHERE child_name = 'feed'").size() == 1);
+        assertThat(nodes.get(1).supervisor.<Integer>call("feed", 0)).as("is not durable, and runs on").isEqualTo(7);
         TimeLimits.check(
-                "until the rows are written back", Duration.ofNanos(System.nanoTime() - began), Duration.ofSeconds(15));
+                "until the children follow their rows", Duration.ofNanos(System.nanoTime() - began), Duration.ofSeconds(15));
         await().untilAsserted(() -> assertThat(nodes)
                 .filteredOn(node -> node.hasPublished(StoreWentBackEvent.class))
                 .hasSizeGreaterThan(tables.isEmpty() ? 1 : 0)
@@ -162,12 +163,13 @@ abstract class GuestContract {
         assertThat(output).containsPattern("ERROR.*went back");
         assertThat(output).containsPattern("ERROR.*went back.*asleep or terminated");
         assertRestingCountersAreThoseOfTheDump(nodes.get(1));
+        IntStream.range(0, 10).forEach(counter -> nodes.get(0).add(counter, 5));
         for (Replica node : nodes) {
             node.kill();
         }
         nodes.forEach(Replica::close);
         Replica next = start(database);
-        assertThat(IntStream.range(0, 10).map(counter -> next.add(counter, 0))).containsOnly(100);
+        assertThat(IntStream.range(0, 10).map(counter -> next.add(counter, 0))).containsOnly(5);
         assertRestingCountersAreThoseOfTheDump(next);
     }
 
@@ -177,18 +179,18 @@ abstract class GuestContract {
     }
 
     @Test
-    void aStateThatOutlivesARestoreKeepsItsRequestKeys() throws Exception {
+    void aStateGoesBackWithItsRequestKeys() throws Exception {
         TestDatabase database = create("shop");
         Replica first = start(database);
         Replica.Wallet wallet = first.wallet();
+        int keys = 100;
+        IntStream.range(0, keys / 2).forEach(key -> wallet.credit("key-" + key, 1));
         dump("shop", "");
-        int keys = 1_100;
-        IntStream.range(0, keys).forEach(key -> wallet.credit("key-" + key, 1));
+        IntStream.range(keys / 2, keys).forEach(key -> wallet.credit("key-" + key, 1_000));
 
         restore("shop");
 
-        await().until(() ->
-                database.sql().queryForObject("SELECT COUNT(*) FROM supervised_receipt", Integer.class) == keys);
+        assertThat(wallet.credit("balance", 0)).isEqualTo(keys / 2);
         first.kill();
         first.close();
         Replica.Wallet continued = start(database).wallet();

@@ -59,6 +59,9 @@ final class Replica implements AutoCloseable {
         }
     }
 
+    @Durable(false)
+    public static class Feed extends Counter {}
+
     public interface Wallet {
         int credit(@RequestKey String key, int amount);
     }
@@ -90,6 +93,7 @@ final class Replica implements AutoCloseable {
         @Bean
         DistributedSupervisorCustomizer counters() {
             return builder -> builder.childType("counter", arguments -> new Counter())
+                    .childType("feed", arguments -> new Feed())
                     .childType("wallet", arguments -> new WalletChild());
         }
     }

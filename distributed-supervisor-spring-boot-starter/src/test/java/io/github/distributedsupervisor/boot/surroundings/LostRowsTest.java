@@ -82,7 +82,7 @@ class LostRowsTest {
             }
 
             awaitBack(cluster);
-            assertThat(count(cluster, "awake")).as("was written back").isEqualTo(2);
+            assertThat(count(cluster, "awake")).as("follows its row").isEqualTo(1);
             assertThat(count(cluster, "transactional")).isEqualTo(1);
             assertThat(count(cluster, "asleep")).isEqualTo(1);
         }

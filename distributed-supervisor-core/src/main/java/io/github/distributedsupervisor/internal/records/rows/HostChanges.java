@@ -19,7 +19,7 @@ record HostChanges(StoreWrites writes, Hints hints, RowRepair repair, SleepingRo
 
         boolean unchanged = ChildRecord.same(before, update);
         if (unchanged
-                && before.transactional()) { // a second write could bring back a commit that the database has lost
+                && before.followsRow()) { // a second write could bring back a commit that the database has lost
             return CompletableFuture.completedFuture(Outcome.of(true, before).stored(true));
         }
         ChildRecord next = unchanged ? before : Registry.resultOf(before, update);
@@ -32,7 +32,7 @@ record HostChanges(StoreWrites writes, Hints hints, RowRepair repair, SleepingRo
                                 yield CompletableFuture.completedFuture(Outcome.of(false, before));
                             }
                             case UNKNOWN ->
-                                next.transactional()
+                                next.followsRow()
                                         ? CompletableFuture.completedFuture(Outcome.of(false, before))
                                         : withoutRow(before, next);
                         },
@@ -51,10 +51,10 @@ record HostChanges(StoreWrites writes, Hints hints, RowRepair repair, SleepingRo
 
     /**
      * The caller of a first start is told that the child is stored. A later start has been stored with its claim. A
-     * transactional child never goes on without its row.
+     * child that follows its row never goes on without it.
      */
     private static Wait waitFor(ChildRecord before, ChildRecord next) {
-        if (next.transactional() || (next.established() && !before.established())) {
+        if (next.followsRow() || (next.established() && !before.established())) {
             return Wait.UNTIL_DECIDED;
         }
         return next.runsAgainAfter(before) ? Wait.NOT_AT_ALL : Wait.BRIEFLY;
@@ -64,7 +64,7 @@ record HostChanges(StoreWrites writes, Hints hints, RowRepair repair, SleepingRo
     CompletableFuture<Outcome> afterSave(ChildRecord before, ChildRecord next) {
         Outcome saved = Outcome.of(true, next).stored(true);
         boolean runsOn = next.continuesRunOf(before);
-        if (runsOn && next.spec() == before.spec() && next.transactional() == before.transactional()) {
+        if (runsOn && next.spec() == before.spec() && next.followsRow() == before.followsRow()) {
             return CompletableFuture.completedFuture(saved);
         }
         CompletableFuture<Outcome> published = hints.publish(before, next);

@@ -126,7 +126,7 @@ public final class LostChanges {
         found("the row of child '" + name + "' is " + (row == null ? "gone" : "older than its last confirmed save"));
     }
 
-    /** The write-back meets many such rows. Each would count as a new loss, after which all receipts are written again. */
+    /** The write-back meets many such rows. Each would count as a new loss, and begin it again. */
     synchronized void foundInRepair(String evidence) {
         if (!needsWriteBack()) {
             found(evidence);
@@ -141,8 +141,8 @@ public final class LostChanges {
         }
         String problem = "the database went back in time, as node " + node + " noticed at "
                 + Instant.ofEpochMilli(time.epochMillis()) + ": " + evidence
-                + ". The nodes write back the records that they hold. "
-                + "Children that are transactional, or were asleep or terminated, are now as the database has them. "
+                + ". Entities, durable workers, and children that were asleep or terminated are now as the database has"
+                + " them. The other children run on. "
                 + "To return to a backup, stop all nodes before you"
                 + " restore it. If the database has failed over, use synchronous replication";
         last = new Loss(problem, time.millis());

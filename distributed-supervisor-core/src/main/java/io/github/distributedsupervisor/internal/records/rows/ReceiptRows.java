@@ -60,12 +60,6 @@ final class ReceiptRows implements ReceiptStore {
     /** A thread that is alone asks by itself, which saves two switches of threads. The others share a statement. */
     @Override
     public @Nullable StoredReceipt find(String child, UUID key) {
-        ChildRecord own = parts.node().hosted(child);
-        StoredReceipt written =
-                own == null ? null : rows.receipts.find(own, key, parts.time().receiptMillis());
-        if (written != null) {
-            return written; // the database may have lost it
-        }
         ReceiptTable.Key wanted = new ReceiptTable.Key(child, key);
         StoreProbe.Outage outage = rows.writes.probe.outage();
         if (outage != null) {
@@ -125,31 +119,9 @@ final class ReceiptRows implements ReceiptStore {
         return names;
     }
 
-    /** Begins to save those records again whose receipts the database may have lost, also of children that have left. Blocks. */
-    void saveLost(long losses) {
-        List<String> left = new ArrayList<>();
-        for (String name : rows.receipts.affectedBy(losses)) {
-            ChildRecord own = parts.node().hosted(name);
-            if (own == null) {
-                left.add(name);
-            } else if (!own.transactional()) {
-                var unused = rows.writes.save(own, Wait.NOT_AT_ALL);
-            }
-        }
-        rows.load(left, records -> {
-            for (ChildRecord row : records) {
-                if (rows.receipts.isLastSaved(row)) {
-                    var unused = rows.writes.save(row, Wait.NOT_AT_ALL);
-                }
-            }
-            return true;
-        });
-    }
-
     /** Deletes one page of the rows that have expired, and returns whether there may be more. Blocks. */
     boolean deleteExpired() {
         long now = parts.time().receiptMillis();
-        rows.receipts.prune(now);
         return rows.query(same -> table.deleteExpired(now, Rows.PAGE)) == Rows.PAGE;
     }
 }

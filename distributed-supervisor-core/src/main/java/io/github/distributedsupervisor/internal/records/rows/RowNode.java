@@ -33,7 +33,7 @@ public interface RowNode {
     /** Stops the instance that has this record, and writes nothing for it. */
     void stopOutdated(ChildRecord own);
 
-    /** Writes the tombstone of a transactional child, and looks after its durable messages. */
+    /** Writes the tombstone of a child that follows its row, and looks after its durable messages. */
     CompletableFuture<Outcome> end(ChildRecord child, Supplier<CompletableFuture<Outcome>> tombstone);
 
     /** Whether the children that are awake take all the memory that they may have. */

@@ -40,12 +40,12 @@ record RowParts(Registry map, Hints hints, Rows rows, RowRules rules, RowNode no
                 && entry.incarnation() > row.incarnation()
                 && entry.revision() > row.revision()
                 && rows.writes.losses().isRecent();
-        return !row.unreadable() && !entry.transactional() && (sinceBackup || rules.isAhead(entry, row));
+        return !row.unreadable() && !entry.followsRow() && (sinceBackup || rules.isAhead(entry, row));
     }
 
-    /** Whether a transactional child may still run, although the database has gone back. Its host will soon stop it. */
+    /** Whether a child that follows its row may still run, although the database has gone back. Its host will soon stop it. */
     boolean outlivesRow(ChildRecord entry, ChildRecord row) {
-        if (!entry.transactional() || !hasMemberAsHost(entry) || entry.revision() <= row.revision()) {
+        if (!entry.followsRow() || !hasMemberAsHost(entry) || entry.revision() <= row.revision()) {
             return false;
         }
         ChildRecord own = node.hosted(entry.name());

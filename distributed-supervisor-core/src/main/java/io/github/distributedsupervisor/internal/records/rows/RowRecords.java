@@ -107,7 +107,6 @@ public class RowRecords extends RecordsInMap implements GroupRecords {
         this.writeBack = new Chore("write back what the database has lost", chores, 0, () -> {
             long losses = writes.losses().count();
             compare(List.copyOf(parts.allPartitions()));
-            receipts.saveLost(losses);
             writes.losses().writtenBack(losses);
             return false;
         });
@@ -258,14 +257,13 @@ public class RowRecords extends RecordsInMap implements GroupRecords {
 
     @Override
     public CompletableFuture<Outcome> save(@Nullable ChildRecord expected, ChildRecord update) {
-        return write(expected, update, next -> ofHosts.save(Objects.requireNonNullElse(expected, next), next));
+        return write(expected, update, () -> ofHosts.save(Objects.requireNonNullElse(expected, update), update));
     }
 
     /** Each way to end a child passes here. */
     private CompletableFuture<Outcome> write(
-            @Nullable ChildRecord before, ChildRecord after, Function<ChildRecord, CompletableFuture<Outcome>> writer) {
-        Supplier<CompletableFuture<Outcome>> write = () -> writer.apply(after);
-        return !after.live() && before != null && before.live() && before.established() && before.transactional()
+            @Nullable ChildRecord before, ChildRecord after, Supplier<CompletableFuture<Outcome>> write) {
+        return !after.live() && before != null && before.live() && before.established() && before.followsRow()
                 ? parts.node().end(before, write)
                 : write.get();
     }
@@ -336,14 +334,14 @@ public class RowRecords extends RecordsInMap implements GroupRecords {
                             }
                             if (valid != null
                                     && (valid.revision() - own.revision() >= RowRules.LEAP / 2
-                                            || (own.transactional() && !Objects.equals(valid.host(), own.host())))) {
+                                            || (own.followsRow() && !Objects.equals(valid.host(), own.host())))) {
                                 replaced.run();
                             }
                         },
                         Runnable::run);
     }
 
-    // ---- transactional children
+    // ---- children that follow their rows
 
     @Override
     public Transactions transactions() {
@@ -388,7 +386,7 @@ public class RowRecords extends RecordsInMap implements GroupRecords {
         if (!wasListed) {
             return CompletableFuture.completedFuture(Outcome.of(false, previous));
         }
-        CompletableFuture<Outcome> taken = write(previous, created, next -> takes.take(previous, next));
+        CompletableFuture<Outcome> taken = write(previous, created, () -> takes.take(previous, created));
         if (previous != null && previous.phase() == Phase.PASSIVE) {
             taken.whenCompleteAsync((outcome, unknown) -> sleeping.changed(1), Runnable::run);
         }

@@ -168,7 +168,7 @@ final class RowRepair {
         if (own == null || (row == null && parts.node().hosted(own.name()) == null)) {
             return; // a child that has refused to start deletes its row
         }
-        if (own.transactional()) {
+        if (own.followsRow()) {
             stopIfLost(own, row);
         } else if (row == null && parts.isActive()) {
             rows.writes.losses().foundInRepair("the row of child '" + own.name() + "' is gone");
@@ -178,12 +178,12 @@ final class RowRepair {
         }
     }
 
-    /** The tables have lost the SQL that belongs to its state, so it must go on from its row. */
+    /** The database has lost the receipts or the SQL that belong to its state, so it must go on from its row. */
     private void stopIfLost(ChildRecord own, @Nullable Version row) {
         if (row == null || row.revision() < own.revision()) {
             rows.writes
                     .losses()
-                    .foundInRepair("the row of child '" + own.name() + "' is older than its last commit, or gone");
+                    .foundInRepair("the row of child '" + own.name() + "' is older than its last save, or gone");
             parts.node().stopOutdated(own);
         }
     }
@@ -202,7 +202,7 @@ final class RowRepair {
                 : entry.established() && parts.hasMemberAsHost(entry)) {
             return false; // its host knows
         }
-        if (entry.transactional()) {
+        if (entry.followsRow()) {
             return true;
         }
         Group list = parts.list();
@@ -231,8 +231,8 @@ final class RowRepair {
                 if (row.unreadable() && entry != null && (entry.unreadable() || parts.hasMemberAsHost(entry))) {
                     continue;
                 }
-                if (entry != null && entry.transactional() && !row.unreadable()) {
-                    ChildRecord valid = parts.rules().ofTransactional(entry, row);
+                if (entry != null && entry.followsRow() && !row.unreadable()) {
+                    ChildRecord valid = parts.rules().ofFollower(entry, row);
                     if (!parts.outlivesRow(entry, row) && !ChildRecord.same(entry, valid)) {
                         changes.add(parts.hints().overrule(entry, valid));
                     }

@@ -79,10 +79,10 @@ public class RowRules {
     }
 
     /**
-     * The valid record of a transactional child. That is its row, because a later entry may have a state whose SQL the
+     * The valid record of a child that follows its row. A later entry may have a state whose receipts or SQL the
      * database has lost. The entry can only tell that the row's host has let the child go.
      */
-    public ChildRecord ofTransactional(ChildRecord entry, ChildRecord row) {
+    public ChildRecord ofFollower(ChildRecord entry, ChildRecord row) {
         long lead = entry.revision() - row.revision();
         boolean letGo = row.host() != null
                 && (entry.phase() == Phase.RELEASED || entry.phase() == Phase.STOPPING)
@@ -95,14 +95,14 @@ public class RowRules {
 
     /**
      * The record that a take writes. A removal raises the incarnation, as a claim has done already. The leap of a
-     * transactional child depends on the time, so that a take after a restore does not repeat the revisions of a lost one.
+     * child that follows its row depends on the time, so that a take after a restore does not repeat the revisions of a lost one.
      */
     public ChildRecord taken(@Nullable ChildRecord before, ChildRecord update, long lowestIncarnation) {
         boolean removes = before != null && before.live() && !update.live();
         return update.numbered(
                 (before == null ? lowestIncarnation * FIRST_REVISION : before.revision())
                         + LEAP
-                        + (update.transactional() ? Math.floorMod(update.changedAt(), LEAP / 4) : 0),
+                        + (update.followsRow() ? Math.floorMod(update.changedAt(), LEAP / 4) : 0),
                 update.changeId(),
                 removes ? Math.max(update.incarnation() + 1, lowestIncarnation) : update.incarnation());
     }

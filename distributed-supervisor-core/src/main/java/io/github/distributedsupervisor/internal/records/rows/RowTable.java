@@ -68,13 +68,9 @@ public interface RowTable {
      */
     record Row(StoredChild child, long dueAt, long lowestRevision) {
 
-        /** The row of a transactional child must be the one before, or it would get a state whose SQL is lost. */
+        /** A child that follows its row replaces only the one before, or that would get a state whose receipts or SQL are lost. */
         public Row(StoredChild child, long dueAt) {
-            this(child, dueAt, RecordFormat.isTransactional(child) ? child.revision() - 1 : 0);
-        }
-
-        Row withReceipts(List<StoredReceipt> more) {
-            return more.isEmpty() ? this : new Row(child.withReceipts(more), dueAt, lowestRevision);
+            this(child, dueAt, RecordFormat.followsRow(child) ? child.revision() - 1 : 0);
         }
 
         /** The same row for a save that fails if the database has lost this revision. */

@@ -41,10 +41,7 @@ final class Rows {
     /** The pauses of a take whose row is locked double, and add up to half a second. A caller then still waits for the cause. */
     private static final BackOff PAUSES = BackOff.doubling(15, 250);
 
-    private static final long RECEIPT_BYTES = Runtime.getRuntime().maxMemory() / 32;
-
     final StoreWrites writes;
-    final ConfirmedReceipts receipts;
 
     private final RowTable table;
     private final Timer timer;
@@ -65,8 +62,7 @@ final class Rows {
         this.unreadable = ConcurrentHashMap.newKeySet();
         this.scannedTable = table.inBackground();
         LostChanges losses = new LostChanges(node, setup.time(), setup.onWentBack());
-        this.receipts = new ConfirmedReceipts(RECEIPT_BYTES);
-        this.writes = new StoreWrites(setup, new HostSaves(table, losses, receipts, writeBack)::saveAll, losses, node);
+        this.writes = new StoreWrites(setup, new HostSaves(table, losses, writeBack)::saveAll, losses, node);
         this.reads = new Batches<>(timer, name -> Batches.FULL / READ_TOGETHER, names -> call(() -> readAll(names)));
         this.largeReads =
                 new Batches<>(timer, 1, name -> Batches.FULL, one -> call(() -> List.of(readLarge(one.get(0)))));
@@ -84,7 +80,6 @@ final class Rows {
         this.node = shared.node;
         this.unreadable = shared.unreadable;
         this.writes = shared.writes;
-        this.receipts = shared.receipts;
         this.reads = shared.reads;
         this.largeReads = shared.largeReads;
         this.takes = shared.takes;

@@ -53,8 +53,8 @@ final class Takes {
     }
 
     private Found compare(@Nullable ChildRecord entry, ChildRecord row) {
-        if (entry != null && entry.transactional() && !row.unreadable()) {
-            return compareTransactional(entry, row);
+        if (entry != null && entry.followsRow() && !row.unreadable()) {
+            return compareFollower(entry, row);
         }
         if (entry != null && (parts.isAhead(entry, row) || (entry.unreadable() && !entry.isUnreadableInStore()))) {
             return new Found(row, entry);
@@ -65,13 +65,13 @@ final class Takes {
         return new Found(row, row);
     }
 
-    private Found compareTransactional(ChildRecord entry, ChildRecord row) {
+    private Found compareFollower(ChildRecord entry, ChildRecord row) {
         if (parts.outlivesRow(entry, row)) {
             repair.note(entry.name());
             throw new IllegalStateException(
                     "the database has gone back, and child '" + entry.name() + "' has not stopped yet");
         }
-        ChildRecord valid = parts.rules().ofTransactional(entry, row);
+        ChildRecord valid = parts.rules().ofFollower(entry, row);
         if (!ChildRecord.same(entry, valid)) {
             parts.hints().overrule(entry, valid);
         }
@@ -156,7 +156,6 @@ final class Takes {
 
     private CompletableFuture<Outcome> commit(Found found, ChildRecord next, long term) {
         ChildRecord before = found.valid();
-        long losses = parts.rows().writes.losses().count();
         return parts.rows()
                 .take(found.row(), next, term)
                 .thenComposeAsync(
@@ -165,7 +164,6 @@ final class Takes {
                                 return refused(before);
                             }
                             parts.rows().writes.losses().saved(next);
-                            parts.rows().receipts.taken(before, next, losses);
                             return timer.within(
                                             MAP_MILLIS,
                                             parts.hints()

@@ -305,7 +305,7 @@ final class UnsavedRecords {
     }
 
     private static boolean canBeDropped(ChildRecord record) {
-        return record.failedToStart() && !record.transactional();
+        return record.failedToStart() && !record.followsRow();
     }
 
     /** Makes a refused record ready again, unless a newer one has done that. */

@@ -23,7 +23,7 @@
  *       of children that are awake: after a lost member or a merge, and every 15 sweeps, because a take can commit
  *       late. After a loss, requests wait for this comparison. It does not read sleeping rows.
  *   <li>An entry without a row is dropped only if the list of nodes proves that the database has not gone back.
- *       Otherwise it is written back. The first revision of a row grows with the term, so a running child also covers
+ *       Otherwise it is written back, unless its child follows its row. The first revision of a row grows with the term, so a running child also covers
  *       an earlier child with its name in a backup.
  * </ul>
  *
@@ -43,7 +43,7 @@
  * <p>A host that has lost its lease releases its children in their rows, which the other nodes read while they wait.
  * {@code mergeState} gets a state only if that save was not confirmed, and never the state of a durable child.
  *
- * <p>A host lets a transactional child go after a commit with an unknown outcome, or when it alone lacks the database.
+ * <p>A host lets a child that follows its row go after a commit with an unknown outcome, or when it alone lacks the database.
  * For that, it puts an entry without a host into the map. Its revision is two above the host's record, so that it is
  * never taken for the row of a late commit. The entry only says that the child may be taken, and the taker continues
  * from the row.
@@ -69,7 +69,7 @@
  * <p>At each sweep, a node reads the versions of a few rows that it has saved. A version never decreases, so an older
  * one shows that the database has lost changes, for example by the restore of a backup. A busy child would replace
  * such a row before the sweep, so each save also requires the revision that was last confirmed. If the row is older, the
- * node notes the loss and saves again, with the receipts that {@code ConfirmedReceipts} has for that state.
+ * node notes the loss. It stops a child that follows its row, and saves any other one again.
  */
 @NullMarked
 package io.github.distributedsupervisor.internal.records.rows;

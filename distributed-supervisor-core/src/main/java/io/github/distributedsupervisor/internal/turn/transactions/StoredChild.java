@@ -38,17 +38,6 @@ public record StoredChild(
         this(name, type, phase, removed, incarnation, revision, content, List.of());
     }
 
-    /** Adds receipts. Of two with the same key, the one that expires later stays. */
-    public StoredChild withReceipts(List<StoredReceipt> more) {
-        Map<UUID, StoredReceipt> all = Stream.concat(receipts.stream(), more.stream())
-                .collect(Collectors.toMap(
-                        StoredReceipt::key,
-                        each -> each,
-                        BinaryOperator.maxBy(Comparator.comparingLong(StoredReceipt::expiresAt)),
-                        LinkedHashMap::new));
-        return new StoredChild(name, type, phase, removed, incarnation, revision, content, List.copyOf(all.values()));
-    }
-
     public StoredChild withoutReceipts() {
         return new StoredChild(name, type, phase, removed, incarnation, revision, content);
     }
