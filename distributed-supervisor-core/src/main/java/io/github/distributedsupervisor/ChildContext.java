@@ -212,7 +212,7 @@ public interface ChildContext {
      *
      * <p>It blocks until the members that keep backups have the state, at most 30 seconds. With a database it
      * also waits for the row, but only for a short time: if the database is slow or does not answer, the state is saved
-     * there later.
+     * there later. A durable child waits for its row.
      *
      * @return where the state is saved now
      * @throws MessageTooLargeException when the state is too large; the previous checkpoint is kept

@@ -21,13 +21,13 @@ import java.lang.annotation.Target;
  *
  * <p>When the state is not confirmed, the caller gets an {@link
  * io.github.distributedsupervisor.exception.OutcomeUnknownException}. When it cannot be captured, the child crashes and
- * continues from the state before.
+ * continues from the state before. While the database is down, a durable child does not restart or end, and its
+ * reminders wait.
  *
  * <h2>Fast failover</h2>
  *
  * <ul>
- *   <li><b>Reads fail while the database is down</b>, like calls that change the state. So do {@code terminateChild}
- *       and the actions of operators.
+ *   <li><b>Reads fail while the database is down</b>, like calls that change the state.
  *   <li><b>Two instances can run at once</b>, until the old node notices that it is replaced: some seconds after a
  *       network partition, and for a worker up to the outage tolerance if all old nodes are cut off from the database. The old
  *       instance saves nothing. But it still runs methods, timers, reminders and listeners, calls other children, and

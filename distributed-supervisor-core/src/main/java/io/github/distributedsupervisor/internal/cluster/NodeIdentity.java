@@ -72,7 +72,7 @@ public record NodeIdentity(@Nullable String name, Map<String, String> settings) 
      */
     void requireSameAs(Collection<Announcement> others, Logger log) {
         for (Announcement other : others) {
-            if (other.isTooOld()) {
+            if (other.isTooOld() && other.state() != NodeState.ABSENT) { // one that is still joining gives up itself
                 throw new IllegalStateException("this node cannot join, because node '" + LogText.of(other.name())
                         + "' has a release of this library that is too old. " + Announcement.REMEDY);
             }

@@ -240,7 +240,7 @@ final class ChildLife {
             remove(child, FailureText.withoutStack(failure), NodeReply.declined(failure.message()));
         } else if (answer != null && !CrashRestarts.hasMuchToLose(child.record())) {
             removeUnwanted(child, failure, answer);
-        } else if (CrashRestarts.repeatsStart(child.record(), parts.node().isTransactional(child.record()), thrown)) {
+        } else if (CrashRestarts.repeatsStart(child.record(), child.wasTransactional(), thrown)) {
             failures.failedToStartAgain(child.name, child.record().spec().type(), failure);
             if (answer != null) {
                 answerWaitingCalls(child, answer);

@@ -175,13 +175,13 @@ public final class ChildStops {
     }
 
     /**
-     * Moves the durable children and the jobs away from a node that cannot reach the database, where they do nothing. A child
-     * stays while it is busy, or while no other node can run it, so this is called again and again.
+     * Moves the durable children and the jobs away from a node that cannot reach the database, where they do nothing. A job
+     * stays while it is busy, and any child while no other node can run it, so this is called again and again.
      */
     public void releaseDurable(ClusterView view) {
         for (HostedChild child : children.all()) {
             boolean needsDatabase = child.followsRow()
-                    || (child.is(Stage.RUNNING) && (child.process().needsDatabase() || isIdleJob(child)));
+                    || (child.is(Stage.RUNNING) && (child.process().isListener() || isIdleJob(child)));
             String target = needsDatabase ? view.placementOf(child.record().spec()) : null;
             if (target == null || target.equals(view.self())) {
                 continue;

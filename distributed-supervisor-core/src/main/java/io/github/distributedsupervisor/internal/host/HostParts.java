@@ -67,11 +67,6 @@ public record HostParts(
             return false;
         }
 
-        /** Whether the child has been transactional, and its class still is or does not tell. */
-        default boolean isTransactional(ChildRecord record) {
-            return record.followsRow();
-        }
-
         /** A child that follows its row has come here from a lost host. */
         default void failedOver(String name) {}
 

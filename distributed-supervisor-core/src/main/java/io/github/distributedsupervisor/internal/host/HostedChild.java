@@ -316,6 +316,11 @@ public final class HostedChild {
         return record().followsRow() || writer.followsRow(process);
     }
 
+    /** Whether an earlier instance was transactional, as far as an instance can tell whose object may not exist. */
+    boolean wasTransactional() {
+        return record().followsRow() && !process.isOnlyDurable();
+    }
+
     /**
      * The reply to a request whose change was just written. A child with {@code fastFailover} may run on another node although
      * this one has its lease, so the request is repeated unless the row has the change.

@@ -94,11 +94,6 @@ public class HostLinks implements HostParts.Node {
     }
 
     @Override
-    public boolean isTransactional(ChildRecord record) {
-        return links.parts.get().types().isTransactional(record);
-    }
-
-    @Override
     public void failedOver(String name) {
         links.messages().ifPresent(each -> each.failedOver(name));
     }

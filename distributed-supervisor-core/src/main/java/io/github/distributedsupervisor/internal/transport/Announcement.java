@@ -38,13 +38,12 @@ public record Announcement(
     public static final int FORMAT = 12;
 
     /** What nodes of 0.7.0 announce. A node with a lower format must not share a cluster with this one. */
-    public static final int OLDEST_FORMAT = 12;
+    private static final int OLDEST_FORMAT = 12;
 
     public static final String REMEDY =
             "To upgrade from a release before 0.7.0, stop all nodes, and then start the new ones";
 
-    /** Whether this node takes part, although its release is too old. */
     public boolean isTooOld() {
-        return format < OLDEST_FORMAT && state != NodeState.ABSENT;
+        return format < OLDEST_FORMAT;
     }
 }

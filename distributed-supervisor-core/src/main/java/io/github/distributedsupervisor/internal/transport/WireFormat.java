@@ -234,9 +234,6 @@ final class WireFormat {
         int format = in.position() < end ? in.readInt() : 0;
         Standing standing = in.position() < end ? readStanding(in) : null;
         in.position(Math.min(end, in.position() + (standing == null ? 1 : 2))); // the bytes for nodes of 0.7.0
-        if (standing != null && format < Announcement.OLDEST_FORMAT) {
-            standing = standing.withoutAsking(); // the merge of a split cluster passes no other check
-        }
         String bottleneck = follows(BOTTLENECK, in, end) ? readText(in) : "";
         if (standing != null && follows(SILENCE, in, end)) {
             standing = standing.withSilence(in.readLong());

@@ -357,8 +357,8 @@ public final class ChildProcess implements RunningChild, ChildThread.Steps {
     }
 
     @Override
-    public boolean needsDatabase() {
-        return isDurable() || isListener();
+    public boolean isOnlyDurable() {
+        return child.isDurable() && !child.isTransactional();
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.turn;
 
+import java.util.Comparator;
 import io.github.distributedsupervisor.internal.records.ReceiptEntries;
 import io.github.distributedsupervisor.internal.records.ReceiptFrame;
 import io.github.distributedsupervisor.internal.turn.transactions.StoredReceipt;
@@ -353,10 +354,14 @@ public final class Receipts {
         }
     }
 
+    /** Drops the receipts that have rows. The newest one stays, so that the record tells whether a retry is likely. */
     public void dropThoseWithRows() {
-        for (Receipt receipt : keyed.values().stream().filter(Receipts::hasRow).toList()) {
-            cancel(receipt.id);
-        }
+        keyed.values().stream()
+                .filter(Receipts::hasRow)
+                .sorted(Comparator.comparingLong(Receipt::expiresAt).reversed())
+                .skip(1)
+                .toList()
+                .forEach(receipt -> cancel(receipt.id));
     }
 
     private static boolean hasRow(Receipt receipt) {

@@ -83,11 +83,6 @@ public interface RunningChild {
      */
     void giveUpCheckpoint();
 
-    /** Whether it can do nothing on a node that has lost the database. */
-    default boolean needsDatabase() {
-        return isDurable();
-    }
-
     /** Known even if its object could not be created. */
     default boolean isEntity() {
         return false;
@@ -100,6 +95,11 @@ public interface RunningChild {
 
     /** Whether its answers wait for the save of its state. */
     default boolean isDurable() {
+        return false;
+    }
+
+    /** Whether its object is made, and has a durable class that is not transactional. Any thread. */
+    default boolean isOnlyDurable() {
         return false;
     }
 

@@ -1,5 +1,9 @@
 package io.github.distributedsupervisor.internal.simulation;
 
+import io.github.distributedsupervisor.internal.placement.decisions.NodeState;
+import io.github.distributedsupervisor.internal.transport.Electorate;
+import io.github.distributedsupervisor.internal.transport.Standing;
+import io.github.distributedsupervisor.internal.transport.Announcement;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -176,6 +180,40 @@ class DatabaseModeTest {
         database.overwrite(Group.of(2, 0, Group.MARK + first.list(), 0, LEASE, TOLERANCE));
         simulation.runFor(LEASE);
         assertThat(node.authority().standing().asks()).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"11, false", "12, true"})
+    void nodeAsksForAPlaceOnlyBesideReleasesThatItCanWorkWith(int format, boolean asks) {
+        database.overwrite(Group.of(1, 0, Group.MARK + "founder@elsewhere", 0, LEASE, TOLERANCE));
+        SimulatedNode node = simulation.newNode(0);
+        simulation.grid.join(node);
+        simulation.await(() -> node.authority().standing().asks());
+
+        node.authority().learn(askingPeer(format), true);
+
+        assertThat(node.authority().standing().asks()).isEqualTo(asks);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"11, false", "12, true"})
+    void nodeListsOnlyReleasesThatItCanWorkWith(int format, boolean listed) {
+        SimulatedNode node = add();
+        boolean seen = false;
+
+        for (int millis = 0; millis < LEASE; millis++) {
+            node.authority().learn(askingPeer(format), true);
+            simulation.runFor(1);
+            seen |= database.row().lists("peer@elsewhere");
+        }
+
+        assertThat(seen).isEqualTo(listed);
+    }
+
+    private Announcement askingPeer(int format) {
+        Standing asking =
+                new Standing("peer@elsewhere", database.row(), null, true, true, false, LEASE, TOLERANCE, Group.FOREVER);
+        return new Announcement("peer", "peer", NodeState.ABSENT, 0, "", 1, Electorate.NONE, null, 0, format, asking, "");
     }
 
     @Test

@@ -320,15 +320,13 @@ class OtherVersionsTest {
     }
 
     @Test
-    void aNodeThatIsTooOldAsksForNoPlaceInTheList() throws IOException {
+    void standingIsFollowedByTheBytesThatTheLastReleaseExpects() throws IOException {
         Standing asking =
                 new Standing("id", Group.of(1, 2, Group.MARK, 3, 4, 5), null, true, true, true, 6, 7, Group.FOREVER);
-        Announcement old =
-                new Announcement("id", "name", NodeState.READY, 3, "", 7, Electorate.NONE, null, 0, 11, asking, "");
+        byte[] sent = bytesOf(announcementOf(asking, ""));
 
-        assertThat(standingIn(bytesOf(old))).isEqualTo(asking.withoutAsking());
-        assertThat(standingIn(bytesOf(announcementOf(asking, "")))).isEqualTo(asking);
-        assertThat(bytesOf(announcementOf(asking, ""))).as("what a node of 0.7.0 looks for").endsWith(1, 1);
+        assertThat(sent).endsWith(1, 1);
+        assertThat(standingIn(sent)).isEqualTo(asking);
     }
 
     private static Standing standingIn(byte[] announcement) throws IOException {

@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.cluster.database;
 
+import java.util.stream.Stream;
 import io.github.distributedsupervisor.exception.NodeUnavailableException;
 import io.github.distributedsupervisor.internal.cluster.Authority;
 import io.github.distributedsupervisor.internal.cluster.Lease;
@@ -105,7 +106,7 @@ public class GroupGuard extends Authority {
                 setup.id(),
                 row,
                 proposal,
-                row.marked() && seeksPlace(), // so no node can put this one into a list without the mark
+                row.marked() && seeksPlace() && mayShareList(), // so no node can put this one into a list without the mark
                 takesChildren && !resting,
                 !beaten.isOver(),
                 lease().length().toMillis(),
@@ -116,6 +117,11 @@ public class GroupGuard extends Authority {
     /** Whether this node wants to be listed, is not, and runs no children. */
     synchronized boolean seeksPlace() {
         return wantsToBeListed && !row.lists(setup.id()) && leases().childrenAreStopped();
+    }
+
+    /** Nodes that start together, and those of a merge, pass no check of their releases. Only one release gets places. */
+    private boolean mayShareList() {
+        return peers.values().stream().noneMatch(Announcement::isTooOld);
     }
 
     synchronized void wants(boolean listed, boolean children) {
@@ -298,8 +304,8 @@ public class GroupGuard extends Authority {
     synchronized ListChanges.Members members() {
         return new ListChanges.Members(
                 peers.values().stream()
-                        .map(Announcement::standing)
-                        .filter(Objects::nonNull)
+                        .flatMap(peer -> Stream.ofNullable(peer.standing())
+                                .map(standing -> peer.isTooOld() ? standing.withoutAsking() : standing))
                         .toList(),
                 allHeard);
     }

@@ -30,7 +30,8 @@ import org.springframework.util.function.SingletonSupplier;
  * <p>A list without the mark, or children without a list, come from nodes that kept the valid records in their memory.
  * All of them must have been stopped, so the step refuses a list that still beats. Otherwise it prepares the rows, and
  * writes an empty list with the mark, which the first node takes at once. The old nodes may only be cut off from the
- * database, so that list lets the children that they ran wait for the rest of their outage tolerance.
+ * database, so that list lets each child whose row names a host wait for the rest of their outage tolerance. Other
+ * children start at once, because nothing tells whether such a node has woken them in its memory.
  *
  * <p>That last statement is the only one that decides anything, and it demands that the list has not changed or beaten
  * since the wait began. So several nodes may take the step at once, and after a crash the next one continues it.
@@ -273,8 +274,8 @@ public final class OldData {
             if (!watched.nodes().equals(awaited) && neededMillis != Group.FOREVER) {
                 awaited = watched.nodes();
                 LOGGER.info(
-                        "{} This node starts when they have left, or have been silent for {} s. The children that they"
-                                + " ran then wait for the rest of their outage tolerance.",
+                        "{} This node starts when they have left, or have been silent for {} s. Children whose rows"
+                                + " name them then wait for the rest of their outage tolerance.",
                         found,
                         neededMillis / 1_000);
             }
