@@ -1,7 +1,6 @@
 package io.github.distributedsupervisor;
 
 import io.github.distributedsupervisor.exception.MessageTooLargeException;
-import io.github.distributedsupervisor.exception.RetryLaterException;
 import io.github.distributedsupervisor.exception.SupervisorException;
 import io.github.distributedsupervisor.exception.TooManyRemindersException;
 import java.time.Duration;

@@ -10,7 +10,6 @@ import io.github.distributedsupervisor.internal.time.ClusterTime;
 import io.github.distributedsupervisor.internal.transport.Announcement;
 import io.github.distributedsupervisor.internal.transport.Electorate;
 import io.github.distributedsupervisor.internal.transport.NodeIds;
-import io.github.distributedsupervisor.internal.transport.Standing;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;

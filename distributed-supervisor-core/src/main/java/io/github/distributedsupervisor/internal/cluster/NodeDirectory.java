@@ -283,7 +283,9 @@ public class NodeDirectory {
             time.heard(announcement.time());
         }
         Announcement before = known.learn(announcement);
-        if (announcement.isTooOld() && announcement.state() != NodeState.ABSENT && (before == null || before.state() == NodeState.ABSENT)) {
+        if (announcement.isTooOld()
+                && announcement.state() != NodeState.ABSENT
+                && (before == null || before.state() == NodeState.ABSENT)) {
             // the merge of a split cluster passes no check of settings
             LOG.error(
                     "node '{}' has a release of this library that is too old, and must not run in this cluster. {}",

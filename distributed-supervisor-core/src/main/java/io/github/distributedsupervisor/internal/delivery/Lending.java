@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.internal.delivery;
 
-import io.github.distributedsupervisor.exception.OutcomeUnknownException;
 import io.github.distributedsupervisor.internal.delivery.EventReads.Event;
 import io.github.distributedsupervisor.internal.delivery.ListenerCall.Result;
 import io.github.distributedsupervisor.internal.support.Time;
@@ -344,9 +343,7 @@ final class Lending {
     /** @param then gets null if the request may have arrived without an answer */
     private void send(String node, LoanRequest request, Consumer<@Nullable NodeReply> then) {
         var unused = nodes.send(node, request)
-                .whenCompleteAsync(
-                        (reply, failure) -> reader.change(() -> then.accept(reply)),
-                        timer);
+                .whenCompleteAsync((reply, failure) -> reader.change(() -> then.accept(reply)), timer);
     }
 
     /** Tells all nodes by a question that an attempt may just have begun, so the next instance waits wherever it starts. */

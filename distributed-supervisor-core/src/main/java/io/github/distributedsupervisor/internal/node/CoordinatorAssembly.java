@@ -76,8 +76,8 @@ public final class CoordinatorAssembly {
         Authority guard = context.guard();
         Threads threads = context.threads();
         Time time = context.time();
-        DeclarationWatch declarations = new DeclarationWatch(
-                context, types, new SameArguments(types.codec()), surroundings.updates());
+        DeclarationWatch declarations =
+                new DeclarationWatch(context, types, new SameArguments(types.codec()), surroundings.updates());
         Optional<RecordConversion> conversion = types.codec() instanceof DefaultCodec codec
                 ? Optional.of(new RecordConversion(context, host, codec))
                 : Optional.empty();

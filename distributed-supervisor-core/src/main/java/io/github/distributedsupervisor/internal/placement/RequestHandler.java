@@ -75,7 +75,7 @@ public record RequestHandler(
             replyTo.accept(confirmLease(lease.sender()));
         } else if (request instanceof MembershipRequest.Announce announce) {
             directory.learn(announce.sender());
- replyTo.accept(NodeReply.announced(directory.own()));
+            replyTo.accept(NodeReply.announced(directory.own()));
         } else if (request instanceof MembershipRequest.Terminating terminating) {
             directory.terminating(terminating.sender(), terminating.reason(), terminating.children());
             replyTo.accept(NodeReply.ok(0));

@@ -88,8 +88,7 @@ public final class RecordFormat {
 
     private static void write(ChildRecord record, WireValues.Writer<StoredSpec> specs, DataOutput out)
             throws IOException {
-        out.writeByte(
-                record.followsRow() ? FOLLOWS_ROW : ReceiptFrame.isIn(record.state()) ? WITH_RECEIPTS : VERSION);
+        out.writeByte(record.followsRow() ? FOLLOWS_ROW : ReceiptFrame.isIn(record.state()) ? WITH_RECEIPTS : VERSION);
         specs.write(record.spec(), out);
         writeNumber(record.revision(), out);
         writeId(record.changeId(), out);

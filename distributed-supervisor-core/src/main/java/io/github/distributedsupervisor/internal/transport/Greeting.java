@@ -1,7 +1,6 @@
 package io.github.distributedsupervisor.internal.transport;
 
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.Socket;

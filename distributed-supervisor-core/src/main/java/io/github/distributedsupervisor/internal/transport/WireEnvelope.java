@@ -19,30 +19,30 @@ import org.jspecify.annotations.Nullable;
  */
 record WireEnvelope(@Nullable Envelope envelope, String unreadable) {
 
-        static WireEnvelope read(ObjectDataInput in) {
-            try {
-                return new WireEnvelope(readEnvelope(in), "");
-            } catch (IOException | RuntimeException e) {
-                // from a newer version; if this were thrown, the caller might get no answer
-                return new WireEnvelope(null, FailureText.summaryOf(e));
-            }
+    static WireEnvelope read(ObjectDataInput in) {
+        try {
+            return new WireEnvelope(readEnvelope(in), "");
+        } catch (IOException | RuntimeException e) {
+            // from a newer version; if this were thrown, the caller might get no answer
+            return new WireEnvelope(null, FailureText.summaryOf(e));
         }
+    }
 
-        /** @param replyTo gets a reply whose payload is encoded */
-        void deliver(MessagingService service, String supervisor, Consumer<Reply> replyTo) {
-            Receiver receiver = service.receiver(supervisor);
-            if (envelope == null) {
-                replyTo.accept(new Reply.Invalid(
-                        "its node cannot read the message (" + unreadable + "); run the same version on all nodes"));
-            } else if (receiver == null) {
-                replyTo.accept(Reply.Refused.NOT_HERE);
-            } else if (envelope.kind() == Envelope.Kind.STREAM_SIGNAL) {
-                receiver.deliver(envelope, replyTo); // each element of a frame is encoded and checked already
-            } else {
-                String name = envelope.name();
-                receiver.deliver(envelope, reply -> replyTo.accept(service.encoded(supervisor, name, reply)));
-            }
+    /** @param replyTo gets a reply whose payload is encoded */
+    void deliver(MessagingService service, String supervisor, Consumer<Reply> replyTo) {
+        Receiver receiver = service.receiver(supervisor);
+        if (envelope == null) {
+            replyTo.accept(new Reply.Invalid(
+                    "its node cannot read the message (" + unreadable + "); run the same version on all nodes"));
+        } else if (receiver == null) {
+            replyTo.accept(Reply.Refused.NOT_HERE);
+        } else if (envelope.kind() == Envelope.Kind.STREAM_SIGNAL) {
+            receiver.deliver(envelope, replyTo); // each element of a frame is encoded and checked already
+        } else {
+            String name = envelope.name();
+            receiver.deliver(envelope, reply -> replyTo.accept(service.encoded(supervisor, name, reply)));
         }
+    }
 
     static void write(Envelope e, ObjectDataOutput out) throws IOException {
         out.writeString(e.name());

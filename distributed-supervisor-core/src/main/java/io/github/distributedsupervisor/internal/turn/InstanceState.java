@@ -8,7 +8,6 @@ import io.github.distributedsupervisor.exception.ChildStateUnreadableException;
 import io.github.distributedsupervisor.internal.codec.CapturedState;
 import io.github.distributedsupervisor.internal.codec.StateCodec;
 import io.github.distributedsupervisor.internal.codec.StateCopies;
-import io.github.distributedsupervisor.internal.records.ReceiptStore;
 import io.github.distributedsupervisor.internal.support.FailureText;
 import io.github.distributedsupervisor.internal.support.LogText;
 import java.util.Arrays;

@@ -10,7 +10,6 @@ import io.github.distributedsupervisor.Due;
 import io.github.distributedsupervisor.Schedule;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.SupervisorNode;
-import io.github.distributedsupervisor.exception.RetryLaterException;
 import io.github.distributedsupervisor.exception.SupervisorException;
 import io.github.distributedsupervisor.exception.TooManyRemindersException;
 import io.github.distributedsupervisor.internal.records.Recurrence;

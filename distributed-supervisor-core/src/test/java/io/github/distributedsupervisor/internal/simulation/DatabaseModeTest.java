@@ -1,16 +1,16 @@
 package io.github.distributedsupervisor.internal.simulation;
 
-import io.github.distributedsupervisor.internal.placement.decisions.NodeState;
-import io.github.distributedsupervisor.internal.transport.Electorate;
-import io.github.distributedsupervisor.internal.transport.Standing;
-import io.github.distributedsupervisor.internal.transport.Announcement;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.distributedsupervisor.Restart;
 import io.github.distributedsupervisor.exception.NodeUnavailableException;
+import io.github.distributedsupervisor.internal.placement.decisions.NodeState;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Group;
+import io.github.distributedsupervisor.internal.transport.Announcement;
+import io.github.distributedsupervisor.internal.transport.Electorate;
+import io.github.distributedsupervisor.internal.transport.Standing;
 import io.github.distributedsupervisor.internal.turn.transactions.StoredChild;
 import io.github.distributedsupervisor.operations.NodeRole;
 import java.nio.ByteBuffer;
@@ -211,9 +211,10 @@ class DatabaseModeTest {
     }
 
     private Announcement askingPeer(int format) {
-        Standing asking =
-                new Standing("peer@elsewhere", database.row(), null, true, true, false, LEASE, TOLERANCE, Group.FOREVER);
-        return new Announcement("peer", "peer", NodeState.ABSENT, 0, "", 1, Electorate.NONE, null, 0, format, asking, "");
+        Standing asking = new Standing(
+                "peer@elsewhere", database.row(), null, true, true, false, LEASE, TOLERANCE, Group.FOREVER);
+        return new Announcement(
+                "peer", "peer", NodeState.ABSENT, 0, "", 1, Electorate.NONE, null, 0, format, asking, "");
     }
 
     @Test

@@ -101,7 +101,8 @@ public enum Mitigation {
     DURABLE_FOLLOWS_ROW(Mode.ROWS, null, "a durable child without transactions follows its row too");
 
     /** {@link TransactionRulesTest} has their scripts. */
-    static final Set<Mitigation> OF_TRANSACTIONS = Set.of(COMMIT_OWNS_ROW, UNKNOWN_ENDS_WRITES, SAVE_FOLLOWS_ROW, DURABLE_FOLLOWS_ROW);
+    static final Set<Mitigation> OF_TRANSACTIONS =
+            Set.of(COMMIT_OWNS_ROW, UNKNOWN_ENDS_WRITES, SAVE_FOLLOWS_ROW, DURABLE_FOLLOWS_ROW);
 
     final Mode mode;
     /**

@@ -311,8 +311,4 @@ class ToleranceRulesTest {
                     .isFalse();
         });
     }
-
-    /** The entity comes early if the host has promised that and the standby knows it, or if the whole list is short. */
-    @ParameterizedTest
-    @CsvSource({
 }

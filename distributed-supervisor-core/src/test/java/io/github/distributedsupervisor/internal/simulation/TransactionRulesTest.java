@@ -113,7 +113,8 @@ class TransactionRulesTest {
 
     @Test
     void durableChildThatWroteItsStateBackWouldLoseItsKeys() {
-        assertThatThrownBy(() -> restoreAfterManyCalls(new Play(DURABLE_SEED, Mitigation.DURABLE_FOLLOWS_ROW), AfterRestore.RESTART))
+        assertThatThrownBy(() -> restoreAfterManyCalls(
+                        new Play(DURABLE_SEED, Mitigation.DURABLE_FOLLOWS_ROW), AfterRestore.RESTART))
                 .hasMessageContaining("the state and the receipts are of different turns");
     }
 
@@ -128,7 +129,10 @@ class TransactionRulesTest {
         switch (next) {
             case NOTHING -> play.simulation.runFor(5 * Simulation.SWEEP);
             case CALL -> play.callWith(Fate.COMMITTED);
-            case RESTART -> first.node().transport().asked(new ChildRequest.Restart(Account.NAME, first.incarnation()), reply -> {});
+            case RESTART ->
+                first.node()
+                        .transport()
+                        .asked(new ChildRequest.Restart(Account.NAME, first.incarnation()), reply -> {});
             case KILL -> play.simulation.end(first.node(), 0);
         }
         play.simulation.runFor(Simulation.SWEEP);

@@ -3,7 +3,6 @@ package io.github.distributedsupervisor.internal.simulation;
 import io.github.distributedsupervisor.internal.calls.content.OnceMethod;
 import io.github.distributedsupervisor.internal.calls.content.ValueHash;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
-import io.github.distributedsupervisor.internal.records.ReceiptEntries;
 import io.github.distributedsupervisor.internal.records.rows.ReceiptTable;
 import io.github.distributedsupervisor.internal.time.RunPlanner;
 import io.github.distributedsupervisor.internal.turn.Receipts;

@@ -1,7 +1,6 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
 import com.hazelcast.config.Config;
-import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
 import io.github.distributedsupervisor.boot.internal.jdbc.DatabaseKind;
 import io.github.distributedsupervisor.boot.internal.jdbc.FirstConnection;
@@ -29,7 +28,6 @@ import io.github.distributedsupervisor.boot.internal.setup.member.DatabaseDiscov
 import io.github.distributedsupervisor.boot.internal.setup.member.JoinRefusal;
 import io.github.distributedsupervisor.boot.internal.setup.member.KnownPeers;
 import io.github.distributedsupervisor.boot.internal.setup.member.MemberAddress;
-import io.github.distributedsupervisor.boot.internal.setup.member.OldMembers;
 import io.github.distributedsupervisor.boot.internal.setup.member.OwnMember;
 import io.github.distributedsupervisor.internal.cluster.database.LockFiles;
 import io.github.distributedsupervisor.internal.cluster.database.Successors;

@@ -1,10 +1,10 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
-import io.github.distributedsupervisor.ChildSpec;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.core.HazelcastInstance;
+import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.TimeLimits;
 import io.github.distributedsupervisor.boot.ChildStoppedEvent;
 import io.github.distributedsupervisor.boot.StoreWentBackEvent;
@@ -19,7 +19,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -151,11 +150,20 @@ abstract class GuestContract {
         restore("shop");
 
         long began = System.nanoTime();
-        await().ignoreExceptions().until(() -> IntStream.range(0, 10).allMatch(counter -> nodes.get(1).add(counter, 0) == 0));
-        await().until(() -> database.sql().queryForList("SELECT phase FROM supervised_child WHERE child_name = 'feed'").size() == 1);
-        assertThat(nodes.get(1).supervisor.<Integer>call("feed", 0)).as("is not durable, and runs on").isEqualTo(7);
+        await().ignoreExceptions()
+                .until(() ->
+                        IntStream.range(0, 10).allMatch(counter -> nodes.get(1).add(counter, 0) == 0));
+        await().until(() -> database.sql()
+                        .queryForList("SELECT phase FROM supervised_child WHERE child_name = 'feed'")
+                        .size()
+                == 1);
+        assertThat(nodes.get(1).supervisor.<Integer>call("feed", 0))
+                .as("is not durable, and runs on")
+                .isEqualTo(7);
         TimeLimits.check(
-                "until the children follow their rows", Duration.ofNanos(System.nanoTime() - began), Duration.ofSeconds(15));
+                "until the children follow their rows",
+                Duration.ofNanos(System.nanoTime() - began),
+                Duration.ofSeconds(15));
         await().untilAsserted(() -> assertThat(nodes)
                 .filteredOn(node -> node.hasPublished(StoreWentBackEvent.class))
                 .hasSizeGreaterThan(tables.isEmpty() ? 1 : 0)

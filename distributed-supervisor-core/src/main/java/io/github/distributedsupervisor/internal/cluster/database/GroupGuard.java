@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.internal.cluster.database;
 
-import java.util.stream.Stream;
 import io.github.distributedsupervisor.exception.NodeUnavailableException;
 import io.github.distributedsupervisor.internal.cluster.Authority;
 import io.github.distributedsupervisor.internal.cluster.Lease;
@@ -26,6 +25,7 @@ import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -106,7 +106,9 @@ public class GroupGuard extends Authority {
                 setup.id(),
                 row,
                 proposal,
-                row.marked() && seeksPlace() && mayShareList(), // so no node can put this one into a list without the mark
+                row.marked()
+                        && seeksPlace()
+                        && mayShareList(), // so no node can put this one into a list without the mark
                 takesChildren && !resting,
                 !beaten.isOver(),
                 lease().length().toMillis(),

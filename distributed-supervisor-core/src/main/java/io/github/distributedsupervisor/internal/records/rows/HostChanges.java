@@ -18,8 +18,7 @@ record HostChanges(StoreWrites writes, Hints hints, RowRepair repair, SleepingRo
     CompletableFuture<Outcome> save(ChildRecord before, ChildRecord update) {
 
         boolean unchanged = ChildRecord.same(before, update);
-        if (unchanged
-                && before.followsRow()) { // a second write could bring back a commit that the database has lost
+        if (unchanged && before.followsRow()) { // a second write could bring back a commit that the database has lost
             return CompletableFuture.completedFuture(Outcome.of(true, before).stored(true));
         }
         ChildRecord next = unchanged ? before : Registry.resultOf(before, update);

@@ -51,9 +51,7 @@ final class HostSaves {
             losses.replacing(child.name(), row);
             return save(List.of(overAnyRow)).get(0);
         }
-        if (row == null
-                ? !RecordFormat.followsRow(child) && writeBack.test(child)
-                : RowRules.maySave(refused, row)) {
+        if (row == null ? !RecordFormat.followsRow(child) && writeBack.test(child) : RowRules.maySave(refused, row)) {
             throw new IllegalStateException("its row is missing, or a trigger prevents its update");
         }
         return WriteResult.SUPERSEDED;

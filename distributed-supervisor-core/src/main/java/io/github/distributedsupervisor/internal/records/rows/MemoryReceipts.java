@@ -1,7 +1,6 @@
 package io.github.distributedsupervisor.internal.records.rows;
 
 import io.github.distributedsupervisor.internal.turn.transactions.StoredReceipt;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,13 +1,6 @@
 package io.github.distributedsupervisor.internal.turn.transactions;
 
-import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.UUID;
-import java.util.function.BinaryOperator;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The row of a child. The supervisor itself reads only {@code content}. With the other

@@ -38,8 +38,7 @@ record JdbcReceiptTable(Statements statements, String table, Owner owner) implem
 
     private static StoredReceipt read(ResultSet row) throws SQLException {
         ByteBuffer hash = ByteBuffer.wrap(row.getBytes(1));
-        return new StoredReceipt(
-                new UUID(hash.getLong(), hash.getLong()), row.getLong(2), row.getBytes(3));
+        return new StoredReceipt(new UUID(hash.getLong(), hash.getLong()), row.getLong(2), row.getBytes(3));
     }
 
     /** The order keeps each database on the index, whatever its statistics say. */

@@ -129,14 +129,7 @@ public final class MemberTable {
     public List<Node> nodesSeenWithin(Duration age) {
         String sql = "SELECT address, hazelcast_name FROM " + table + OF_CLUSTER + " AND seen_at > " + now
                 + " - INTERVAL '" + age.toSeconds() + "' SECOND";
-        return runner
-                .query(
-                        sql,
-                        (row, number) -> new Node(
-                                row.getString(1),
-                                row.getString(2)),
-                        cluster)
-                .stream()
+        return runner.query(sql, (row, number) -> new Node(row.getString(1), row.getString(2)), cluster).stream()
                 .filter(node -> !node.hazelcastName().endsWith(OF_CLIENT))
                 .toList();
     }

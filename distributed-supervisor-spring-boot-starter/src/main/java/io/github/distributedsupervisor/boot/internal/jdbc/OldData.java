@@ -1,9 +1,9 @@
 package io.github.distributedsupervisor.boot.internal.jdbc;
 
-import io.github.distributedsupervisor.internal.cluster.database.StandbyWatch;
 import io.github.distributedsupervisor.boot.internal.setup.InvalidSupervisorSetupException;
 import io.github.distributedsupervisor.boot.internal.setup.ProcessRole;
 import io.github.distributedsupervisor.internal.cluster.database.GroupRules;
+import io.github.distributedsupervisor.internal.cluster.database.StandbyWatch;
 import io.github.distributedsupervisor.internal.cluster.database.Successors;
 import io.github.distributedsupervisor.internal.records.Group;
 import io.github.distributedsupervisor.internal.records.GroupStore;
@@ -16,13 +16,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.dao.DataAccessException;
-import org.springframework.util.function.SingletonSupplier;
 
 /**
  * The step of the start that gives each supervisor a list with the mark, before the member joins.
@@ -115,11 +113,7 @@ public final class OldData {
      * @param toleranceMillis that of this node, which stands in for that of nodes whose list is gone
      * @param successors knows the nodes that have died on this machine
      */
-    public void open(
-            List<Owner> owners,
-            Duration lease,
-            LongSupplier toleranceMillis,
-            Successors successors) {
+    public void open(List<Owner> owners, Duration lease, LongSupplier toleranceMillis, Successors successors) {
         List<Opening> pending = new ArrayList<>();
         owners.forEach(owner -> pending.add(new Opening(owner, lease, toleranceMillis, successors)));
         try {
@@ -190,11 +184,7 @@ public final class OldData {
         /** How long the old nodes may still run children if they are cut off. */
         private long restMillis;
 
-        Opening(
-                Owner owner,
-                Duration lease,
-                LongSupplier toleranceMillis,
-                Successors successors) {
+        Opening(Owner owner, Duration lease, LongSupplier toleranceMillis, Successors successors) {
             this.owner = owner;
             this.lease = lease;
             this.toleranceMillis = toleranceMillis;
@@ -215,7 +205,8 @@ public final class OldData {
             beganMillis = Objects.requireNonNullElse(beganMillis, time.millis());
             long still = watch.see(watched, time.millis());
             long silence = silenceMillis(watched, successors.cannotAgree(watched.nodes()));
-            long needed = silence == Group.FOREVER ? silence : Math.min(silence, LEASES_OF_SILENCE * watched.leaseMillis());
+            long needed =
+                    silence == Group.FOREVER ? silence : Math.min(silence, LEASES_OF_SILENCE * watched.leaseMillis());
             restMillis = Math.max(0, silence - still);
             if (still < needed && !watched.nodes().isEmpty()) {
                 awaitOrRefuse(watched, needed, still == 0, time.millis() - beganMillis);

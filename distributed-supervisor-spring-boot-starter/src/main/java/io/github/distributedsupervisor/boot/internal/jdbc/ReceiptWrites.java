@@ -22,7 +22,8 @@ record ReceiptWrites(Dialect dialect, String table, Owner owner) {
     private static final List<String> KEY = List.of("cluster_name", "supervisor_name", "child_name", "key_hash");
 
     /** The last column has no default, and only a node of 0.7.0 reads it. */
-    private static final String COLUMNS = ChildColumns.each(KEY, "#") + ", " + ChildColumns.each(CHANGING, "#") + ", recent_until";
+    private static final String COLUMNS =
+            ChildColumns.each(KEY, "#") + ", " + ChildColumns.each(CHANGING, "#") + ", recent_until";
 
     private static final String NEW_COLUMNS =
             ChildColumns.each(KEY, "new_#") + ", " + ChildColumns.each(CHANGING, "new_#");
@@ -51,12 +52,7 @@ record ReceiptWrites(Dialect dialect, String table, Owner owner) {
     }
 
     List<?> valuesOf(String child, StoredReceipt receipt) {
-        return List.of(
-                owner.key(),
-                child,
-                bytesOf(receipt.key()),
-                receipt.content(),
-                receipt.expiresAt());
+        return List.of(owner.key(), child, bytesOf(receipt.key()), receipt.content(), receipt.expiresAt());
     }
 
     /**

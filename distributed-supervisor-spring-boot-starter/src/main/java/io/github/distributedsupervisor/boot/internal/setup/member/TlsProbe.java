@@ -52,6 +52,8 @@ public final class TlsProbe {
     }
 
     private static boolean usesTls(InetSocketAddress address) {
-        return Greeting.answerOf(address, TIMEOUT_MILLIS).filter(Greeting.TLS::equals).isPresent();
+        return Greeting.answerOf(address, TIMEOUT_MILLIS)
+                .filter(Greeting.TLS::equals)
+                .isPresent();
     }
 }
