@@ -91,12 +91,7 @@ class ReleasedExamplesTest {
         List<String> addresses = new ArrayList<>(Clusters.h2());
         addresses.add("distributed-supervisor.cluster.port=" + freePort());
         if (settings.text().contains("allowed-names")) { // continues the guide's example
-            addresses.addAll(List.of(
-                    "distributed-supervisor.cluster.ssl.bundle=members",
-                    "spring.ssl.bundle.jks.members.keystore.location=file:" + keyStore(),
-                    "spring.ssl.bundle.jks.members.keystore.password=secret",
-                    "spring.ssl.bundle.jks.members.truststore.location=file:" + keyStore(),
-                    "spring.ssl.bundle.jks.members.truststore.password=secret"));
+            addresses.add("distributed-supervisor.cluster.ssl.bundle=members");
         }
 
         try (ConfigurableApplicationContext node = start(settings, addresses)) {
@@ -136,9 +131,20 @@ class ReleasedExamplesTest {
                 "MEMBERS_PASSWORD=secret");
         return new SpringApplicationBuilder(Shop.class)
                 .web(WebApplicationType.NONE)
+                .properties(settings.text().contains("keystore") ? new String[0] : bundle())
                 .run(Stream.concat(local, addresses.stream())
                         .map(setting -> "--" + setting)
                         .toArray(String[]::new));
+    }
+
+    /** For the examples that only name it. */
+    private String[] bundle() throws Exception {
+        return new String[] {
+            "spring.ssl.bundle.jks.members.keystore.location=file:" + keyStore(),
+            "spring.ssl.bundle.jks.members.keystore.password=secret",
+            "spring.ssl.bundle.jks.members.truststore.location=file:" + keyStore(),
+            "spring.ssl.bundle.jks.members.truststore.password=secret"
+        };
     }
 
     private Path keyStore() throws Exception {
