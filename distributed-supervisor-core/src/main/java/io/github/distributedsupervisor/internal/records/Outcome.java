@@ -35,7 +35,7 @@ public final class Outcome implements RegistrySerialization.Numbered {
     }
 
     /** A copy for a change whose answer was lost, but which was found in the record. */
-    Outcome found() {
+    public Outcome found() {
         Outcome outcome = stored(stored);
         outcome.backedUp = false;
         return outcome;

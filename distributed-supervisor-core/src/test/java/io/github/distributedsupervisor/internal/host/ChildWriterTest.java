@@ -22,7 +22,6 @@ import io.github.distributedsupervisor.internal.turn.Confirmation;
 import io.github.distributedsupervisor.internal.turn.Mailbox;
 import io.github.distributedsupervisor.internal.turn.QuietOwner;
 import io.github.distributedsupervisor.internal.turn.RunningChild;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -260,10 +259,10 @@ class ChildWriterTest implements RecordSaves, ChildWriter.Listener {
     }
 
     @Test
-    void changeThatTheStoreHasRefusedIsWrittenAgainBeforeItIsConfirmed() {
+    void changeThatTheBackupsMayLackIsWrittenAgainBeforeItIsConfirmed() {
         CompletableFuture<Checkpoint> commit = commit(1, ChildChange.NONE);
         Save onlyInMap = saves.remove();
-        onlyInMap.outcome().complete(Outcome.of(true, onlyInMap.record()));
+        onlyInMap.outcome().complete(Outcome.of(true, onlyInMap.record()).found());
 
         await().until(() -> !saves.isEmpty());
         assertThat(commit).isNotDone();
@@ -276,9 +275,7 @@ class ChildWriterTest implements RecordSaves, ChildWriter.Listener {
         CompletableFuture<Checkpoint> first = commit(1, ChildChange.NONE);
         var second = commit(2, ChildChange.NONE);
         Save onlyInMap = saves.remove();
-        onlyInMap.outcome().complete(Outcome.of(true, onlyInMap.record()));
-        await().pollDelay(Duration.ofMillis(700))
-                .until(() -> thread.submit(() -> true).get());
+        onlyInMap.outcome().complete(Outcome.of(true, onlyInMap.record()).found());
 
         CompletableFuture<Checkpoint> third = commit(3, ChildChange.NONE);
         store();

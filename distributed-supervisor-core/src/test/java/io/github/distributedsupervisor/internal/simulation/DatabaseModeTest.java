@@ -29,6 +29,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class DatabaseModeTest {
 
     private static final String NAME = "child-0";
+    /** Unlike that child, this one is not durable, so the map keeps its changes during an outage. */
+    private static final String PLAIN = "child-9";
+
     private static final long LEASE = Simulation.LEASE.toMillis();
     private static final long TOLERANCE = RowScript.TOLERANCE;
 
@@ -61,7 +64,11 @@ class DatabaseModeTest {
     }
 
     private void startChild() {
-        new SimulatedClients(simulation).start(NAME, Restart.PERMANENT);
+        startChild(NAME);
+    }
+
+    private void startChild(String name) {
+        new SimulatedClients(simulation).start(name, Restart.PERMANENT);
         simulation.runFor(3 * LEASE);
         assertThat(begun).hasSize(1);
     }
@@ -310,7 +317,7 @@ class DatabaseModeTest {
     void outageOfAnHourWithALostNodeDiscardsNoState(boolean hostIsLost) {
         add();
         add();
-        startChild();
+        startChild(PLAIN);
         SimulatedNode host = last().node();
         SimulatedNode other = simulation.nodes().get(1 - host.number());
         simulation.database.failing = true;
@@ -332,13 +339,13 @@ class DatabaseModeTest {
         simulation.runFor(LEASE);
         var unused = host.host()
                 .changeIfRunning(
-                        NAME,
+                        PLAIN,
                         own -> own.checkpointed(
                                 ByteBuffer.allocate(Long.BYTES).putLong(state).array()));
         for (int i = 0;
                 i < LEASE
                         && simulation.nodes().stream()
-                                .anyMatch(node -> stateOf(node.store().read(NAME)) != state);
+                                .anyMatch(node -> stateOf(node.store().read(PLAIN)) != state);
                 i++) {
             simulation.runFor(1);
         }
@@ -454,14 +461,14 @@ class DatabaseModeTest {
     void saveThatHasWaitedForAnHourBringsNoTerminatedChildBack() {
         add();
         add();
-        startChild();
+        startChild(PLAIN);
         SimulatedNode host = last().node();
         SimulatedNode other = simulation.nodes().get(1 - host.number());
         database.cutOff(host);
         simulation.runFor(TOLERANCE);
-        host.host().stops().release(NAME, 0, other.id(), true, reply -> {});
+        host.host().stops().release(PLAIN, 0, other.id(), true, reply -> {});
         simulation.runFor(TOLERANCE);
-        new SimulatedClients(simulation).terminateOn(other, NAME);
+        new SimulatedClients(simulation).terminateOn(other, PLAIN);
         simulation.runFor(Duration.ofMinutes(80).toMillis());
         assertThat(host.records().storeReport().unsaved()).isOne();
         assertThat(simulation.database.children.values())
