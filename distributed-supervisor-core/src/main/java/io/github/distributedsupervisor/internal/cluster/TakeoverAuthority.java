@@ -60,6 +60,7 @@ public interface TakeoverAuthority {
         return record.live()
                 && record.incarnation() == incarnation
                 && record.phase() != Phase.STOPPING // its coordinator removes it
+                && record.phase() != Phase.QUARANTINED // the request was made for an earlier record
                 && (record.phase() == Phase.RELEASED || record.host() == null || !members.contains(record.host()));
     }
 
