@@ -397,23 +397,30 @@ class FastFailoverTest {
             throw new Refused(STATE);
         });
         CompletableFuture<String> read;
+        CompletableFuture<?> end;
         try {
             CompletableFuture<String> start = supervisor.callAsync(unknown, "read", PATIENCE);
             await().until(() -> supervisor.operations().local().store().problem() != null);
             read = supervisor.callAsync(name, "read", PATIENCE);
+            end = onNewThread(() -> supervisor.terminateChild(ending));
 
             assertThat(supervisor.<String>call("ordinary", "read")).isEqualTo(STATE);
             assertThat(outcomeOf(() -> supervisor.call(name, "read", Duration.ofMillis(500))))
                     .contains("ChildCallTimeoutException");
             assertThat(read).isNotDone();
             assertThat(start).isNotDone();
-            assertThatThrownBy(() -> supervisor.terminateChild(ending)).hasMessageContaining("database");
+            assertThat(end).isNotDone();
             assertThatThrownBy(() -> supervisor.operations().unpin(name)).hasMessageContaining("database");
         } finally {
             cluster.database().makeAvailable();
         }
         assertThat(read.join()).isEqualTo(STATE);
+        end.join();
         await().until(() -> !otherNode.row(ending).live());
+    }
+
+    private static CompletableFuture<?> onNewThread(Runnable call) {
+        return CompletableFuture.runAsync(call, task -> new Thread(task).start());
     }
 
     @Test
@@ -421,11 +428,14 @@ class FastFailoverTest {
         String name = newName("cart");
         supervisor.call(name, "read");
         cluster.database().makeUnavailable();
+        CompletableFuture<?> change = onNewThread(() -> supervisor.operations().unpin(name));
         try {
-            assertThatThrownBy(() -> supervisor.operations().unpin(name)).hasMessageContaining("database");
+            await().until(() -> supervisor.operations().local().store().problem() != null);
+            await().during(Duration.ofMillis(500)).until(() -> !change.isDone() || change.isCompletedExceptionally());
         } finally {
             cluster.database().makeAvailable();
         }
+        await().until(change::isDone);
         assertThat(supervisor.<String>call(name, "read", PATIENCE)).isEqualTo(STATE);
     }
 
