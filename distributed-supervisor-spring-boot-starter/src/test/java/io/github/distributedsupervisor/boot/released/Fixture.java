@@ -125,6 +125,16 @@ final class Fixture {
         return this;
     }
 
+    /** Spares the next node its waits for the killed process: 7 s for its address, and more than two of its leases. */
+    Fixture longAfterTheKill() {
+        if (LISTED_NODE.matcher(dump).find()) {
+            sql.update(
+                    "UPDATE supervisor_member SET seen_at = CURRENT_TIMESTAMP - INTERVAL '1' MINUTE WHERE cluster_name = 'shop'");
+            sql.update("UPDATE supervisor_group SET lease_millis = 300");
+        }
+        return this;
+    }
+
     /** Starts a node with a data source and the name of its application, and waits until it may run children. */
     ConfigurableApplicationContext start(String node, String... settings) {
         ConfigurableApplicationContext context = new SpringApplicationBuilder(Shop.class)

@@ -37,7 +37,8 @@ class ReleasedEventsTest {
     @ParameterizedTest
     @ValueSource(strings = {"ee0d7997", "96f325e4", "04773529"})
     void entitiesEventsPausesAndCountsOpenWhole(String release) throws Exception {
-        Fixture fixture = Fixture.load(release, newDatabase()).onTheSameMachine();
+        Fixture fixture =
+                Fixture.load(release, newDatabase()).onTheSameMachine().longAfterTheKill();
         sql = fixture.sql;
         sql.update("DELETE FROM supervised_message WHERE receiver LIKE 'ledger:%'"); // see ReleasedTransactionsTest
         assertThat(sql.queryForList("SELECT content FROM supervised_message", byte[].class))

@@ -50,7 +50,8 @@ class ReleasedRowsTest {
     @ParameterizedTest
     @FieldSource("io.github.distributedsupervisor.boot.released.ScratchDatabase#RELEASES")
     void rowsOpenWhole(String release) throws Exception {
-        Fixture fixture = Fixture.load(release, newDatabase()).onTheSameMachine();
+        Fixture fixture =
+                Fixture.load(release, newDatabase()).onTheSameMachine().longAfterTheKill();
 
         checkWhole(release, fixture);
 

@@ -42,7 +42,8 @@ class ReleasedTransactionsTest {
     @ParameterizedTest
     @ValueSource(strings = {"129bf865", "ee0d7997", "96f325e4", "04773529"})
     void childrenJobAndMessagesOpenWhole(String release) throws Exception {
-        Fixture fixture = Fixture.load(release, newDatabase()).onTheSameMachine();
+        Fixture fixture =
+                Fixture.load(release, newDatabase()).onTheSameMachine().longAfterTheKill();
         sql = fixture.sql;
         sql.update("DELETE FROM supervised_message WHERE receiver NOT LIKE 'ledger:%'"); // see ReleasedEventsTest
         checkFormats();
