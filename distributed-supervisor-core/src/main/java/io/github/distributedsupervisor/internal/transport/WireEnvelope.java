@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param unreadable why there is no envelope
  */
+@SuppressWarnings("EnumOrdinal") // the position of a kind is its byte, so new kinds are added at the end
 record WireEnvelope(@Nullable Envelope envelope, String unreadable) {
 
     static WireEnvelope read(ObjectDataInput in) {
