@@ -3,9 +3,9 @@ package io.github.distributedsupervisor.internal.codec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.distributedsupervisor.Stateful;
+import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
-import java.io.StringWriter;
 import java.net.URISyntaxException;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -15,18 +15,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import javax.tools.JavaCompiler;
-import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 
 /** One version of an application: the body of the class {@code shop.App}, compiled into a class loader of its own. */
 public final class Versions {
-
-    private static final JavaCompiler COMPILER = ToolProvider.getSystemJavaCompiler();
-
-    /** Shared, so that the JDK's classes and the libraries are indexed only once. */
-    private static final StandardJavaFileManager FILES =
-            COMPILER.getStandardFileManager(null, null, StandardCharsets.UTF_8);
 
     private final ClassLoader loader;
     private final DefaultCodec codec;
@@ -66,20 +58,16 @@ public final class Versions {
                 }
             }
             List<String> arguments = new ArrayList<>(options);
-            arguments.addAll(List.of("-cp", String.join(File.pathSeparator, libraries), "-d", directory.toString()));
-            javac(arguments, source);
+            arguments.addAll(List.of(
+                    "-cp", String.join(File.pathSeparator, libraries), "-d", directory.toString(), source.toString()));
+            ByteArrayOutputStream errors = new ByteArrayOutputStream();
+            int status = ToolProvider.getSystemJavaCompiler().run(null, null, errors, arguments.toArray(String[]::new));
+            assertThat(status).as(errors.toString(StandardCharsets.UTF_8)).isZero();
             return new Versions(
                     new URLClassLoader(new URL[] {directory.toUri().toURL()}, Versions.class.getClassLoader()));
         } catch (IOException | URISyntaxException e) {
             throw new IllegalStateException(e);
         }
-    }
-
-    private static synchronized void javac(List<String> arguments, Path source) {
-        StringWriter errors = new StringWriter();
-        boolean compiled = COMPILER.getTask(errors, FILES, null, arguments, null, FILES.getJavaFileObjects(source))
-                .call();
-        assertThat(compiled).as(errors.toString()).isTrue();
     }
 
     public DefaultCodec codec() {
