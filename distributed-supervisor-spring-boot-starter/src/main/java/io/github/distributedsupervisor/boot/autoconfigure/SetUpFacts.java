@@ -1,6 +1,6 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
-import io.github.distributedsupervisor.boot.internal.jdbc.StoreDatabase;
+import io.github.distributedsupervisor.boot.internal.jdbc.Pools;
 import io.github.distributedsupervisor.boot.internal.setup.GivenProperties;
 import io.github.distributedsupervisor.boot.internal.setup.PropertyNames;
 import io.github.distributedsupervisor.boot.internal.setup.SetUpRules;
@@ -84,8 +84,8 @@ record SetUpFacts(SupervisorProperties properties, Environment environment, Conf
 
     /** Without a data source for the store, these are the beans among which Spring would choose for an injection. */
     List<String> candidates() {
-        if (beans.containsBean(StoreDatabase.DATA_SOURCE_BEAN)) {
-            return List.of(StoreDatabase.DATA_SOURCE_BEAN);
+        if (beans.containsBean(Pools.STORE_BEAN)) {
+            return List.of(Pools.STORE_BEAN);
         }
         List<String> all = Stream.of(BeanFactoryUtils.beanNamesForTypeIncludingAncestors(beans, DataSource.class))
                 .filter(name -> isInjected(definitionOf(name)))

@@ -4,6 +4,7 @@ import com.hazelcast.core.HazelcastInstance;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.boot.internal.jdbc.ListenerClasses;
 import io.github.distributedsupervisor.boot.internal.jdbc.Owner;
+import io.github.distributedsupervisor.boot.internal.jdbc.Pools;
 import io.github.distributedsupervisor.boot.internal.jdbc.Sessions;
 import io.github.distributedsupervisor.boot.internal.jdbc.StoreDatabase;
 import io.github.distributedsupervisor.boot.internal.jdbc.pool.PoolProblem;
@@ -62,10 +63,9 @@ class SupervisorStoreAutoConfiguration {
 
     SupervisorStoreAutoConfiguration(SetUp setUp, ObjectProvider<DataSource> ofApplication, BeanFactory beanFactory) {
         this.setUp = setUp;
-        this.onlyForStore = beanFactory.containsBean(StoreDatabase.DATA_SOURCE_BEAN);
-        this.dataSource = onlyForStore
-                ? beanFactory.getBean(StoreDatabase.DATA_SOURCE_BEAN, DataSource.class)
-                : ofApplication.getObject();
+        this.onlyForStore = beanFactory.containsBean(Pools.STORE_BEAN);
+        this.dataSource =
+                onlyForStore ? beanFactory.getBean(Pools.STORE_BEAN, DataSource.class) : ofApplication.getObject();
     }
 
     @Bean
@@ -179,7 +179,7 @@ class SupervisorStoreAutoConfiguration {
         @ConditionalOnSingleCandidate(DataSource.class)
         static final class OfApplication {}
 
-        @ConditionalOnBean(name = StoreDatabase.DATA_SOURCE_BEAN)
+        @ConditionalOnBean(name = Pools.STORE_BEAN)
         static final class OnlyForStore {}
     }
 

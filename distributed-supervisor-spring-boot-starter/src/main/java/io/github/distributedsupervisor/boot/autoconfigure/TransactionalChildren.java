@@ -2,7 +2,7 @@ package io.github.distributedsupervisor.boot.autoconfigure;
 
 import io.github.distributedsupervisor.boot.internal.OncePerClusterChildren;
 import io.github.distributedsupervisor.boot.internal.children.ChildTypes;
-import io.github.distributedsupervisor.boot.internal.jdbc.StoreDatabase;
+import io.github.distributedsupervisor.boot.internal.jdbc.Pools;
 import io.github.distributedsupervisor.boot.internal.jdbc.TurnStatements;
 import io.github.distributedsupervisor.boot.internal.jdbc.transactions.ManagerListener;
 import io.github.distributedsupervisor.boot.internal.jdbc.transactions.SpringTransactions;
@@ -96,8 +96,8 @@ final class TransactionalChildren {
 
     private static TransactionalMethods withoutTable(
             ConfigurableListableBeanFactory beanFactory, SupervisorProperties properties) {
-        DataSource ofStore = beanFactory.containsBean(StoreDatabase.DATA_SOURCE_BEAN)
-                ? beanFactory.getBean(StoreDatabase.DATA_SOURCE_BEAN, DataSource.class)
+        DataSource ofStore = beanFactory.containsBean(Pools.STORE_BEAN)
+                ? beanFactory.getBean(Pools.STORE_BEAN, DataSource.class)
                 : beanFactory.getBean(DataSource.class);
         return new TransactionalMethods(
                 beanFactory,

@@ -14,7 +14,7 @@ import io.github.distributedsupervisor.Durable;
 import io.github.distributedsupervisor.Restart;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.SupervisedChild;
-import io.github.distributedsupervisor.boot.internal.jdbc.StoreDatabase;
+import io.github.distributedsupervisor.boot.internal.jdbc.Pools;
 import io.github.distributedsupervisor.exception.ChildStartException;
 import io.github.distributedsupervisor.internal.records.rows.ClusterDatabase;
 import io.github.distributedsupervisor.internal.records.rows.RowTable.Row;
@@ -102,7 +102,7 @@ abstract class ChildStoreContract {
                 .bannerMode(Banner.Mode.OFF)
                 .registerShutdownHook(false)
                 .initializers((GenericApplicationContext created) -> created.registerBean(
-                        StoreDatabase.DATA_SOURCE_BEAN, DataSource.class, () -> new DelegatingDataSource(dataSource)))
+                        Pools.STORE_BEAN, DataSource.class, () -> new DelegatingDataSource(dataSource)))
                 .properties(
                         "distributed-supervisor.cluster.name=" + clusterName,
                         "distributed-supervisor.store.initialize-schema=always",

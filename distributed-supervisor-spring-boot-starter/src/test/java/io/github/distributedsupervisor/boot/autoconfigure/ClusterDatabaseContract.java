@@ -8,6 +8,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import io.github.distributedsupervisor.boot.internal.jdbc.ListenerClasses;
 import io.github.distributedsupervisor.boot.internal.jdbc.MemberTable;
 import io.github.distributedsupervisor.boot.internal.jdbc.Owner;
+import io.github.distributedsupervisor.boot.internal.jdbc.Pools;
 import io.github.distributedsupervisor.boot.internal.jdbc.Statements;
 import io.github.distributedsupervisor.boot.internal.jdbc.StoreDatabase;
 import io.github.distributedsupervisor.boot.internal.jdbc.Tables;
@@ -173,7 +174,7 @@ abstract class ClusterDatabaseContract extends RowTableContract {
     }
 
     static class StoreWithoutAutoCommit {
-        @Bean(name = StoreDatabase.DATA_SOURCE_BEAN, defaultCandidate = false)
+        @Bean(name = Pools.STORE_BEAN, defaultCandidate = false)
         DataSource store(DataSourceProperties properties) {
             HikariDataSource pool = properties
                     .initializeDataSourceBuilder()

@@ -161,7 +161,7 @@ final class BacklogCounts {
         long highestId = reads().query("SELECT MAX(id) FROM " + rows.table(), (row, number) -> row.getLong(1))
                 .get(0);
         Sql ofTypes = dialect()
-                .anyOf(TYPE, new Statements.ArrayOf("varchar", standing.types().toArray(String[]::new)));
+                .anyOf(TYPE, new Sql.ArrayOf("varchar", standing.types().toArray(String[]::new)));
         Sql ofReceivers = dialect().hasReceiver(standing.receivers().keySet());
         Sql which = Sql.of(
                 "(" + ofTypes.text() + " OR " + ofReceivers.text() + ")", ofTypes.values(), ofReceivers.values());
@@ -222,7 +222,7 @@ final class BacklogCounts {
         String dead = "retry_at = " + MessageFailure.NEVER;
         List<String> kinds =
                 List.of(due + " AND NOT (" + dead + ")", "retry_at = 0 AND due_at > " + now, dead, "due_at < 0");
-        String sql = "SELECT " + ChildColumns.each(kinds, "COUNT(CASE WHEN # THEN 1 END)")
+        String sql = "SELECT " + Sql.each(kinds, "COUNT(CASE WHEN # THEN 1 END)")
                 + ", COALESCE(MIN(CASE WHEN " + due + " THEN due_since END), " + now + "), " + TYPE
                 + " AS receiver_type FROM " + source.text() + " GROUP BY receiver_type";
         return reads()

@@ -1,11 +1,10 @@
 package io.github.distributedsupervisor.boot.internal.jdbc;
 
-import io.github.distributedsupervisor.boot.internal.jdbc.Statements.ArrayOf;
+import io.github.distributedsupervisor.boot.internal.jdbc.Sql.ArrayOf;
 import io.github.distributedsupervisor.internal.turn.transactions.StoredChild;
 import java.sql.Timestamp;
 import java.time.Instant;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /** The columns of the table of children, and their parameters in statements. */
 final class ChildColumns {
@@ -52,10 +51,6 @@ final class ChildColumns {
 
     /** Repeats a text for each column, whose name takes the place of {@code #}. */
     private static String each(String text) {
-        return each(COLUMNS, text);
-    }
-
-    static String each(List<String> columns, String text) {
-        return columns.stream().map(column -> text.replace("#", column)).collect(Collectors.joining(", "));
+        return Sql.each(COLUMNS, text);
     }
 }

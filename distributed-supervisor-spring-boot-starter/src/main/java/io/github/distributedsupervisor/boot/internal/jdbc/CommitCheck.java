@@ -76,7 +76,7 @@ final class CommitCheck {
                     "Check that no wrapper of the DataSource, proxy or initial statement keeps connections in a"
                             + " transaction, that reads go to the primary database, and that no trigger, policy or"
                             + " engine drops rows. Or give the store a plain pool of its own: a DataSource with"
-                            + " @Bean(name = \"" + StoreDatabase.DATA_SOURCE_BEAN + "\", defaultCandidate = false).");
+                            + " @Bean(name = \"" + Pools.STORE_BEAN + "\", defaultCandidate = false).");
         }
     }
 

@@ -2,9 +2,7 @@ package io.github.distributedsupervisor.boot.internal.jdbc;
 
 import io.github.distributedsupervisor.internal.support.LogText;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -54,7 +52,7 @@ final class Connector {
                             + " transactions hold all of them, no child can start and nothing is saved. The cluster keeps one connection  for its heartbeats. Give the store"
                             + " a pool of its own: a DataSource with @Bean(name = \"{}\", defaultCandidate = false).",
                     why,
-                    StoreDatabase.DATA_SOURCE_BEAN);
+                    Pools.STORE_BEAN);
         }
     }
 
@@ -120,26 +118,19 @@ final class Connector {
                 anyUser ? null : user,
                 Objects.equals(role, user) ? null : role,
                 connection.getCatalog(),
-                dialect == Dialect.POSTGRESQL ? ask(connection, "current_schemas(false)") : connection.getSchema());
+                dialect == Dialect.POSTGRESQL ? Sql.ask(connection, "current_schemas(false)") : connection.getSchema());
     }
 
     /** A driver reports the user of the login, also after {@code SET ROLE}. */
     private @Nullable String roleOf(Connection connection) throws SQLException {
         if (dialect == Dialect.POSTGRESQL) {
-            return ask(connection, "current_user");
+            return Sql.ask(connection, "current_user");
         }
         try {
-            return dialect == Dialect.MYSQL ? ask(connection, "CURRENT_ROLE()") : null;
+            return dialect == Dialect.MYSQL ? Sql.ask(connection, "CURRENT_ROLE()") : null;
         } catch (SQLException e) {
             LOGGER.debug("The database has no roles", e);
             return null;
-        }
-    }
-
-    static @Nullable String ask(Connection connection, String expression) throws SQLException {
-        try (Statement statement = connection.createStatement();
-                ResultSet answer = statement.executeQuery("SELECT " + expression)) {
-            return answer.next() ? answer.getString(1) : null;
         }
     }
 

@@ -25,8 +25,7 @@ final class Ddl {
 
     private static void runOnPostgres(Link link, String statement) throws SQLException {
         try {
-            link.execute(
-                    "BEGIN; SET LOCAL lock_timeout = '" + Statements.LOCK_SECONDS + "s'; " + statement + "; COMMIT");
+            link.execute("BEGIN; SET LOCAL lock_timeout = '" + Sql.LOCK_SECONDS + "s'; " + statement + "; COMMIT");
         } catch (SQLException e) {
             link.execute("ROLLBACK");
             throw e;

@@ -226,7 +226,23 @@ record DueMessages(
         Sql ids = Sql.of(
                 "SELECT id FROM " + table + Owner.WHERE + " AND receiver = ?" + limit(1_000), owner.key(), former);
         Sql change = Sql.of(dialect().updateByIds(table) + " SET receiver = ? WHERE receiver = ?", receiver, former);
-        return dialect().changeSelected(statements, change, ids) > 0;
+        return changeSelected(change, ids) > 0;
+    }
+
+    /**
+     * Changes the rows whose ids a query selects, and returns their number. Only PostgreSQL gets it as a subquery: H2 would run it
+     * again for each row, and MySQL would wait for open senders.
+     *
+     * @param change ends with a condition
+     */
+    int changeSelected(Sql change, Sql ids) {
+        Statements.Runner writes = statements.of(Purpose.BACKGROUND_WRITE);
+        if (statements.dialect() == Dialect.POSTGRESQL) {
+            return writes.change(change.and(Sql.of("id = ANY (ARRAY(" + ids.text() + "))", ids.values())));
+        }
+        List<Long> found =
+                statements.of(Purpose.BACKGROUND_READ).query(ids.text(), (row, number) -> row.getLong(1), ids.values());
+        return found.isEmpty() ? 0 : writes.change(change.and(dialect().hasId(found)));
     }
 
     static List<?> keyOf(StoredMessage message) {

@@ -54,7 +54,7 @@ public final class FirstConnection {
                         "The DataSource that is to keep the children gives no connection at the start: "
                                 + e.getMessage(),
                         "Give a routing DataSource a default target, or declare one for the supervisor with @Bean(name = \""
-                                + StoreDatabase.DATA_SOURCE_BEAN + "\", defaultCandidate = false)."
+                                + Pools.STORE_BEAN + "\", defaultCandidate = false)."
                                 + SetUpRules.OR_MEMORY,
                         e);
             }

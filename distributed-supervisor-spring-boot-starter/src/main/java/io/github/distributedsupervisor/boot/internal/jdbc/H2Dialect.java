@@ -27,6 +27,6 @@ final class H2Dialect extends TransactionDialect {
 
     @Override
     boolean hasWritten(Connection connection, @Nullable Long writesBefore) throws SQLException {
-        return Connector.ask(connection, "TRANSACTION_ID()") != null;
+        return Sql.ask(connection, "TRANSACTION_ID()") != null;
     }
 }

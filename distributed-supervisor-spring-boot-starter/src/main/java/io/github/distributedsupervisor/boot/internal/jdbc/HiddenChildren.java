@@ -67,7 +67,7 @@ public final class HiddenChildren {
         try {
             reads.exists("SELECT 1 FROM " + tables.message() + " WHERE 1 = 0");
         } catch (DataAccessException e) {
-            if (MessageInserts.isDenied(e.getCause())) {
+            if (SqlFailure.of(e.getCause()).isDenied()) {
                 return List.of();
             }
             throw e;

@@ -303,7 +303,7 @@ public final class JdbcMessageTable implements MessageTable {
     /** Returns whether the batch was full. */
     private boolean updateBatch(String change, List<?> values, String ids, List<?> ofIds) {
         Sql update = new Sql(forms.updateByIds(table) + " SET " + change, values);
-        return forms.changeSelected(statements, update, new Sql(ids, ofIds)) == RELEASED_AT_ONCE;
+        return rows.changeSelected(update, new Sql(ids, ofIds)) == RELEASED_AT_ONCE;
     }
 
     @Override
@@ -324,7 +324,7 @@ public final class JdbcMessageTable implements MessageTable {
 
     @Override
     public List<Head> heads(String after, int limit) {
-        return rows.bookmarks().found(rows.hints().run(() -> forms.heads(rows, after, limit)));
+        return rows.bookmarks().found(rows.hints().run(() -> new HeadFinder(rows).heads(after, limit)));
     }
 
     @Override
@@ -463,7 +463,7 @@ public final class JdbcMessageTable implements MessageTable {
         long all = 0;
         long deleted;
         do {
-            deleted = forms.changeSelected(statements, deletion, ids);
+            deleted = rows.changeSelected(deletion, ids);
             all += deleted;
         } while (deleted > DELETED_AT_ONCE / 2); // the receiver may have deleted some of a full batch
         if (all > 0) {

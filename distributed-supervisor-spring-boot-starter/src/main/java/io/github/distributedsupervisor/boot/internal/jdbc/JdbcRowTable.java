@@ -105,8 +105,7 @@ final class JdbcRowTable implements RowTable {
             // for each name
             String sql = "SELECT c.* FROM unnest(?::text[]) AS n (wanted), LATERAL (" + select + Owner.WHERE
                     + " AND child_name = wanted OFFSET 0) c";
-            return toMap(runner.query(
-                    sql, mapper, new Statements.ArrayOf("text", names.toArray(String[]::new)), owner.key()));
+            return toMap(runner.query(sql, mapper, new Sql.ArrayOf("text", names.toArray(String[]::new)), owner.key()));
         }
         String sql = select + Owner.WHERE + " AND child_name IN (?" + ", ?".repeat(names.size() - 1) + ")";
         return toMap(runner.query(sql, mapper, owner.key(), List.copyOf(names)));

@@ -33,6 +33,6 @@ public final class JoinedCommit {
         if (failure != null) {
             throw failure;
         }
-        Statements.requireReplicated(warnings);
+        SqlFailure.requireReplicated(warnings);
     }
 }

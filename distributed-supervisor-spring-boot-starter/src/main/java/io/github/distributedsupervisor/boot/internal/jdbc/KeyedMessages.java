@@ -94,7 +94,7 @@ record KeyedMessages(DueMessages due) implements KeyRows {
     @Override
     public List<First> of(Scope scope, List<Long> keys) {
         if (isPostgres()) {
-            Statements.ArrayOf array = new Statements.ArrayOf("bigint", keys.toArray(Long[]::new));
+            Sql.ArrayOf array = new Sql.ArrayOf("bigint", keys.toArray(Long[]::new));
             return firstOf(scope, Sql.of("UNNEST(?) AS k (event_key)", array));
         }
         return IntStream.iterate(0, from -> from < keys.size(), from -> from + KEYS_IN_UNION)
@@ -186,7 +186,7 @@ record KeyedMessages(DueMessages due) implements KeyRows {
                     + (isPostgres() ? "BETWEEN ? AND ? ORDER BY receiver, id" : "IN (?, ?) ORDER BY id")
                     + dialect().limit(ADOPTED_AT_ONCE) + forms.unlessLocked();
             Sql keyless = Sql.of(ids, due.owner().key(), receiver, receiver);
-            return forms.changeSelected(due.statements(), change, keyless) > 0;
+            return due.changeSelected(change, keyless) > 0;
         });
     }
 

@@ -73,7 +73,7 @@ final class Link {
 
     private boolean setForWrites() throws SQLException {
         limitAnswers(Purpose.READ.seconds * 1_000);
-        return PostgresSettings.setForSession(connection);
+        return PostgresSettings.setForSession(connection, Purpose.WRITE.seconds);
     }
 
     private void limitLocks() throws SQLException {
@@ -82,7 +82,7 @@ final class Link {
             usual.next();
             usualLockLimits = String.format(Locale.ROOT, LIMIT_LOCKS, usual.getLong(1), usual.getLong(2));
         }
-        execute(String.format(Locale.ROOT, LIMIT_LOCKS, Statements.LOCK_SECONDS, Statements.LOCK_SECONDS));
+        execute(String.format(Locale.ROOT, LIMIT_LOCKS, Sql.LOCK_SECONDS, Sql.LOCK_SECONDS));
     }
 
     /** Without this limit, it takes many minutes until the operating system notices that a server is gone. */

@@ -79,13 +79,12 @@ final class MysqlDialect extends TransactionDialect {
     private String eachIdleLimit(String text) {
         List<String> ofMariaDb = List.of(
                 "idle_transaction_timeout", "idle_write_transaction_timeout", "idle_readonly_transaction_timeout");
-        return ChildColumns.each(List.of("wait_timeout", "net_write_timeout"), text)
-                + (variables.containsKey("idle_transaction_timeout") ? ", " + ChildColumns.each(ofMariaDb, text) : "");
+        return Sql.each(List.of("wait_timeout", "net_write_timeout"), text)
+                + (variables.containsKey("idle_transaction_timeout") ? ", " + Sql.each(ofMariaDb, text) : "");
     }
 
     private String eachLimit(String text) {
-        return ChildColumns.each(List.of("innodb_lock_wait_timeout", "lock_wait_timeout"), text) + ", "
-                + eachIdleLimit(text);
+        return Sql.each(List.of("innodb_lock_wait_timeout", "lock_wait_timeout"), text) + ", " + eachIdleLimit(text);
     }
 
     private static String withTime(String limits, Duration time) {
@@ -126,7 +125,7 @@ final class MysqlDialect extends TransactionDialect {
 
     @Override
     boolean isReplica(Connection connection) throws SQLException {
-        return "0".equals(Connector.ask(connection, IS_PRIMARY));
+        return "0".equals(Sql.ask(connection, IS_PRIMARY));
     }
 
     @Override
@@ -139,7 +138,7 @@ final class MysqlDialect extends TransactionDialect {
         Sql.execute(connection, "SET " + keep + ", " + withTime(limitAll, Duration.ofSeconds(PROBE_SECONDS)));
         String ignored;
         try {
-            ignored = Connector.ask(
+            ignored = Sql.ask(
                     connection, "CONCAT_WS(', ', " + eachLimit("IF(@@# = " + PROBE_SECONDS + ", NULL, '#')") + ")");
         } finally {
             Sql.execute(connection, restore);
@@ -167,7 +166,7 @@ final class MysqlDialect extends TransactionDialect {
     }
 
     @Override
-    void begin(Connection connection, RowInTransaction turn, int idleSeconds) throws SQLException {
+    void begin(Connection connection, TurnWriter turn, int idleSeconds) throws SQLException {
         if (turn.hasMethod()) {
             Sql.execute(connection, "SET " + keep + ", " + withTime(limitIdling, Duration.ofSeconds(idleSeconds)));
             OF_TURN.set(connection.setSavepoint(SAVEPOINT));
@@ -177,8 +176,7 @@ final class MysqlDialect extends TransactionDialect {
     }
 
     @Override
-    List<Integer> write(Connection connection, RowInTransaction turn, List<Sql> changes, String child)
-            throws SQLException {
+    List<Integer> write(Connection connection, TurnWriter turn, List<Sql> changes, String child) throws SQLException {
         if (turn.hasMethod()) {
             requireSameTransaction(connection, child);
             Sql.execute(connection, "SET " + withTime(limitAll, turn.lease()));
@@ -266,7 +264,7 @@ final class MysqlDialect extends TransactionDialect {
     }
 
     @Override
-    Sql anyOf(String column, Statements.ArrayOf values) {
+    Sql anyOf(String column, Sql.ArrayOf values) {
         return in(column, "?", List.of((Object[]) values.elements()));
     }
 

@@ -74,7 +74,7 @@ record NamedMessages(DueMessages due, Owner markers, Runnable deleted) {
     private List<NameRules.Row> rowsOf(Set<String> names) {
         // H2 must sort; see anyOf
         String id = due.statements().dialect() == Dialect.H2 ? "id + 0" : "id";
-        Sql named = dialect().anyOf("message_name", new Statements.ArrayOf("varchar", names.toArray(String[]::new)));
+        Sql named = dialect().anyOf("message_name", new Sql.ArrayOf("varchar", names.toArray(String[]::new)));
         return due.statements()
                 .of(Purpose.BACKGROUND_READ)
                 .query(

@@ -1,6 +1,6 @@
 package io.github.distributedsupervisor.boot.internal.jdbc;
 
-import io.github.distributedsupervisor.boot.internal.jdbc.Statements.ArrayOf;
+import io.github.distributedsupervisor.boot.internal.jdbc.Sql.ArrayOf;
 import io.github.distributedsupervisor.internal.records.Group;
 import io.github.distributedsupervisor.internal.records.rows.RowTable;
 import io.github.distributedsupervisor.internal.records.rows.RowTable.Row;
@@ -284,6 +284,6 @@ record OwnedRowWrites(Statements statements, Tables tables, Owner owner, String 
     }
 
     private static String each(String text) {
-        return ChildColumns.each(COLUMNS, text);
+        return Sql.each(COLUMNS, text);
     }
 }

@@ -14,6 +14,9 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 /** Deals with the pools of the application, whose connections keep the schema that their last user has chosen. */
 public final class Pools {
 
+    /** The name of the bean with which an application gives the store a data source of its own. */
+    public static final String STORE_BEAN = "supervisorStoreDataSource";
+
     private Pools() {}
 
     /** Also finds a router inside wrappers, such as a lazy proxy. */

@@ -37,8 +37,10 @@ final class PostgresCommit {
     /**
      * Whether the checks can be left to the server. A failed check ends the transaction, so the database must be known beforehand.
      * Otherwise a turn would fail only because the server has restarted some time ago.
+     *
+     * @param identity see {@link TransactionDialect#identity}
      */
-    boolean isPossible(Connection connection, TablePlace place) throws SQLException {
+    boolean isPossible(Connection connection, String identity, TurnWriter turn) throws SQLException {
         if (!connection.getClass().getName().equals(OF_POOL)) {
             return false;
         }
@@ -48,11 +50,10 @@ final class PostgresCommit {
             String direct = PostgresSettings.isWithoutPooler(physical);
             database = direct == null
                     ? ""
-                    : String.valueOf(Connector.ask(
-                            connection, "CASE WHEN " + direct + " THEN " + place.dialect.identity() + " END"));
+                    : String.valueOf(Sql.ask(connection, "CASE WHEN " + direct + " THEN " + identity + " END"));
             databases.put(physical, database);
         }
-        return database.equals(place.database());
+        return database.equals(turn.database());
     }
 
     /**
@@ -62,7 +63,7 @@ final class PostgresCommit {
      */
     List<Integer> send(
             Connection connection,
-            RowInTransaction turn,
+            TurnWriter turn,
             List<Sql> changes,
             List<Integer> expected,
             String child,
@@ -71,7 +72,7 @@ final class PostgresCommit {
         List<String> texts = new ArrayList<>(changes.size());
         List<Object> values = new ArrayList<>();
         List<Integer> counts = new ArrayList<>(Collections.nCopies(changes.size(), 1));
-        values.add(turn.place().database());
+        values.add(turn.database());
         for (int i = 0; i < changes.size(); i++) {
             texts.add(changes.get(i).text());
             values.add(changes.get(i).values());
@@ -83,7 +84,7 @@ final class PostgresCommit {
         String sql =
                 turn.text(List.of(texts, expected.size(), turn.hasMethod()), () -> sql(turn, texts, expected.size()));
         try (PreparedStatement statement = connection.prepareStatement(sql)) {
-            turn.writes().statements().bind(statement, 1, values);
+            turn.bind(statement, values);
             try {
                 statement.execute();
             } catch (SQLException e) {
@@ -100,9 +101,9 @@ final class PostgresCommit {
         return counts;
     }
 
-    private static String sql(RowInTransaction turn, List<String> changes, int counted) {
+    private static String sql(TurnWriter turn, List<String> changes, int counted) {
         StringJoiner all = new StringJoiner("; ", "", "; COMMIT");
-        all.add(PostgresDialect.limitsOf(turn) + ", " + check(turn.place().condition(), OF_PLACE)
+        all.add(PostgresDialect.limitsOf(turn) + ", " + check(turn.reachesDatabase(), OF_PLACE)
                 + (turn.hasMethod() ? ", " + check(PostgresDialect.IS_MARKED, OF_MARK) : ""));
         for (int i = 0; i < changes.size(); i++) {
             String count = " RETURNING 1) SELECT " + check("count(*) = ?", Integer.toString(i)) + " FROM changed";

@@ -1,7 +1,6 @@
 package io.github.distributedsupervisor.boot.internal.jdbc;
 
 import io.github.distributedsupervisor.internal.turn.transactions.BrokenTransactionException;
-import io.github.distributedsupervisor.internal.turn.transactions.MessageTable;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -71,7 +70,7 @@ final class PostgresDialect extends TransactionDialect {
 
     /** A host that stops reading a large result is not idle, and needs the limit of TCP. Unlike a query, {@code SET} takes no snapshot. */
     @Override
-    void begin(Connection connection, RowInTransaction turn, int idleSeconds) throws SQLException {
+    void begin(Connection connection, TurnWriter turn, int idleSeconds) throws SQLException {
         if (turn.hasMethod()) {
             String sql = turn.texts().get(idleSeconds);
             if (sql == null) { // the driver parses the version each time
@@ -88,7 +87,7 @@ final class PostgresDialect extends TransactionDialect {
     }
 
     /** The beginning of a query that gives the last statements and the commit their limits. */
-    static String limitsOf(RowInTransaction turn) {
+    static String limitsOf(TurnWriter turn) {
         return LIMITS.replace("#", Long.toString(turn.lease().toMillis()));
     }
 
@@ -99,21 +98,20 @@ final class PostgresDialect extends TransactionDialect {
 
     /** Sends the limits and all changes in one round trip. */
     @Override
-    List<Integer> write(Connection connection, RowInTransaction turn, List<Sql> changes, String child)
-            throws SQLException {
+    List<Integer> write(Connection connection, TurnWriter turn, List<Sql> changes, String child) throws SQLException {
         List<String> texts = new ArrayList<>(changes.size());
         List<Object> values = new ArrayList<>(changes.size() + 1);
-        values.add(turn.place().database());
+        values.add(turn.database());
         for (Sql change : changes) {
             texts.add(change.text());
             values.add(change.values());
         }
         String sql = turn.text(
                 texts,
-                () -> limitsOf(turn) + ", " + IS_MARKED + ", " + turn.place().condition() + "; "
+                () -> limitsOf(turn) + ", " + IS_MARKED + ", " + turn.reachesDatabase() + "; "
                         + String.join("; ", texts));
         try (PreparedStatement statement = connection.prepareStatement(sql)) {
-            turn.writes().statements().bind(statement, 1, values);
+            turn.bind(statement, values);
             statement.execute();
             ResultSet checks = statement.getResultSet();
             if (!checks.next() || (turn.hasMethod() && !checks.getBoolean(2))) {
@@ -133,12 +131,12 @@ final class PostgresDialect extends TransactionDialect {
 
     @Override
     void confirm(Connection connection) throws SQLException {
-        Statements.requireReplicated(connection.getWarnings());
+        SqlFailure.requireReplicated(connection.getWarnings());
     }
 
     @Override
     boolean hasWritten(Connection connection, @Nullable Long writesBefore) throws SQLException {
-        return Connector.ask(connection, "txid_current_if_assigned()") != null;
+        return Sql.ask(connection, "txid_current_if_assigned()") != null;
     }
 
     /** The commit must be durable, because the receiver may act on another system. */
@@ -148,38 +146,7 @@ final class PostgresDialect extends TransactionDialect {
     }
 
     @Override
-    int changeSelected(Statements statements, Sql change, Sql ids) {
-        return statements
-                .of(Purpose.BACKGROUND_WRITE)
-                .change(change.and(Sql.of("id = ANY (ARRAY(" + ids.text() + "))", ids.values())));
-    }
-
-    @Override
     String unlessLocked() {
         return " FOR UPDATE SKIP LOCKED";
-    }
-
-    @Override
-    List<MessageTable.Head> heads(DueMessages due, String after, int limit) {
-        return readyHeads(due, Long.MAX_VALUE, after, limit);
-    }
-
-    /** Skips through the index from one receiver to the next, so a long backlog of one costs nothing. */
-    @Override
-    List<MessageTable.Head> readyHeads(DueMessages due, long now, String after, int limit) {
-        int maxSkipped = 50_000; // then waiting receivers fill the page, which bounds the time of the statement
-        return due.heads(
-                "WITH RECURSIVE h AS ((" + firstBehind("?", due) + ") UNION ALL SELECT n.* FROM h, LATERAL ("
-                        + firstBehind("h.receiver", due)
-                        + ") n) SELECT * FROM (SELECT *, row_number() OVER () AS step FROM h) s"
-                        + " WHERE retry_at <= ? OR receiver" + ReadyHeads.OF_LISTENER + " OR step > " + maxSkipped,
-                limit,
-                after,
-                due.owner().key(),
-                now);
-    }
-
-    private static String firstBehind(String receiver, DueMessages due) {
-        return "SELECT receiver, retry_at" + due.behind(receiver) + " LIMIT 1";
     }
 }

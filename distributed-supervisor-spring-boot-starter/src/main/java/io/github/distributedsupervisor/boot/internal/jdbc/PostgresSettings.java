@@ -30,7 +30,7 @@ final class PostgresSettings {
 
     /** The other values of {@code synchronous_commit} are an administrator's choice, which each statement follows. */
     private static final String FOR_SESSION = "SELECT concat("
-            + limits(Integer.toString(Purpose.WRITE.seconds), false)
+            + limits("#", false)
             + " set_config('default_transaction_isolation', 'read committed', false),"
             + " set_config('client_min_messages', 'warning', false),"
             + " set_config('synchronous_commit', 'on', false)) IS NULL"
@@ -40,7 +40,7 @@ final class PostgresSettings {
 
     private static String limits(String seconds, boolean local) {
         String end = "', " + local + "),";
-        return "set_config('lock_timeout', '" + (Statements.LOCK_SECONDS * 1_000 - 100) + end
+        return "set_config('lock_timeout', '" + (Sql.LOCK_SECONDS * 1_000 - 100) + end
                 + " set_config('statement_timeout', '" + seconds + "s" + end
                 + " set_config('idle_in_transaction_session_timeout', '10s" + end;
     }
@@ -51,17 +51,17 @@ final class PostgresSettings {
     }
 
     /**
-     * Gives a session the settings of {@link Purpose#WRITE}, unless others may use it too.
+     * Gives a session the settings for statements of so many seconds, unless others may use it too.
      *
      * @return whether the session has the settings now
      */
-    static boolean setForSession(Connection connection) throws SQLException {
+    static boolean setForSession(Connection connection, int seconds) throws SQLException {
         String direct = isWithoutPooler(connection);
         if (direct == null) {
             return false;
         }
         try (Statement statement = connection.createStatement();
-                ResultSet set = statement.executeQuery(FOR_SESSION + direct)) {
+                ResultSet set = statement.executeQuery(FOR_SESSION.replace("#", Integer.toString(seconds)) + direct)) {
             return set.next();
         }
     }

@@ -1,6 +1,6 @@
 package io.github.distributedsupervisor.boot.internal.jdbc;
 
-import io.github.distributedsupervisor.boot.internal.jdbc.Statements.ArrayOf;
+import io.github.distributedsupervisor.boot.internal.jdbc.Sql.ArrayOf;
 import io.github.distributedsupervisor.internal.turn.transactions.StoredChild;
 import io.github.distributedsupervisor.internal.turn.transactions.StoredReceipt;
 import java.nio.ByteBuffer;
@@ -22,11 +22,9 @@ record ReceiptWrites(Dialect dialect, String table, Owner owner) {
     private static final List<String> KEY = List.of("cluster_name", "supervisor_name", "child_name", "key_hash");
 
     /** The last column has no default, and only a node of 0.7.0 reads it. */
-    private static final String COLUMNS =
-            ChildColumns.each(KEY, "#") + ", " + ChildColumns.each(CHANGING, "#") + ", recent_until";
+    private static final String COLUMNS = Sql.each(KEY, "#") + ", " + Sql.each(CHANGING, "#") + ", recent_until";
 
-    private static final String NEW_COLUMNS =
-            ChildColumns.each(KEY, "new_#") + ", " + ChildColumns.each(CHANGING, "new_#");
+    private static final String NEW_COLUMNS = Sql.each(KEY, "new_#") + ", " + Sql.each(CHANGING, "new_#");
 
     /** A receipt with its child. */
     record Row(StoredChild child, StoredReceipt receipt) {}
@@ -79,7 +77,7 @@ record ReceiptWrites(Dialect dialect, String table, Owner owner) {
     Sql within(List<Row> rows, String writtenNames) {
         String source = "SELECT ?::text AS new_cluster_name, ?::text AS new_supervisor_name, * FROM unnest(?::text[],"
                 + " ?::bytea[], ?::bytea[], ?::int8[]) AS n (new_child_name, new_key_hash, "
-                + ChildColumns.each(CHANGING, "new_#") + ") WHERE new_child_name IN (" + writtenNames + ")";
+                + Sql.each(CHANGING, "new_#") + ") WHERE new_child_name IN (" + writtenNames + ")";
         return Sql.of(
                 upsert(source),
                 owner.key(),
@@ -100,7 +98,7 @@ record ReceiptWrites(Dialect dialect, String table, Owner owner) {
             case MYSQL -> "CAST(? AS BINARY)";
             case H2 -> "CAST(? AS VARBINARY)";
         };
-        return "SELECT " + ChildColumns.each(KEY.subList(0, 3), text + " AS new_#") + ", " + bytes
+        return "SELECT " + Sql.each(KEY.subList(0, 3), text + " AS new_#") + ", " + bytes
                 + " AS new_key_hash, " + bytes + " AS new_content, " + number()
                 + " AS new_expires_at";
     }
@@ -114,17 +112,17 @@ record ReceiptWrites(Dialect dialect, String table, Owner owner) {
         String insertion = " (" + COLUMNS + ") SELECT " + NEW_COLUMNS + ", 0 FROM (" + source + ") s";
         return switch (dialect) {
             case POSTGRESQL ->
-                "INSERT INTO " + table + " AS r" + insertion + " ON CONFLICT (" + ChildColumns.each(KEY, "#")
-                        + ") DO UPDATE SET " + ChildColumns.each(CHANGING, "# = EXCLUDED.#")
+                "INSERT INTO " + table + " AS r" + insertion + " ON CONFLICT (" + Sql.each(KEY, "#")
+                        + ") DO UPDATE SET " + Sql.each(CHANGING, "# = EXCLUDED.#")
                         + " WHERE r.expires_at < EXCLUDED.expires_at";
             case MYSQL ->
                 "INSERT INTO " + table + insertion + " ON DUPLICATE KEY UPDATE "
-                        + ChildColumns.each(CHANGING, "# = IF(expires_at < new_expires_at, new_#, #)");
+                        + Sql.each(CHANGING, "# = IF(expires_at < new_expires_at, new_#, #)");
             case H2 ->
                 "MERGE INTO " + table + " r USING (" + source + ") s ON "
-                        + ChildColumns.each(KEY, "r.# = s.new_#").replace(",", " AND")
+                        + Sql.each(KEY, "r.# = s.new_#").replace(",", " AND")
                         + " WHEN MATCHED AND expires_at < new_expires_at THEN UPDATE SET "
-                        + ChildColumns.each(CHANGING, "# = new_#") + " WHEN NOT MATCHED THEN INSERT (" + COLUMNS
+                        + Sql.each(CHANGING, "# = new_#") + " WHEN NOT MATCHED THEN INSERT (" + COLUMNS
                         + ") VALUES (" + NEW_COLUMNS + ", 0)";
         };
     }

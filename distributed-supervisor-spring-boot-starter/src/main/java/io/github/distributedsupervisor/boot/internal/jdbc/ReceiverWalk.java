@@ -24,26 +24,24 @@ final class ReceiverWalk {
     private static final int GROWTH = 4;
 
     private final DueMessages due;
+    private final HeadFinder finder;
     private volatile @Nullable Ends known;
 
     private record Ends(Types types, Map<String, String> byType) {}
 
     ReceiverWalk(DueMessages due) {
         this.due = due;
+        this.finder = new HeadFinder(due);
     }
 
     /** Use it inside {@link IndexHints#run}. */
     List<Head> heads(String after, int limit, Types types) {
-        return walk(after, limit, types, (last, size) -> dialect().heads(due, last, size));
+        return walk(after, limit, types, (last, size) -> finder.heads(last, size));
     }
 
     /** Like {@link #heads}, but may leave out the receivers whose first message has to wait. */
     List<Head> readyHeads(long now, String after, int limit, Types types) {
-        return walk(after, limit, types, (last, size) -> dialect().readyHeads(due, now, last, size));
-    }
-
-    private TransactionDialect dialect() {
-        return due.statements().transactions();
+        return walk(after, limit, types, (last, size) -> finder.readyHeads(now, last, size));
     }
 
     private List<Head> walk(String after, int limit, Types types, BiFunction<String, Integer, List<Head>> pages) {

@@ -6,13 +6,13 @@ import io.github.distributedsupervisor.internal.turn.transactions.NotCommittedEx
 import io.github.distributedsupervisor.internal.turn.transactions.StoredChild;
 import io.github.distributedsupervisor.internal.turn.transactions.StoredMessage;
 import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataAccessException;
 
@@ -24,21 +24,12 @@ import org.springframework.dao.DataAccessException;
  */
 public record RowInTransaction(
         OwnedRowWrites writes, TablePlace place, Duration lease, boolean hasMethod, Map<Object, String> texts)
-        implements TurnStatements {
+        implements TurnStatements, TurnWriter {
 
     private static final String AS_CONFIRMED = " AND incarnation = ? AND revision = ?";
 
     RowInTransaction(OwnedRowWrites writes, TablePlace place, Duration lease, boolean hasMethod) {
         this(writes, place, lease, hasMethod, new ConcurrentHashMap<>());
-    }
-
-    /**
-     * Builds a statement once. The driver then finds it in its cache without hashing and comparing the text.
-     *
-     * @param variant what tells it from the other statements; must have only a few values
-     */
-    String text(Object variant, Supplier<String> build) {
-        return texts.computeIfAbsent(variant, missing -> build.get());
     }
 
     @Override
@@ -85,16 +76,17 @@ public record RowInTransaction(
         connection.clearWarnings();
         try {
             PostgresCommit joined = place.dialect.joinedCommits();
-            List<Integer> counts = commit != null && joined != null && joined.isPossible(connection, place)
-                    ? joined.send(connection, this, all, expected, child, commit)
-                    : place.dialect.write(connection, this, all, child);
+            List<Integer> counts =
+                    commit != null && joined != null && joined.isPossible(connection, place.dialect.identity(), this)
+                            ? joined.send(connection, this, all, expected, child, commit)
+                            : place.dialect.write(connection, this, all, child);
             if (!handled.isEmpty() && counts.get(0) != handled.size()) {
                 throw new NotCommittedException("its durable message was delivered or discarded meanwhile");
             }
             boolean written = counts.get(ofRow) == 1;
             if (written && !together) {
                 for (Sql insertion : receipts) {
-                    insertion.runOn(connection, writes.statements());
+                    writes.statements().runOn(connection, insertion);
                 }
             }
             return written;
@@ -127,7 +119,23 @@ public record RowInTransaction(
                 .toList();
     }
 
-    void requireDatabase(Connection connection, String child) throws SQLException {
+    @Override
+    public String database() {
+        return place.database();
+    }
+
+    @Override
+    public String reachesDatabase() {
+        return place.condition();
+    }
+
+    @Override
+    public void bind(PreparedStatement statement, List<?> values) throws SQLException {
+        writes.statements().bind(statement, 1, values);
+    }
+
+    @Override
+    public void requireDatabase(Connection connection, String child) throws SQLException {
         try {
             if (!place.isReachedBy(connection)) {
                 throw otherDatabase(child, null);
@@ -143,13 +151,14 @@ public record RowInTransaction(
     }
 
     /** Stops at a change that finds no row, because that may have locked a gap in which others insert. */
-    List<Integer> runEach(Connection connection, List<Sql> changes, String child) throws SQLException {
+    @Override
+    public List<Integer> runEach(Connection connection, List<Sql> changes, String child) throws SQLException {
         List<Integer> counts = new ArrayList<>();
         for (Sql change : changes) {
-            int count = change.and(Sql.of(place.condition(), place.database())).runOn(connection, writes.statements());
+            int count = writes.statements().runOn(connection, change.and(Sql.of(reachesDatabase(), database())));
             if (count == 0) {
                 requireDatabase(connection, child); // the server may be another one since a failover
-                count = change.runOn(connection, writes.statements());
+                count = writes.statements().runOn(connection, change);
             }
             counts.add(count);
             if (count == 0) {

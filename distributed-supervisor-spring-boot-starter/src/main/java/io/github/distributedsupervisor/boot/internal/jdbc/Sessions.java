@@ -119,7 +119,7 @@ public record Sessions(Statements statements) {
         Dialect dialect = Dialect.of(connection).orElse(Dialect.H2);
         if (dialect != Dialect.MYSQL) {
             return dialect == Dialect.POSTGRESQL
-                    && "on".equals(Connector.ask(connection, "current_setting('transaction_read_only')"));
+                    && "on".equals(Sql.ask(connection, "current_setting('transaction_read_only')"));
         }
         try (Statement statement = connection.createStatement();
                 ResultSet settings = statement.executeQuery(READ_ONLY_OF_MYSQL)) {

@@ -1,15 +1,23 @@
 package io.github.distributedsupervisor.boot.internal.jdbc;
 
 import java.sql.Connection;
-import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** A statement or a part of one, with its parameters. A list among them stands for its elements. */
 record Sql(String text, List<?> values) {
+
+    /** How long a statement of the store waits for a lock. */
+    static final int LOCK_SECONDS = 1;
+
+    /** A parameter that is an array of this SQL type. */
+    record ArrayOf(String type, Object elements) {}
 
     static Sql of(String text, Object... values) {
         return new Sql(text, List.of(values));
@@ -22,14 +30,6 @@ record Sql(String text, List<?> values) {
                         .toList());
     }
 
-    /** Returns how many rows it has changed. */
-    int runOn(Connection connection, Statements statements) throws SQLException {
-        try (PreparedStatement statement = connection.prepareStatement(text)) {
-            statements.bind(statement, 1, values);
-            return statement.executeUpdate();
-        }
-    }
-
     static void execute(Connection connection, String text) throws SQLException {
         try (Statement statement = connection.createStatement()) {
             statement.execute(text);
@@ -39,5 +39,18 @@ record Sql(String text, List<?> values) {
     /** A list that has the same element several times. */
     static String repeated(String element, int times) {
         return String.join(", ", Collections.nCopies(times, element));
+    }
+
+    /** Repeats a text for each column, whose name takes the place of {@code #}. */
+    static String each(List<String> columns, String text) {
+        return columns.stream().map(column -> text.replace("#", column)).collect(Collectors.joining(", "));
+    }
+
+    /** The value of an expression; null if there is none. */
+    static @Nullable String ask(Connection connection, String expression) throws SQLException {
+        try (Statement statement = connection.createStatement();
+                ResultSet answer = statement.executeQuery("SELECT " + expression)) {
+            return answer.next() ? answer.getString(1) : null;
+        }
     }
 }

@@ -5,10 +5,13 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
 import java.sql.SQLTransientConnectionException;
+import java.sql.SQLWarning;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.BeanWrapper;
+import org.springframework.beans.PropertyAccessorFactory;
 import org.springframework.core.NestedExceptionUtils;
 
 /**
@@ -195,7 +198,24 @@ public enum SqlFailure {
         }
         return switch (of(sql)) {
             case DUPLICATE_KEY, LOCKED, CONFLICT, OVER_LIMIT, INVALID_TEXT, INVALID, RAISED, NO_RIGHT, DENIED -> true;
-            default -> "exec_stmt_raise".equals(Statements.routineOf(sql)); // a trigger may choose any state
+            default -> "exec_stmt_raise".equals(routineOf(sql)); // a trigger may choose any state
         };
+    }
+
+    /** When an administrator cancels the wait for a replica, only a warning tells of it. Its text is translated. */
+    static void requireReplicated(@Nullable SQLWarning first) throws SQLException {
+        for (SQLWarning warning = first; warning != null; warning = warning.getNextWarning()) {
+            String routine = routineOf(warning);
+            if (routine == null || routine.startsWith("SyncRep")) {
+                throw new SQLException("the database has not confirmed the commit: " + warning.getMessage(), "01000");
+            }
+        }
+    }
+
+    /** The function in PostgreSQL's source that has reported something; null when the driver does not tell. */
+    static @Nullable String routineOf(SQLException report) {
+        String origin = "serverErrorMessage.routine";
+        BeanWrapper details = PropertyAccessorFactory.forBeanPropertyAccess(report);
+        return details.isReadableProperty(origin) ? String.valueOf(details.getPropertyValue(origin)) : null;
     }
 }

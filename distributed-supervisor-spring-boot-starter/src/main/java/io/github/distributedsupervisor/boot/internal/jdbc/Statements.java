@@ -8,7 +8,6 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.SQLWarning;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -17,8 +16,6 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
-import org.springframework.beans.BeanWrapper;
-import org.springframework.beans.PropertyAccessorFactory;
 import org.springframework.dao.DataAccessResourceFailureException;
 import org.springframework.dao.DuplicateKeyException;
 import org.springframework.jdbc.core.RowMapper;
@@ -35,8 +32,6 @@ import org.springframework.jdbc.core.RowMapper;
  * </ul>
  */
 public final class Statements {
-
-    static final int LOCK_SECONDS = 1;
 
     /** Lets the database report its own time limit first. */
     private static final int MARGIN_MILLIS = 500;
@@ -59,9 +54,6 @@ public final class Statements {
             "/* distributed-supervisor " + UUID.randomUUID().toString().substring(0, 8) + " ";
 
     private final AtomicLong checkedNanos = new AtomicLong(System.nanoTime() - TimeUnit.SECONDS.toNanos(1));
-
-    /** A parameter that is an array of this SQL type. */
-    record ArrayOf(String type, Object elements) {}
 
     private interface Result<T> {
         T of(PreparedStatement executed) throws SQLException;
@@ -267,7 +259,7 @@ public final class Statements {
                 bind(statement, 1, Arrays.asList(values));
                 statement.execute();
                 if (postgres) {
-                    requireReplicated(statement.getWarnings());
+                    SqlFailure.requireReplicated(statement.getWarnings());
                 }
                 if (bringsSettings) {
                     statement.getMoreResults(); // skips the two results of BEGIN
@@ -287,13 +279,21 @@ public final class Statements {
         }
     }
 
+    /** Runs a change on a connection of the application, and returns how many rows it has changed. */
+    int runOn(Connection connection, Sql change) throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement(change.text())) {
+            bind(statement, 1, change.values());
+            return statement.executeUpdate();
+        }
+    }
+
     /** Returns the index of the next parameter. */
     int bind(PreparedStatement statement, int first, List<?> values) throws SQLException {
         int index = first;
         for (Object value : values) {
             if (value instanceof List<?> several) {
                 index = bind(statement, index, several);
-            } else if (value instanceof ArrayOf array) {
+            } else if (value instanceof Sql.ArrayOf array) {
                 statement.setArray(
                         index++, statement.getConnection().createArrayOf(array.type(), (Object[]) array.elements()));
             } else if (value instanceof byte[] bytes) {
@@ -303,23 +303,6 @@ public final class Statements {
             }
         }
         return index;
-    }
-
-    /** When an administrator cancels the wait for a replica, only a warning tells of it. Its text is translated. */
-    static void requireReplicated(@Nullable SQLWarning first) throws SQLException {
-        for (SQLWarning warning = first; warning != null; warning = warning.getNextWarning()) {
-            String routine = routineOf(warning);
-            if (routine == null || routine.startsWith("SyncRep")) {
-                throw new SQLException("the database has not confirmed the commit: " + warning.getMessage(), "01000");
-            }
-        }
-    }
-
-    /** The function in PostgreSQL's source that has reported something; null when the driver does not tell. */
-    static @Nullable String routineOf(SQLException report) {
-        String origin = "serverErrorMessage.routine";
-        BeanWrapper details = PropertyAccessorFactory.forBeanPropertyAccess(report);
-        return details.isReadableProperty(origin) ? String.valueOf(details.getPropertyValue(origin)) : null;
     }
 
     /** Returns whether the connection was given up. */
@@ -392,12 +375,12 @@ public final class Statements {
     }
 
     private RuntimeException translate(SQLException e) {
-        if ("08P01".equals(e.getSQLState()) && "PortalSetResultFormat".equals(routineOf(e))) {
+        if ("08P01".equals(e.getSQLState()) && "PortalSetResultFormat".equals(SqlFailure.routineOf(e))) {
             return new InvalidSupervisorSetupException(
                     "With prepareThreshold=-1, PostgreSQL's driver cannot send several statements together, as the"
                             + " store of the supervisor does: " + e.getMessage(),
                     "Remove prepareThreshold=-1 from the URL or the properties of the driver, or give the store a"
-                            + " DataSource without it: @Bean(name = \"" + StoreDatabase.DATA_SOURCE_BEAN
+                            + " DataSource without it: @Bean(name = \"" + Pools.STORE_BEAN
                             + "\", defaultCandidate = false).",
                     e);
         }

@@ -9,9 +9,6 @@ import org.slf4j.Logger;
 /** The database of the store. Does not connect until its statements are asked for. */
 public final class StoreDatabase implements AutoCloseable {
 
-    /** The name of the bean with which an application gives the store a data source of its own. */
-    public static final String DATA_SOURCE_BEAN = "supervisorStoreDataSource";
-
     private static final Logger LOGGER = LogText.logger(StoreDatabase.class);
 
     private final DataSource dataSource;

@@ -194,7 +194,7 @@ public final class StoreSchema {
 
     /** All senders wait meanwhile. So an index that takes long is left to an administrator, whom {@link Indexes} tells. */
     private void addKeysOnPostgres(String columns, List<String> indexes) throws SQLException {
-        String limit = "SET LOCAL statement_timeout = '" + Statements.LOCK_SECONDS + "s'";
+        String limit = "SET LOCAL statement_timeout = '" + Sql.LOCK_SECONDS + "s'";
         try {
             Ddl.run(dataSource, dialect, columns + "; " + limit + "; " + String.join("; ", indexes));
         } catch (SQLException e) {

@@ -21,7 +21,7 @@ public final class SupportedDatabases {
                 .orElseThrow(() -> new InvalidSupervisorSetupException(
                         "The supervisor keeps its children in PostgreSQL, MariaDB, MySQL or H2, but the database is "
                                 + product + ".",
-                        "Declare a DataSource for one of these, with @Bean(name = \"" + StoreDatabase.DATA_SOURCE_BEAN
+                        "Declare a DataSource for one of these, with @Bean(name = \"" + Pools.STORE_BEAN
                                 + "\", defaultCandidate = false). If children are stored already, copy their rows there"
                                 + " (docs/operations/upgrading.md)." + SetUpRules.OR_MEMORY));
     }

@@ -57,7 +57,7 @@ public final class TablePlace {
         Dialect dialect = Dialect.ofProduct(product).orElse(null);
         return dialect == null
                 ? product
-                : String.valueOf(Connector.ask(
+                : String.valueOf(Sql.ask(
                         connection,
                         dialect.transactions().fittedTo(lookupOn(connection)).identity()));
     }

@@ -1,11 +1,9 @@
 package io.github.distributedsupervisor.boot.internal.jdbc;
 
-import io.github.distributedsupervisor.internal.turn.transactions.MessageTable;
 import io.github.distributedsupervisor.internal.turn.transactions.StoredMessage;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -80,14 +78,13 @@ abstract sealed class TransactionDialect permits PostgresDialect, MysqlDialect, 
     }
 
     /** Marks the transaction, and lets the server end that of a paused host. Must take no snapshot. */
-    void begin(Connection connection, RowInTransaction turn, int idleSeconds) throws SQLException {}
+    void begin(Connection connection, TurnWriter turn, int idleSeconds) throws SQLException {}
 
     /**
      * Runs the last statements, if the transaction is still the one that has begun. From here on, a paused host keeps its locks only
      * for one lease. Returns how many rows each has changed, at least up to the first that has changed none.
      */
-    List<Integer> write(Connection connection, RowInTransaction turn, List<Sql> changes, String child)
-            throws SQLException {
+    List<Integer> write(Connection connection, TurnWriter turn, List<Sql> changes, String child) throws SQLException {
         return turn.runEach(connection, changes, child);
     }
 
@@ -148,7 +145,7 @@ abstract sealed class TransactionDialect permits PostgresDialect, MysqlDialect, 
      * <p>If an index begins with that column, and a limit ends the walk through it, H2 2.5 continues that walk when the query
      * runs again. So does {@code IN}. Rows then come twice and out of order. Where that matters, order by an expression.
      */
-    Sql anyOf(String column, Statements.ArrayOf values) {
+    Sql anyOf(String column, Sql.ArrayOf values) {
         return Sql.of(column + " = ANY (?)", values);
     }
 
@@ -157,7 +154,7 @@ abstract sealed class TransactionDialect permits PostgresDialect, MysqlDialect, 
     }
 
     final Sql hasReceiver(Collection<String> names) {
-        return anyOf("receiver", new Statements.ArrayOf("varchar", names.toArray(String[]::new)));
+        return anyOf("receiver", new Sql.ArrayOf("varchar", names.toArray(String[]::new)));
     }
 
     /** The condition that a row has the id and the time of one of these messages. */
@@ -168,51 +165,12 @@ abstract sealed class TransactionDialect permits PostgresDialect, MysqlDialect, 
                 numbers(messages.stream().map(StoredMessage::dueSince).toList()));
     }
 
-    private static Statements.ArrayOf numbers(Collection<Long> all) {
-        return new Statements.ArrayOf("bigint", all.toArray(Long[]::new));
+    private static Sql.ArrayOf numbers(Collection<Long> all) {
+        return new Sql.ArrayOf("bigint", all.toArray(Long[]::new));
     }
 
-    /**
-     * Changes the rows whose ids a query selects, and returns their number. As a subquery, H2 would run it again for each row, and
-     * MySQL would wait for open senders.
-     *
-     * @param change ends with a condition
-     */
-    int changeSelected(Statements statements, Sql change, Sql ids) {
-        List<Long> found =
-                statements.of(Purpose.BACKGROUND_READ).query(ids.text(), (row, number) -> row.getLong(1), ids.values());
-        return found.isEmpty() ? 0 : statements.of(Purpose.BACKGROUND_WRITE).change(change.and(hasId(found)));
-    }
-
-    /** Ends such a query, so that it leaves out what others are changing. */
+    /** Ends a query for the ids of a change, so that it leaves out what others are changing. */
     String unlessLocked() {
         return "";
-    }
-
-    /**
-     * See {@link MessageTable#heads}. Each page begins behind the last receiver, and so skips its backlog. The pages grow
-     * while they bring many receivers.
-     */
-    List<MessageTable.Head> heads(DueMessages due, String after, int limit) {
-        int rowsForEachHead = 8;
-        Map<String, MessageTable.Head> heads = new LinkedHashMap<>();
-        String last = after;
-        int rows = Math.min(limit, rowsForEachHead);
-        while (heads.size() < limit) {
-            int known = heads.size();
-            List<MessageTable.Head> page = due.rowsBehind(last, rows);
-            page.forEach(head -> heads.putIfAbsent(head.receiver(), head));
-            if (page.size() < rows) {
-                break;
-            }
-            last = page.get(rows - 1).receiver();
-            rows = Math.min(limit, rowsForEachHead * (heads.size() - known));
-        }
-        return heads.values().stream().limit(limit).toList();
-    }
-
-    /** See {@link MessageTable#readyHeads}. */
-    List<MessageTable.Head> readyHeads(DueMessages due, long now, String after, int limit) {
-        return heads(due, after, limit);
     }
 }
