@@ -193,7 +193,7 @@ final class CallHandling {
             Observing observing = services.observing();
             if (observing != null && task == null) {
                 observer = observing.handling(
-                        envelope, read, child.maker.type(), parts.owner().incarnation());
+                        envelope, read, child.maker.type(), parts.link().incarnation());
             }
             return Admission.RUN;
         }

@@ -56,7 +56,6 @@ final class ChangedArguments {
 
     private static void warn(InstanceParts parts, String signature) {
         parts.owner()
-                .owner()
                 .warnOnce(
                         List.of(parts.child().maker.type(), signature, "argument"),
                         "child '" + parts.name() + "' has changed an argument of " + signature

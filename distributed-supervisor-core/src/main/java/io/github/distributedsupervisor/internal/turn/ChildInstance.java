@@ -69,7 +69,7 @@ final class ChildInstance {
         this.child = parts.child();
         this.ending = parts.ending();
         this.state = new InstanceState(parts);
-        this.reminders = new Reminders(parts.owner());
+        this.reminders = new Reminders(parts.link());
         this.commits = new FailedCommits(parts, state);
         this.ends = new TurnEnds(parts, commits);
         this.tenant = new EntityOwner(parts);
@@ -91,10 +91,10 @@ final class ChildInstance {
                 beTransactional();
             }
             readingLatest(() -> state.continueFrom(saved));
-            if (child.isDurable() && saved != null && parts.owner().startsFromStore()) {
+            if (child.isDurable() && saved != null && parts.link().startsFromStore()) {
                 turns.commits.beginWith(state.asRestored(saved));
             }
-            parts.owner().answersAfterWrites(child.failsOverFast());
+            parts.link().answersAfterWrites(child.failsOverFast());
         });
     }
 
@@ -105,12 +105,12 @@ final class ChildInstance {
         if (why != null) {
             throw new IllegalStateException(why + ". Remove reentrant = true." + ChildClass.adviceIfImplied(type));
         }
-        Transactions transactions = parts.owner().owner().transactions();
+        Transactions transactions = parts.owner().transactions();
         MessageTable table = transactions.messages();
         OrderedReader reader = table == null ? null : new OrderedReader(parts, table);
         transactions.check(child.get(), type);
         inbox = reader;
-        parts.owner().use(transactions);
+        parts.link().use(transactions);
     }
 
     /** Runs {@code onStart} of the created child. Returns the exception, or null on success. */
@@ -145,7 +145,7 @@ final class ChildInstance {
     }
 
     private void readingLatest(StartStep step) throws Exception {
-        Transactions transactions = parts.owner().transactions();
+        Transactions transactions = parts.link().transactions();
         Runnable endOfReads = transactions == null ? () -> {} : transactions.readLatest(child.name);
         try {
             step.run();
@@ -156,7 +156,7 @@ final class ChildInstance {
 
     private void callOnStart() throws Exception {
         attach();
-        Transactions transactions = parts.owner().transactions();
+        Transactions transactions = parts.link().transactions();
         if (transactions != null) {
             startTransactional(transactions);
         } else {
@@ -181,7 +181,7 @@ final class ChildInstance {
             boolean listed = ends.rules().isListed(e);
             boolean setBack = ends.isTransient(e, listed, false);
             if (setBack) {
-                parts.owner().setBack(ends.explain(TurnRules.End.TRANSIENT_FAILURE, e, TransactionOutcome.NONE));
+                parts.link().setBack(ends.explain(TurnRules.End.TRANSIENT_FAILURE, e, TransactionOutcome.NONE));
             }
             if (e instanceof RetryLaterException || setBack) {
                 throw new NotCommittedException("it cannot start now: " + LogText.explain(e), e);
@@ -201,7 +201,7 @@ final class ChildInstance {
 
     private void attach() {
         if (child.get() instanceof QueueOwner queue) {
-            queue.attach(parts.services(), parts.owner().owner(), parts.thread().executor());
+            queue.attach(parts.services(), parts.owner(), parts.thread().executor());
         }
         once.begin(child.type());
         if (child.maker.factory() instanceof HookedFactory factory) {

@@ -30,7 +30,7 @@ public final class ChildProcess implements RunningChild, ChildThread.Steps {
     private volatile long incarnation;
     private final Mailbox mailbox;
     private final ProcessServices services;
-    private final OwnerLink owner = new OwnerLink(this);
+    private final OwnerLink link = new OwnerLink(this);
     private final ChildThread thread;
     private final Ending ending;
     private final ChildObject child;
@@ -75,7 +75,7 @@ public final class ChildProcess implements RunningChild, ChildThread.Steps {
         this.ending = new Ending(name, services.fatal());
         this.child = new ChildObject(name, maker, ending);
         this.timers = new ChildTimers(services.timer(), thread::wake);
-        InstanceParts parts = new InstanceParts(child, ending, owner, thread, mailbox, services);
+        InstanceParts parts = new InstanceParts(child, ending, link, thread, mailbox, services);
         this.instance = new ChildInstance(parts, timers, invoker);
         this.turns = instance.turns;
         this.end = new ProcessEnd(parts, instance, timers);
@@ -85,7 +85,7 @@ public final class ChildProcess implements RunningChild, ChildThread.Steps {
     @Override
     public void start(byte @Nullable [] state, Shutdown newShutdown, ProcessOwner newOwner) {
         end.shutdown = newShutdown;
-        owner.connect(newOwner);
+        link.connect(newOwner);
         mailbox.setConsumer(thread::wake);
         start.order(state);
         newOwner.busy(this);
@@ -107,8 +107,8 @@ public final class ChildProcess implements RunningChild, ChildThread.Steps {
     @Override
     public void runSteps(boolean watched) {
         end.threadBegins();
-        if (watched && owner.isConnected()) { // a process can be woken before its start
-            owner.owner().busy(this);
+        if (watched && link.isConnected()) { // a process can be woken before its start
+            link.owner().busy(this);
         }
         LogContext log = new LogContext(services.name(), name, incarnation);
         for (int i = 0; (i < STEPS_IN_A_ROW || end.isOver()) && step(log); i++) {
@@ -381,7 +381,7 @@ public final class ChildProcess implements RunningChild, ChildThread.Steps {
 
     @Override
     public boolean isTransactional() {
-        return owner.transactions() != null;
+        return link.transactions() != null;
     }
 
     @Override

@@ -79,7 +79,7 @@ final class Commits {
         if (change.terminates() || change.state() != null) {
             return saveAhead(change);
         }
-        return change.isEmpty() ? NOTHING_TO_SAVE : parts.owner().save(change, Confirmation.NONE);
+        return change.isEmpty() ? NOTHING_TO_SAVE : parts.link().save(change, Confirmation.NONE);
     }
 
     private CompletableFuture<Checkpoint> commitDurable(ChildChange change, boolean mustWrite) {
@@ -88,8 +88,7 @@ final class Commits {
             return last;
         }
         CompletableFuture<Checkpoint> earlier = last;
-        committedElsewhere(
-                change, parts.owner().save(sameState ? change.withoutState() : change, Confirmation.DURABLE));
+        committedElsewhere(change, parts.link().save(sameState ? change.withoutState() : change, Confirmation.DURABLE));
         if (!earlier.isDone()) { // a record has all earlier changes
             var unused = last.thenAcceptAsync(earlier::complete, Runnable::run);
         }
@@ -128,7 +127,7 @@ final class Commits {
 
     /** Saves a change ahead of its turn. It stays, whatever becomes of the turn. */
     CompletableFuture<Checkpoint> saveAhead(ChildChange change) {
-        CompletableFuture<Checkpoint> save = parts.owner().save(change, Confirmation.CLUSTER);
+        CompletableFuture<Checkpoint> save = parts.link().save(change, Confirmation.CLUSTER);
         saves++;
         ahead = parts.child().isDurable() ? save : null;
         return save;

@@ -42,7 +42,7 @@ final class EntityOwner {
         if (type.isPresent() && !Tenants.own(type.get())) {
             return contexts;
         }
-        owner = parts.owner().owner().tenantOf(child.name);
+        owner = parts.owner().tenantOf(child.name);
         if (owner == null && type.isPresent() && ChildClass.of(type.get()).transactional()) {
             Optional.ofNullable(senderOfCreatingMessage()).ifPresent(this::adopt);
         }
@@ -51,8 +51,8 @@ final class EntityOwner {
 
     /** The hint that creates the receiver of a durable message says nothing about that message. */
     private @Nullable String senderOfCreatingMessage() {
-        ProcessOwner host = parts.owner().owner();
-        MessageTable table = host.isFirst(parts.name(), parts.owner().incarnation())
+        ProcessOwner host = parts.owner();
+        MessageTable table = host.isFirst(parts.name(), parts.link().incarnation())
                 ? host.transactions().messages()
                 : null;
         if (table == null) {
@@ -95,6 +95,6 @@ final class EntityOwner {
     /** Nothing waits for this write, because each later change of the entity is saved behind it. */
     private void adopt(String tenant) {
         owner = tenant;
-        var unused = parts.owner().save(ChildChange.ofOwner(tenant), Confirmation.NONE);
+        var unused = parts.link().save(ChildChange.ofOwner(tenant), Confirmation.NONE);
     }
 }

@@ -58,8 +58,8 @@ final class FirstTurn {
 
     /** Whether a message has created the child, and this is its first instance. */
     boolean isOfNewChild() {
-        ProcessOwner host = parts.owner().owner();
-        return host.isFirst(parts.name(), parts.owner().incarnation()) && host.wasCreatedOnDemand(parts.name());
+        ProcessOwner host = parts.owner();
+        return host.isFirst(parts.name(), parts.link().incarnation()) && host.wasCreatedOnDemand(parts.name());
     }
 
     boolean isOnlyOfTenant(Work work) {

@@ -4,12 +4,17 @@ package io.github.distributedsupervisor.internal.turn;
 record InstanceParts(
         ChildObject child,
         Ending ending,
-        OwnerLink owner,
+        OwnerLink link,
         ChildThread thread,
         Mailbox mailbox,
         ProcessServices services) {
 
     String name() {
         return child.name;
+    }
+
+    /** The host of this instance. Known once its start was ordered. */
+    ProcessOwner owner() {
+        return link.owner();
     }
 }

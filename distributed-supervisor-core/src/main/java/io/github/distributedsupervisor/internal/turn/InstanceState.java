@@ -29,7 +29,7 @@ final class InstanceState {
 
     private final ChildObject child;
     private final Ending ending;
-    private final OwnerLink owner;
+    private final OwnerLink link;
     private final ChildThread thread;
     private final String name;
     private final ProcessServices services;
@@ -52,7 +52,7 @@ final class InstanceState {
     InstanceState(InstanceParts parts) {
         this.child = parts.child();
         this.ending = parts.ending();
-        this.owner = parts.owner();
+        this.link = parts.link();
         this.thread = parts.thread();
         this.name = parts.name();
         this.services = parts.services();
@@ -92,7 +92,7 @@ final class InstanceState {
         stopping = true;
         child.callOnStop(reason);
         if (before != null && !Arrays.equals(before, capturedForOnStop())) {
-            owner.owner()
+            link.owner()
                     .warnOnce(
                             List.of(child.maker.type(), "onStop"),
                             "entity '" + name
@@ -180,7 +180,7 @@ final class InstanceState {
                     "the state of child '{}' and others of its type cannot be saved, and will be lost when they move: {}",
                     name,
                     why);
-            owner.stateNotCaptured(why);
+            link.stateNotCaptured(why);
         }
     }
 
@@ -211,7 +211,7 @@ final class InstanceState {
 
     private ChildStateUnreadableException unreadable(Throwable cause) {
         String why = FailureText.summaryOf(cause);
-        owner.stateUnreadable(why + "; the child does not start, and its saved state is kept");
+        link.stateUnreadable(why + "; the child does not start, and its saved state is kept");
         return new ChildStateUnreadableException(
                 "child '" + name + "' does not start here, because its saved state cannot be read: " + why
                         + ". The state is kept, and the child continues from it on a node whose class can read it. To"
@@ -233,7 +233,7 @@ final class InstanceState {
         } catch (Throwable e) {
             ending.reportIfFatal(e);
             LOG.warn("could not capture the state of child '{}'; it continues from its last checkpoint", name, e);
-            owner.stateNotCaptured(FailureText.summaryOf(e));
+            link.stateNotCaptured(FailureText.summaryOf(e));
             return null;
         }
     }
@@ -257,7 +257,7 @@ final class InstanceState {
             ending.reportIfFatal(e);
             String why = FailureText.summaryOf(e)
                     + "; this state of another instance, which ran during a network split, is ignored";
-            owner.stateUnreadable(why);
+            link.stateUnreadable(why);
             return null;
         }
     }

@@ -151,7 +151,7 @@ final class MessageTurn implements Work {
             return withKnownKey(answered.reply());
         }
         receipt = (OnceCalls.Begun) verdict;
-        attempt.observe(call, parts.child().maker.type(), parts.owner().incarnation());
+        attempt.observe(call, parts.child().maker.type(), parts.link().incarnation());
         return Admission.RUN;
     }
 
@@ -213,7 +213,7 @@ final class MessageTurn implements Work {
                 && !ended.obstacle().isCostly();
         if (ended.outcome().retry() != TurnRules.Retry.BACK_OFF || end == End.RETRY_LATER) {
             reader.failed(attempt.failed(Attempt.Failure.of(end, ended.failure(), "", cheap), true));
-        } else if (!parts.ending().wasInterrupted() && parts.owner().owner().outage() == null) {
+        } else if (!parts.ending().wasInterrupted() && parts.owner().outage() == null) {
             // the note delays the next attempt, and shows operators a message that never gets through
             String cause = RetryRules.ITS_RECEIVER + ended.why();
             attempt.failed(new Attempt.Failure(end, ended.failure(), cause, cheap), false);

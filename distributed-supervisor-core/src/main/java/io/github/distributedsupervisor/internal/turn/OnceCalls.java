@@ -206,7 +206,7 @@ final class OnceCalls {
     }
 
     private @Nullable ReceiptStore rows() {
-        return parts.owner().owner().receipts();
+        return parts.owner().receipts();
     }
 
     /** A reminder or job is retried without an end, so no fixed time would outlast it. */
@@ -274,7 +274,6 @@ final class OnceCalls {
     private void warnOfKeptOutage(Begun call, @Nullable Throwable failure) {
         if (call.id.isKey() && (failure instanceof IOException || failure instanceof TimeoutException)) {
             parts.owner()
-                    .owner()
                     .warnOnce(
                             List.of(parts.child().maker.type(), failure.getClass(), "key"),
                             "child '" + parts.name() + "' keeps a "

@@ -76,8 +76,8 @@ final class OrderedReader implements Attempt.Receiver {
     OrderedReader(InstanceParts parts, MessageTable table) {
         this.parts = parts;
         this.table = table;
-        this.transactions = parts.owner().owner().transactions();
-        this.reception = parts.owner().owner().receptionOf(parts.name(), table.policies());
+        this.transactions = parts.owner().transactions();
+        this.reception = parts.owner().receptionOf(parts.name(), table.policies());
     }
 
     void hinted(Delivery hint) {
@@ -180,9 +180,9 @@ final class OrderedReader implements Attempt.Receiver {
     @Override
     public boolean save(StoredMessage message, MessageFailure failure) {
         try {
-            return table.fail(message, failure, parts.owner().incarnation());
+            return table.fail(message, failure, parts.link().incarnation());
         } catch (RuntimeException e) {
-            parts.owner().setBack("cannot save the failure of a durable message: " + FailureText.summaryOf(e));
+            parts.link().setBack("cannot save the failure of a durable message: " + FailureText.summaryOf(e));
             return false;
         }
     }
@@ -191,7 +191,6 @@ final class OrderedReader implements Attempt.Receiver {
     public void report(StoredMessage message, MessageFailure failure) {
         Class<?> type = parts.child().classOf(parts.child().get());
         parts.owner()
-                .owner()
                 .messageFailed(MessageContent.describe(
                         message, failure, parts.services().codec(), type));
     }
@@ -227,7 +226,7 @@ final class OrderedReader implements Attempt.Receiver {
             createdBeforeRead = false;
             createdForNothing = mayBeCreated && (batch.isEmpty() || MessageContent.onlyFor(batch.element()) != null);
         } catch (RuntimeException e) {
-            parts.owner().setBack("cannot read its durable messages: " + LogText.explain(e)); // a sweep hints again
+            parts.link().setBack("cannot read its durable messages: " + LogText.explain(e)); // a sweep hints again
         }
     }
 

@@ -132,7 +132,7 @@ final class ProcessContext implements ChildContext, JobContext {
 
     @Override
     public long failedOverAt() {
-        return parts.owner().owner().failedOverAt(name());
+        return parts.owner().failedOverAt(name());
     }
 
     @Override
@@ -142,7 +142,7 @@ final class ProcessContext implements ChildContext, JobContext {
 
     @Override
     public long incarnation() {
-        return parts.owner().incarnation();
+        return parts.link().incarnation();
     }
 
     @Override

@@ -40,7 +40,7 @@ final class ProcessEnd {
     private final ChildInstance instance;
     private final ChildTimers timers;
     private final Ending ending;
-    private final OwnerLink owner;
+    private final OwnerLink link;
     private final ChildThread thread;
     private final Mailbox mailbox;
     private final AtomicReference<Stage> stage = new AtomicReference<>(Stage.STARTING);
@@ -58,7 +58,7 @@ final class ProcessEnd {
         this.instance = instance;
         this.timers = timers;
         this.ending = parts.ending();
-        this.owner = parts.owner();
+        this.link = parts.link();
         this.thread = parts.thread();
         this.mailbox = parts.mailbox();
         this.limits = new StopLimits(parts.services().timer(), thread.slot, ending);
@@ -103,13 +103,13 @@ final class ProcessEnd {
         boolean brutal = shutdown.mode() == Shutdown.Mode.BRUTAL_KILL;
         stopping.limit(brutal ? Shutdown.timeout(StopLimits.BRUTAL_TIMEOUT) : shutdown, () -> {
             finish();
-            owner.owner().abandoned(owner.process());
-            owner.owner().ended(owner.process(), ending.reason(), ending.failure());
+            link.owner().abandoned(link.process());
+            link.owner().ended(link.process(), ending.reason(), ending.failure());
         });
         instance.end();
         if (stopping.end()) {
             finish();
-            owner.owner().ended(owner.process(), ending.reason(), ending.failure());
+            link.owner().ended(link.process(), ending.reason(), ending.failure());
         }
     }
 

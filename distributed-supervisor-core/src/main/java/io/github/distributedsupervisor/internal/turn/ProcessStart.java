@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 final class ProcessStart {
 
     private final InstanceParts parts;
-    private final OwnerLink owner;
+    private final OwnerLink link;
     private final ChildInstance instance;
     private final ProcessEnd end;
     private final LimitedMethod starting;
@@ -20,7 +20,7 @@ final class ProcessStart {
 
     ProcessStart(InstanceParts parts, ChildInstance instance, ProcessEnd end) {
         this.parts = parts;
-        this.owner = parts.owner();
+        this.link = parts.link();
         this.instance = instance;
         this.end = end;
         this.starting = new LimitedMethod(end.limits);
@@ -80,22 +80,22 @@ final class ProcessStart {
             instance.stop(StopReason.SUPERSEDED, failure == null);
         } else if (failure == null) {
             instance.attempts = parts.child().get() instanceof QueueOwner queue ? queue.attempts() : null;
-            owner.owner().started(owner.process());
+            link.owner().started(link.process());
         } else {
             end.finish();
-            owner.owner().failedToStart(owner.process(), failure);
+            link.owner().failedToStart(link.process(), failure);
         }
     }
 
     /** See {@link RunningChild#limitStart}. */
     void limit() {
-        if (owner.isConnected() && !starting.isOver() && limited.compareAndSet(false, true)) {
+        if (link.isConnected() && !starting.isOver() && limited.compareAndSet(false, true)) {
             starting.limit(end.shutdown, () -> {
                 end.finish();
                 parts.thread().wake(); // a start that waits for the lease disposes of its object
-                owner.owner().abandoned(owner.process());
+                link.owner().abandoned(link.process());
                 Throwable failure = new SupervisorException("onStart did not return and ignored its interruption");
-                owner.owner().failedToStart(owner.process(), failure);
+                link.owner().failedToStart(link.process(), failure);
             });
         }
     }

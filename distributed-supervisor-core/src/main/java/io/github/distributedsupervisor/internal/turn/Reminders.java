@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Reminders {
 
-    private final OwnerLink owner;
+    private final OwnerLink link;
     private Map<String, @Nullable Long> changed = Map.of();
 
     /** The reminder that runs now, or whose end no commit has taken yet; null when there is none. */
@@ -38,8 +38,8 @@ final class Reminders {
 
     private @Nullable Map<String, Long> searched;
 
-    Reminders(OwnerLink owner) {
-        this.owner = owner;
+    Reminders(OwnerLink link) {
+        this.link = link;
     }
 
     /** When they are due, by name, in epoch millis. */
@@ -64,7 +64,7 @@ final class Reminders {
     /** The same without the changes that no commit has taken. */
     @Nullable
     Recurrence savedRecurrenceOf(String name) {
-        return Recurrence.among(owner.reminders().keySet().stream()).get(name);
+        return Recurrence.among(link.reminders().keySet().stream()).get(name);
     }
 
     /** In epoch millis; null when there is no such reminder. */
@@ -78,7 +78,7 @@ final class Reminders {
 
     @SuppressWarnings("ReferenceEquality") // the host returns the same map while nothing changes
     private Map<String, Long> seen() {
-        Map<String, Long> ofHost = owner.reminders();
+        Map<String, Long> ofHost = link.reminders();
         if (running == null && changed.isEmpty()) {
             return ofHost;
         }

@@ -62,7 +62,7 @@ class RowCommit implements TransactionDriver.Party {
     }
 
     private HeldRecord hold() {
-        CompletableFuture<HeldRecord> held = parts.owner().hold();
+        CompletableFuture<HeldRecord> held = parts.link().hold();
         try {
             return held.get(HOST_MILLIS, TimeUnit.MILLISECONDS);
         } catch (InterruptedException | ExecutionException | TimeoutException e) {

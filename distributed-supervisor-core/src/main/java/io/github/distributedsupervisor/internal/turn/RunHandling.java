@@ -92,7 +92,7 @@ final class RunHandling {
                         Map.of(),
                         call,
                         parts.child().maker.type(),
-                        parts.owner().incarnation());
+                        parts.link().incarnation());
             }
             return Admission.RUN;
         }
@@ -125,7 +125,7 @@ final class RunHandling {
             if (type.getMethod(ON_SCHEDULE.getName(), Due.class).getDeclaringClass() == Child.class) {
                 String problem = type.getName() + " does not handle the schedule or reminder '" + due.name()
                         + "', which therefore waits. Override onSchedule, with an empty method to drop it";
-                parts.owner().owner().warnOnce(List.of(type.getName(), "no handler"), problem);
+                parts.owner().warnOnce(List.of(type.getName(), "no handler"), problem);
                 throw RetryLaterException.after(Duration.ofMinutes(1), problem);
             }
         }
@@ -155,7 +155,7 @@ final class RunHandling {
             RunLimit ofChild = due.isReminder() && !recurs ? RunLimit.ONLY_RUN : RunLimit.SCHEDULE;
             RunLimit ofJob = decision.runsAgain() ? RunLimit.ONLY_RUN : RunLimit.JOB;
             boolean isRepeated =
-                    due.isRetry() || due.scheduledFor() <= parts.owner().owner().failedOverAt(parts.name());
+                    due.isRetry() || due.scheduledFor() <= parts.owner().failedOverAt(parts.name());
             return (isOfJob() ? ofJob : ofChild).endsRun(obstacle, due.obstacles(), isRepeated);
         }
 
@@ -210,7 +210,7 @@ final class RunHandling {
             } else if (turn.end() == End.RETRY_LATER && ends.rules().postponesRun(failure)) {
                 String text = "child '" + parts.name() + "' has failed in its run '" + due.name()
                         + "', and is going to retry it";
-                parts.owner().owner().workFailed(parts.name(), text, failure);
+                parts.owner().workFailed(parts.name(), text, failure);
             } else if (turn.end() == End.RETRY_LATER) {
                 LOG.info(
                         "child '{}' is going to retry its run '{}': {}",

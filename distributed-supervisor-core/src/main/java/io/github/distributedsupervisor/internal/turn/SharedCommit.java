@@ -70,7 +70,7 @@ final class SharedCommit {
             }
         };
         Transactions.Boundary boundary =
-                Objects.requireNonNull(parts.owner().transactions()).afterMethod();
+                Objects.requireNonNull(parts.link().transactions()).afterMethod();
         queue.awaitToFinish(boundary.gate());
         Throwable failure = new TransactionDriver(parts.name(), boundary, row)
                 .commit(() -> {})
@@ -88,8 +88,8 @@ final class SharedCommit {
         String why = "has not confirmed the commit of several messages: " + LogText.explain(failure);
         parts.ending().reportIfFatal(failure);
         parts.ending().end(failure, InstanceEnd.of(TurnRules.Instance.NEW_AFTER_PAUSE, InstanceEnd.Warning.NONE));
-        parts.owner().setBack(why);
-        if (!parts.ending().wasInterrupted() && parts.owner().owner().outage() == null) {
+        parts.link().setBack(why);
+        if (!parts.ending().wasInterrupted() && parts.owner().outage() == null) {
             String cause = RetryRules.ITS_RECEIVER + why;
             first.failed(new Attempt.Failure(TurnRules.End.TRANSIENT_FAILURE, failure, cause, true), false);
         }

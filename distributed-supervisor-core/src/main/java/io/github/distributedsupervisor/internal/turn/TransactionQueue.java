@@ -103,7 +103,7 @@ final class TransactionQueue {
         if (needed == null) {
             return true;
         }
-        CompletableFuture<?> written = parts.owner().hold().thenAcceptAsync(HeldRecord::release, Runnable::run);
+        CompletableFuture<?> written = parts.link().hold().thenAcceptAsync(HeldRecord::release, Runnable::run);
         if (!written.isDone() || written.isCompletedExceptionally()) {
             release();
             waits = true; // for ever if the instance was replaced

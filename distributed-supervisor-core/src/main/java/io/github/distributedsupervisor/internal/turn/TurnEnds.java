@@ -100,7 +100,7 @@ final class TurnEnds {
         boolean own = obstacle != Obstacle.NONE
                 && !(failure instanceof RetryLaterException)
                 && !ending.wasInterrupted()
-                && parts.owner().owner().outage() == null
+                && parts.owner().outage() == null
                 && parts.services().permit().getAsBoolean();
         return own ? obstacle : Obstacle.NONE;
     }
@@ -166,7 +166,7 @@ final class TurnEnds {
      * @param chosen whether the application has chosen it as the result, so that its cause does not matter
      */
     boolean isTransient(Throwable failure, boolean expected, boolean chosen) {
-        Transactions transactions = parts.owner().transactions();
+        Transactions transactions = parts.link().transactions();
         if (transactions == null) {
             return false;
         }
@@ -181,7 +181,7 @@ final class TurnEnds {
 
     /** Describes a transient failure, in a sentence that begins with the child. */
     String explain(End end, Throwable failure, TransactionOutcome transaction) {
-        if (parts.owner().transactions() == null) {
+        if (parts.link().transactions() == null) {
             return LogText.explain(failure);
         }
         boolean own = failure instanceof NotCommittedException || failure instanceof UnknownCommitException;
@@ -201,7 +201,6 @@ final class TurnEnds {
         if (turn.outcome().caller() == TurnRules.Caller.EXCEPTION) { // the caller's copy lacks the stack trace
             String next = work.kind().isStored() ? ", and is going to retry it" : "";
             parts.owner()
-                    .owner()
                     .workFailed(
                             child.name,
                             "entity '" + child.name + "' has rolled back " + describe(work) + next,
@@ -210,7 +209,7 @@ final class TurnEnds {
         if (turn.end() == End.NO_TRANSACTION
                 || turn.end() == End.UNKNOWN_COMMIT
                 || (turn.end() == End.TRANSIENT_FAILURE && !work.kind().hasCaller())) {
-            parts.owner().setBack(turn.why());
+            parts.link().setBack(turn.why());
         }
     }
 

@@ -72,7 +72,7 @@ final class Turns {
     }
 
     void take(Work work) {
-        Transactions transactions = parts.owner().transactions();
+        Transactions transactions = parts.link().transactions();
         if (transactions != null) {
             Method method = work.method();
             boundary = method == null ? null : transactions.boundaryOf(child.get(), child.type(), method);
@@ -112,7 +112,7 @@ final class Turns {
             endOfWatch.run();
             endOfWatch = null;
         }
-        if (parts.owner().transactions() != null) {
+        if (parts.link().transactions() != null) {
             CurrentChild.collect(null);
             queue.release();
         }
@@ -171,7 +171,7 @@ final class Turns {
     // ---- a method with a transaction
 
     private void runIn(Boundary ofMethod, Work work) {
-        String outage = parts.owner().owner().outage();
+        String outage = parts.owner().outage();
         TransactionOutcome outcome = outage == null
                 ? new TransactionDriver(child.name, ofMethod, new OfMethod(work, ofMethod)).call(child.get(), work::run)
                 : TransactionOutcome.notBegun(new NotCommittedException("the database does not answer: " + outage));
@@ -234,7 +234,7 @@ final class Turns {
 
     private EndOfTurn endOf(
             Work work, @Nullable Object result, @Nullable Throwable thrown, TransactionOutcome outcome) {
-        Transactions watching = endOfWatch == null ? null : parts.owner().transactions();
+        Transactions watching = endOfWatch == null ? null : parts.link().transactions();
         Throwable separateSql = watching == null ? null : watching.refusedSql(); // the method may have caught it
         Throwable failure = separateSql != null ? separateSql : thrown;
         return ends.of(work, result, failure, outcome, boundary, thrown == null || changes.ranAlone());
@@ -278,7 +278,7 @@ final class Turns {
     }
 
     private boolean isReadOnly(Method method) {
-        Transactions transactions = parts.owner().transactions();
+        Transactions transactions = parts.link().transactions();
         return transactions != null
                 ? transactions.isReadOnly(child.type(), method)
                 : TransactionAnnotation.isReadOnly(child.type(), method);
@@ -315,7 +315,7 @@ final class Turns {
     }
 
     private void save(Work work) {
-        Transactions transactions = open.any() ? null : parts.owner().transactions();
+        Transactions transactions = open.any() ? null : parts.link().transactions();
         if (transactions != null && (work.attempt() != null || !sent.isEmpty())) {
             if (!sharesCommit(work) && commitEarlier(work)) {
                 commitWithMessages(work, transactions.afterMethod());
@@ -350,7 +350,7 @@ final class Turns {
     /** Whether a durable message can follow those that wait for their commit. */
     boolean mayJoinShared(Work work) {
         Method method = work.method();
-        Transactions transactions = Objects.requireNonNull(parts.owner().transactions());
+        Transactions transactions = Objects.requireNonNull(parts.link().transactions());
         return method != null && transactions.boundaryOf(child.get(), child.type(), method) == null;
     }
 

@@ -19,7 +19,7 @@ public final class SteppedInstance implements ChildThread.Steps {
     private final ChildThread thread = new ChildThread(new ChildThreads(this::wakeThread, NO_THREAD, false), this);
     private final Mailbox mailbox;
     private final ProcessServices services;
-    private final OwnerLink owner;
+    private final OwnerLink link;
     private final Ending ending;
     private final ChildInstance instance;
     private final Executor afterWait;
@@ -32,17 +32,17 @@ public final class SteppedInstance implements ChildThread.Steps {
         this.mailbox = mailbox;
         this.services = services;
         this.afterWait = afterWait;
-        this.owner = new OwnerLink(process);
+        this.link = new OwnerLink(process);
         this.ending = new Ending(process.name(), services.fatal());
         this.timers = new ChildTimers(services.timer(), () -> wake.run());
         ChildObject child = new ChildObject(process.name(), maker, ending);
         this.instance = new ChildInstance(
-                new InstanceParts(child, ending, owner, thread, mailbox, services), timers, Invoker.PLAIN);
+                new InstanceParts(child, ending, link, thread, mailbox, services), timers, Invoker.PLAIN);
     }
 
     /** Starts the child, and returns why it may not start yet, or null. The action runs whenever there may be a turn. */
     public @Nullable Throwable start(byte @Nullable [] state, ProcessOwner host, Runnable onTurn) {
-        owner.connect(host);
+        link.connect(host);
         mailbox.setConsumer(onTurn);
         wake = onTurn;
         Throwable[] failure = new Throwable[1];
@@ -119,7 +119,7 @@ public final class SteppedInstance implements ChildThread.Steps {
     }
 
     public boolean isTransactional() {
-        return owner.transactions() != null;
+        return link.transactions() != null;
     }
 
     public InstanceEnd instanceEnd() {
