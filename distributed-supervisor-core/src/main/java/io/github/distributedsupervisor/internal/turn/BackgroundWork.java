@@ -71,7 +71,7 @@ public final class BackgroundWork {
         Set<Unsaved> unsaved = new HashSet<>();
     }
 
-    BackgroundWork(
+    public BackgroundWork(
             InstanceParts parts, Turns turns, TurnEnds ends, Reminders reminders, BooleanSupplier durableMessageWaits) {
         this.durableMessageWaits = durableMessageWaits;
         this.child = parts.child();
@@ -188,8 +188,12 @@ public final class BackgroundWork {
         thread.wake();
     }
 
-    /** @param answerIsOpen whether messages and timers wait for the answer to an earlier message */
-    boolean hasNext(boolean answerIsOpen) {
+    /**
+     * Whether a step can run now.
+     *
+     * @param answerIsOpen whether messages and timers wait for the answer to an earlier message
+     */
+    public boolean hasNext(boolean answerIsOpen) {
         Open known = open;
         if (known == null) {
             return false;
@@ -203,7 +207,7 @@ public final class BackgroundWork {
     }
 
     /** Runs the next step, unless there is none or it is the turn of a message. On the child's thread. */
-    boolean runNext(boolean answerIsOpen) {
+    public boolean runNext(boolean answerIsOpen) {
         if (!hasNext(answerIsOpen)) {
             return false;
         }
@@ -233,7 +237,7 @@ public final class BackgroundWork {
         return true;
     }
 
-    synchronized boolean isActive() {
+    public synchronized boolean isActive() {
         return open != null && !open().activities.isEmpty();
     }
 
@@ -312,7 +316,7 @@ public final class BackgroundWork {
     }
 
     /** Ends all work, on the child's thread. This precedes {@code onStop}, which could make a stream look complete. */
-    void stop(StopReason reason) {
+    public void stop(StopReason reason) {
         boolean stateCounts = !ending.crashed()
                 && !child.isDisposed()
                 && reason != StopReason.FENCED
@@ -321,7 +325,7 @@ public final class BackgroundWork {
     }
 
     /** Ends the work of an instance that has failed to start, or whose thread does not return. */
-    void abandon() {
+    public void abandon() {
         for (Activity activity : end(StopReason.CRASHED, false)) {
             try {
                 services.executor().execute(() -> cancelSource(activity));

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * How long the recent calls of one child have taken, in nanoseconds, for each method or class of messages. A child whose
  * calls are all short keeps nothing. Any thread.
  */
-final class CallDurations {
+public final class CallDurations {
 
     private static final int KEPT = 50;
 
@@ -19,7 +19,7 @@ final class CallDurations {
         int latest;
     }
 
-    void add(Object kind, long duration, long timeout) {
+    public void add(Object kind, long duration, long timeout) {
         boolean matters = duration > Lateness.reserve(timeout) / 10;
         if (matters || byKind != null) {
             add(kind, duration, matters);
@@ -38,7 +38,7 @@ final class CallDurations {
     }
 
     /** See {@link Lateness#isTooLate}. */
-    synchronized boolean isTooLate(Object kind, long timeout, long left) {
+    public synchronized boolean isTooLate(Object kind, long timeout, long left) {
         Map<Object, Recent> all = byKind;
         Recent recent = all == null ? null : all.get(kind);
         if (recent == null) {

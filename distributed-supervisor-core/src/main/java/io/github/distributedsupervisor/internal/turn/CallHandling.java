@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /** Makes the work for calls and casts: finds their methods, and turns results into replies. Used on the child's thread only. */
-final class CallHandling {
+public final class CallHandling {
 
     private static final Logger LOG = LogText.logger(CallHandling.class);
 
@@ -44,7 +44,7 @@ final class CallHandling {
     private final Invoker invoker;
     private final EntityOwner owner;
 
-    CallHandling(
+    public CallHandling(
             InstanceParts parts,
             BackgroundWork background,
             TurnEnds ends,
@@ -62,8 +62,7 @@ final class CallHandling {
     }
 
     /** Refuses a call that can no longer finish in time, and returns null then. */
-    @Nullable
-    Work workFor(Delivery delivery, long nowNanos) {
+    public @Nullable Work workFor(Delivery delivery, long nowNanos) {
         long timeout = delivery.timeoutNanos();
         long left = delivery.expiresAtNanos() - nowNanos;
         boolean waited = delivery.canBeLate() && !Lateness.isPrompt(timeout, left);

@@ -14,12 +14,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /** The user's {@link Child} object, and what its class says about it. Used on the child's thread only, except where noted. */
-final class ChildObject {
+public final class ChildObject {
 
     private static final Logger LOG = LogText.logger(ChildObject.class);
 
-    final String name;
-    final InstanceMaker maker;
+    public final String name;
+    public final InstanceMaker maker;
     private final Ending ending;
     private @Nullable Child child;
     private Class<?> type = Child.class;
@@ -29,26 +29,26 @@ final class ChildObject {
 
     private volatile ChildClass traits = ChildClass.PLAIN;
 
-    ChildObject(String name, InstanceMaker maker, Ending ending) {
+    public ChildObject(String name, InstanceMaker maker, Ending ending) {
         this.name = name;
         this.maker = maker;
         this.ending = ending;
     }
 
     /** Gives this thread the contexts of the child until the result is run. */
-    Runnable beginWith(CallerContexts derived) {
+    public Runnable beginWith(CallerContexts derived) {
         Runnable leave = derived.enterStep();
         contexts = derived;
         return leave;
     }
 
     /** The next steps run with these contexts. */
-    void continueWith(CallerContexts derived) {
+    public void continueWith(CallerContexts derived) {
         contexts = derived;
     }
 
     /** Gives this thread the derived contexts until the result is run. A failure is a crash, so no turn runs without them. */
-    Runnable enterContexts() {
+    public Runnable enterContexts() {
         try {
             return contexts == null ? () -> {} : contexts.enterStep();
         } catch (RuntimeException e) {
@@ -57,12 +57,12 @@ final class ChildObject {
         }
     }
 
-    CallerContexts contexts() {
+    public CallerContexts contexts() {
         return Objects.requireNonNull(contexts);
     }
 
     /** Creates the object, in the place of an earlier one. */
-    void make() throws Exception {
+    public void make() throws Exception {
         dispose();
         Child made = Objects.requireNonNull(maker.make(), "the factory returned null");
         child = made;
@@ -74,7 +74,7 @@ final class ChildObject {
         traits = found;
     }
 
-    void callOnStop(StopReason reason) {
+    public void callOnStop(StopReason reason) {
         if (child == null) {
             return;
         }
@@ -92,7 +92,7 @@ final class ChildObject {
         }
     }
 
-    void dispose() {
+    public void dispose() {
         Child disposed = child;
         child = null;
         if (disposed != null) {
@@ -105,42 +105,42 @@ final class ChildObject {
         }
     }
 
-    Child get() {
+    public Child get() {
         return Objects.requireNonNull(child);
     }
 
-    boolean isDisposed() {
+    public boolean isDisposed() {
         return child == null;
     }
 
     /** The result of {@link #classOf} for the object that was made last. */
-    Class<?> type() {
+    public Class<?> type() {
         return type;
     }
 
     /** The class that has the annotations of a child, which may be behind a proxy. */
-    Class<?> classOf(Child target) {
+    public Class<?> classOf(Child target) {
         ChildFactory factory = maker.factory();
         return factory == null ? target.getClass() : factory.classOf(target);
     }
 
     /** Whether an interceptor has thrown this instead of the child's own code. */
-    boolean isRefusal(Child target, Throwable failure) {
+    public boolean isRefusal(Child target, Throwable failure) {
         ChildFactory factory = maker.factory();
         return failure instanceof RuntimeException && factory != null && factory.isRefusal(target, failure);
     }
 
     /** Can be called on any thread. */
-    boolean isDurable() {
+    public boolean isDurable() {
         return traits.durable();
     }
 
     /** Can be called on any thread. */
-    boolean isTransactional() {
+    public boolean isTransactional() {
         return traits.transactional();
     }
 
-    TurnRules.ChildKind kind() {
+    public TurnRules.ChildKind kind() {
         if (traits.entity()) {
             return isTransactional() ? TurnRules.ChildKind.TRANSACTIONAL_ENTITY : TurnRules.ChildKind.DURABLE_ENTITY;
         }
@@ -149,12 +149,12 @@ final class ChildObject {
                 : isDurable() ? TurnRules.ChildKind.DURABLE : TurnRules.ChildKind.PLAIN;
     }
 
-    boolean failsOverFast() {
+    public boolean failsOverFast() {
         return traits.fastFailover();
     }
 
     /** Can be called on any thread. */
-    ChildClass traits() {
+    public ChildClass traits() {
         return traits;
     }
 }

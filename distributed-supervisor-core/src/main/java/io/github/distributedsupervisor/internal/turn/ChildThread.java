@@ -11,13 +11,13 @@ import java.util.concurrent.atomic.AtomicReference;
  * Lends one instance a thread of the shared executor while it has work, so that its steps run one at a time. Any thread,
  * except where noted.
  */
-final class ChildThread {
+public final class ChildThread {
 
     private static final AtomicIntegerFieldUpdater<ChildThread> STEPS =
             AtomicIntegerFieldUpdater.newUpdater(ChildThread.class, "steps");
 
     /** What the instance has to do. */
-    interface Steps {
+    public interface Steps {
 
         /** Runs the steps that are due. {@code watched} says whether somebody has asked to hear of the next work. */
         void runSteps(boolean watched);
@@ -35,31 +35,31 @@ final class ChildThread {
     private final Steps work;
     private final Deque<Runnable> orders = new ConcurrentLinkedDeque<>();
     private final AtomicReference<Use> use = new AtomicReference<>(Use.NONE);
-    final ThreadSlot slot = new ThreadSlot();
+    public final ThreadSlot slot = new ThreadSlot();
 
     /** Counts the steps of this child. Never 0. Written only by the thread that runs the child. */
     private volatile int steps = 1;
 
-    ChildThread(ChildThreads threads, Steps work) {
+    public ChildThread(ChildThreads threads, Steps work) {
         this.threads = threads;
         this.work = work;
     }
 
     /** Runs an action on the child's thread, ahead of timers and messages. */
-    void order(Runnable action) {
+    public void order(Runnable action) {
         orders.add(action);
         wake();
     }
 
-    Executor executor() {
+    public Executor executor() {
         return threads.usual();
     }
 
-    Deque<Runnable> orders() {
+    public Deque<Runnable> orders() {
         return orders;
     }
 
-    void wake() {
+    public void wake() {
         if (use.compareAndSet(Use.NONE, Use.WAITS_FOR_THREAD)) {
             try {
                 threads.usual().execute(this::run);
@@ -70,7 +70,7 @@ final class ChildThread {
     }
 
     /** Lets the child stop although other children have taken all threads. */
-    void wakeOnReserve() {
+    public void wakeOnReserve() {
         execute(threads.reserve(), this::run);
     }
 
@@ -98,24 +98,24 @@ final class ChildThread {
         }
     }
 
-    boolean runs() {
+    public boolean runs() {
         return use.get() == Use.RUNS;
     }
 
-    boolean isCurrent() {
+    public boolean isCurrent() {
         return slot.isCurrent();
     }
 
-    boolean isUrgent() {
+    public boolean isUrgent() {
         return threads.urgent();
     }
 
-    int step() {
+    public int step() {
         return steps;
     }
 
     /** On the child's thread. */
-    void countStep() {
+    public void countStep() {
         STEPS.lazySet(this, Math.max(1, steps + 1)); // runs for each message, so it must be cheap
     }
 }

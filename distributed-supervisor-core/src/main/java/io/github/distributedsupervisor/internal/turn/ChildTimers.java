@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The timers of one incarnation. The scheduler fires them, but their actions run on the child's thread. */
-final class ChildTimers {
+public final class ChildTimers {
 
     private final Timer timer;
     private final Runnable wake;
@@ -24,7 +24,7 @@ final class ChildTimers {
 
     private volatile boolean closed;
 
-    ChildTimers(Timer timer, Runnable wake) {
+    public ChildTimers(Timer timer, Runnable wake) {
         this.timer = timer;
         this.wake = wake;
     }
@@ -68,13 +68,13 @@ final class ChildTimers {
         }
     }
 
-    ChildContext.Timer once(Duration delay, Runnable action) {
+    public ChildContext.Timer once(Duration delay, Runnable action) {
         Entry entry = new Entry(() -> Work.of(action), false);
         return register(entry, () -> timer.after(delay, entry::fire, entry::cancel));
     }
 
     /** Makes work due, which is made when the child is free. */
-    void now(Supplier<Work> work) {
+    public void now(Supplier<Work> work) {
         if (!closed) {
             new Entry(work, false).fire();
         }
@@ -87,7 +87,7 @@ final class ChildTimers {
         }
     }
 
-    ChildContext.Timer repeatedly(Duration initialDelay, Duration period, Runnable action) {
+    public ChildContext.Timer repeatedly(Duration initialDelay, Duration period, Runnable action) {
         Entry entry = new Entry(() -> Work.of(action), true);
         return register(entry, () -> timer.atFixedRate(initialDelay, period, entry::fire));
     }
@@ -118,23 +118,22 @@ final class ChildTimers {
         return queue;
     }
 
-    boolean anyActive() {
+    public boolean anyActive() {
         return !active.isEmpty() || anyDue();
     }
 
-    boolean anyDue() {
+    public boolean anyDue() {
         Deque<Entry> queue = due;
         return queue != null && !queue.isEmpty();
     }
 
     /** The work of the next timer that is due; null when that was cancelled. On the child's thread. */
-    @Nullable
-    Work takeNext() {
+    public @Nullable Work takeNext() {
         Entry entry = dueQueue().poll();
         return entry == null ? null : entry.take();
     }
 
-    void close() {
+    public void close() {
         closed = true;
         active.forEach(Entry::cancel);
         if (anyDue()) {

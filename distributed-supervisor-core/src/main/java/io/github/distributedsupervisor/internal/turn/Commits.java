@@ -9,13 +9,13 @@ import org.jspecify.annotations.Nullable;
  * its runs. A durable one saves each turn that has changed something, and a turn that has only read waits for the changes that it
  * has seen. Used on the child's thread only, except where noted.
  */
-final class Commits {
+public final class Commits {
 
     /** For an answer that need not wait. */
-    static final CompletableFuture<Checkpoint> NOTHING_TO_SAVE =
+    public static final CompletableFuture<Checkpoint> NOTHING_TO_SAVE =
             CompletableFuture.completedFuture(Checkpoint.IN_CLUSTER);
 
-    final HeldAnswers held;
+    public final HeldAnswers held;
 
     private final InstanceParts parts;
     private final Ending ending;
@@ -47,7 +47,7 @@ final class Commits {
     }
 
     /** Notes a state that the store has before the first turn, so that a turn which only reads it saves nothing. */
-    void beginWith(ChildChange stored) {
+    public void beginWith(ChildChange stored) {
         committed = stored;
         last = CompletableFuture.completedFuture(Checkpoint.STORED);
     }
@@ -126,7 +126,7 @@ final class Commits {
     }
 
     /** Saves a change ahead of its turn. It stays, whatever becomes of the turn. */
-    CompletableFuture<Checkpoint> saveAhead(ChildChange change) {
+    public CompletableFuture<Checkpoint> saveAhead(ChildChange change) {
         CompletableFuture<Checkpoint> save = parts.link().save(change, Confirmation.CLUSTER);
         saves++;
         ahead = parts.child().isDurable() ? save : null;
@@ -142,7 +142,7 @@ final class Commits {
      * Commits the end for good, with the receipts that the tombstone will keep. The last answers wait for that. Otherwise
      * the child could come back after the loss of its node, although its caller was told that it has ended.
      */
-    CompletableFuture<Checkpoint> commitTermination() {
+    public CompletableFuture<Checkpoint> commitTermination() {
         if (ending.isTerminationDecided()) {
             return termination(); // a transaction has committed it
         }
@@ -162,7 +162,7 @@ final class Commits {
     }
 
     /** Completes when the answers have left that wait for the commits so far. */
-    CompletableFuture<@Nullable Void> settled() {
+    public CompletableFuture<@Nullable Void> settled() {
         CompletableFuture<@Nullable Void> settled = new CompletableFuture<>();
         if (termination != null && !ending.terminates()) {
             termination.completeExceptionally(new IllegalStateException("the child has crashed before its end"));
@@ -172,7 +172,7 @@ final class Commits {
     }
 
     /** Tells all who wait for a commit that it may be lost. Can be called on any thread. */
-    void giveUp(String why) {
+    public void giveUp(String why) {
         Throwable failure = new IllegalStateException(why);
         last.completeExceptionally(failure);
         held.giveUp(failure);
@@ -184,12 +184,12 @@ final class Commits {
     }
 
     /** Whether the reminders and the ends of runs that were committed are saved. */
-    boolean haveSavedRuns() {
+    public boolean haveSavedRuns() {
         return lastWithRuns.isDone() && !lastWithRuns.isCompletedExceptionally();
     }
 
     /** Can be called on any thread. */
-    boolean areUnderWay() {
+    public boolean areUnderWay() {
         return !last.isDone();
     }
 }

@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Hands the signals of a publisher to a child, on the child's thread. Asks for more only as the child takes them. */
-final class Consuming<T> implements Flow.Subscriber<T>, Consumption, BackgroundWork.Activity {
+public final class Consuming<T> implements Flow.Subscriber<T>, Consumption, BackgroundWork.Activity {
 
     private static final int AHEAD = 32;
 
@@ -31,8 +31,8 @@ final class Consuming<T> implements Flow.Subscriber<T>, Consumption, BackgroundW
     private final AtomicReference<Flow.@Nullable Subscription> source = new AtomicReference<>();
     private volatile boolean ended;
 
-    record Handlers<T>(Consumer<? super T> onNext, Consumer<Throwable> onError, Runnable onComplete) {
-        Handlers {
+    public record Handlers<T>(Consumer<? super T> onNext, Consumer<Throwable> onError, Runnable onComplete) {
+        public Handlers {
             Objects.requireNonNull(onNext, "onNext");
             Objects.requireNonNull(onError, "onError");
             Objects.requireNonNull(onComplete, "onComplete");
@@ -47,7 +47,7 @@ final class Consuming<T> implements Flow.Subscriber<T>, Consumption, BackgroundW
     }
 
     /** On the child's thread. */
-    static <T> Consumption begin(BackgroundWork work, Flow.Publisher<T> publisher, Handlers<T> handlers) {
+    public static <T> Consumption begin(BackgroundWork work, Flow.Publisher<T> publisher, Handlers<T> handlers) {
         Objects.requireNonNull(publisher, "source");
         Consuming<T> consuming = new Consuming<>(work, handlers);
         work.add(consuming);
@@ -60,7 +60,7 @@ final class Consuming<T> implements Flow.Subscriber<T>, Consumption, BackgroundW
     }
 
     /** The result of a future as one element. Only for this class, which has demand from the start and accepts null. */
-    static <T> Flow.Publisher<T> publisherOf(CompletionStage<T> stage) {
+    public static <T> Flow.Publisher<T> publisherOf(CompletionStage<T> stage) {
         CompletableFuture<T> future = stage.toCompletableFuture();
         return subscriber -> {
             subscriber.onSubscribe(new Flow.Subscription() {

@@ -26,21 +26,21 @@ public record Delivery(
     }
 
     /** When the message arrived at this node. */
-    long arrivedAtNanos() {
+    public long arrivedAtNanos() {
         return expiresAtNanos - TimeUnit.MILLISECONDS.toNanos(envelope.remainingMillis());
     }
 
     /** Whether somebody waits for an answer. */
-    boolean hasCaller() {
+    public boolean hasCaller() {
         return task == null && envelope.kind().isAnswered();
     }
 
     /** Whether it is refused when it cannot finish in time. A hint at durable messages has no effect of its own. */
-    boolean canBeLate() {
+    public boolean canBeLate() {
         return hasCaller() && !envelope.headers().containsKey(MessageContent.HINT);
     }
 
-    long timeoutNanos() {
+    public long timeoutNanos() {
         return TimeUnit.MILLISECONDS.toNanos(envelope.timeoutMillis());
     }
 
@@ -49,11 +49,11 @@ public record Delivery(
         return expiresAtNanos - Lateness.reserve(timeoutNanos());
     }
 
-    boolean isExpired(long nowNanos) {
+    public boolean isExpired(long nowNanos) {
         return nowNanos - expiresAtNanos > 0;
     }
 
-    void reply(Reply reply) {
+    public void reply(Reply reply) {
         replyTo.accept(reply);
     }
 
@@ -79,7 +79,7 @@ public record Delivery(
         }
     }
 
-    Delivery losingAnswer() {
+    public Delivery losingAnswer() {
         return new Delivery(envelope, expiresAtNanos, reply -> reply(new Reply.Lost("the test has asked for that")));
     }
 }

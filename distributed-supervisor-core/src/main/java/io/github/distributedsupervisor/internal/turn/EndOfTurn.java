@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param why continues a sentence that begins with the child; empty unless the failure is no fault of the child
  * @param obstacle what its transaction has met, unless a stop or an outage may be the cause
  */
-record EndOfTurn(
+public record EndOfTurn(
         End end,
         Outcome outcome,
         @Nullable Object result,
@@ -26,12 +26,11 @@ record EndOfTurn(
         Obstacle obstacle) {
 
     /** The delay that the child has asked for; null if it has not. */
-    @Nullable
-    Duration retryAfter() {
+    public @Nullable Duration retryAfter() {
         return failure instanceof RetryLaterException later ? later.retryAfter().orElse(null) : null;
     }
 
-    boolean savesAll() {
+    public boolean savesAll() {
         return outcome.saved() == Saved.ALL;
     }
 }

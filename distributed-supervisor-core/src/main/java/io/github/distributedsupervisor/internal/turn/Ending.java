@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /** Whether and why one instance ends: by a crash, or because the child has asked for it. Any thread. */
-final class Ending {
+public final class Ending {
 
     private static final Logger LOG = LogText.logger(Ending.class);
 
@@ -32,7 +32,7 @@ final class Ending {
     }
 
     /** Whose requests to end count. */
-    enum Heard {
+    public enum Heard {
         ALL,
         /** The instance was abandoned, and only the method that still runs can finish its work. */
         OWN_THREAD,
@@ -40,13 +40,13 @@ final class Ending {
         NOBODY
     }
 
-    Ending(String name, Consumer<VirtualMachineError> fatal) {
+    public Ending(String name, Consumer<VirtualMachineError> fatal) {
         this.name = name;
         this.fatal = fatal;
     }
 
     /** Carries out what the child has asked for through its context, unless it is being stopped already. */
-    synchronized void asked(String method, boolean onOwnThread, Runnable request) {
+    public synchronized void asked(String method, boolean onOwnThread, Runnable request) {
         if (heard == Heard.ALL || (heard == Heard.OWN_THREAD && onOwnThread)) {
             request.run();
         } else {
@@ -55,93 +55,92 @@ final class Ending {
     }
 
     /** Never hears more than before. */
-    synchronized void hear(Heard fewer) {
+    public synchronized void hear(Heard fewer) {
         heard = fewer.compareTo(heard) > 0 ? fewer : heard;
     }
 
-    void stop() {
+    public void stop() {
         requested = true;
     }
 
-    void terminate() {
+    public void terminate() {
         if (termination == Termination.NONE) {
             termination = Termination.REQUESTED;
         }
         requested = true;
     }
 
-    void crash(Throwable newFailure) {
+    public void crash(Throwable newFailure) {
         reportIfFatal(newFailure);
         failure = newFailure;
         requested = true;
     }
 
-    void end(Throwable newFailure, InstanceEnd newKind) {
+    public void end(Throwable newFailure, InstanceEnd newKind) {
         kind = newKind;
         crash(newFailure);
     }
 
-    InstanceEnd kind() {
+    public InstanceEnd kind() {
         return kind;
     }
 
     /** Lets a durable child continue from its last save, as after the loss of its node, because a call was cut short. */
-    void takeBack() {
+    public void takeBack() {
         if (!crashed()) {
             crash(new SupervisorException("child '" + name + "' was stopped in the middle of a call"));
         }
     }
 
-    void decideTermination() {
+    public void decideTermination() {
         termination = Termination.DECIDED;
     }
 
-    boolean isTerminationDecided() {
+    public boolean isTerminationDecided() {
         return termination == Termination.DECIDED;
     }
 
     /** Notes that a stop has interrupted the child. */
-    void interrupted() {
+    public void interrupted() {
         interrupted = true;
     }
 
     /** Notes the exception for a change that was not confirmed. */
-    void unconfirmed(Throwable thrown) {
+    public void unconfirmed(Throwable thrown) {
         unconfirmed = thrown;
     }
 
-    boolean isRequested() {
+    public boolean isRequested() {
         return requested;
     }
 
-    boolean crashed() {
+    public boolean crashed() {
         return failure != null;
     }
 
-    @Nullable
-    Throwable failure() {
+    public @Nullable Throwable failure() {
         return failure;
     }
 
-    boolean wasInterrupted() {
+    public boolean wasInterrupted() {
         return interrupted;
     }
 
     /** Whether a change without confirmation has caused this exception, so that the next instance may succeed. */
-    boolean isUnconfirmed(Throwable thrown) {
+    public boolean isUnconfirmed(Throwable thrown) {
         return thrown.equals(unconfirmed);
     }
 
     /** Whether the child ends for good at its own request. */
-    boolean terminates() {
+    public boolean terminates() {
         return termination == Termination.DECIDED || (termination == Termination.REQUESTED && !crashed());
     }
 
-    StopReason reason() {
+    public StopReason reason() {
         return terminates() ? StopReason.TERMINATED : crashed() ? StopReason.CRASHED : StopReason.NORMAL;
     }
 
-    void reportIfFatal(@Nullable Throwable thrown) {
+    public void reportIfFatal(@Nullable Throwable thrown) {
         VirtualMachineError error = FatalError.of(thrown);
         if (error != null) {
             try {

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * The tenant that an entity belongs to, as one instance sees it. All code of the entity runs for that tenant, and no
  * other tenant reaches it. An entity without an owner goes to the first tenant that does. Used on the child's thread only.
  */
-final class EntityOwner {
+public final class EntityOwner {
 
     private final InstanceParts parts;
     private final Tenants tenants;
@@ -26,13 +26,13 @@ final class EntityOwner {
     /** Null unless the entity has an owner. */
     private @Nullable String owner;
 
-    EntityOwner(InstanceParts parts) {
+    public EntityOwner(InstanceParts parts) {
         this.parts = parts;
         this.tenants = parts.services().calls().contexts().tenants();
     }
 
     /** The contexts with which the instance starts. A tenant that is derived from the id replaces the owner. */
-    CallerContexts contextsOfStart() {
+    public CallerContexts contextsOfStart() {
         ChildObject child = parts.child();
         CallerContexts contexts = parts.services().calls().contexts().forChild(child.maker.type(), child.name);
         if (!contexts.takesTenantOfCaller()) {
@@ -73,13 +73,12 @@ final class EntityOwner {
     }
 
     /** False also for a child whose tenant is derived from its id. */
-    boolean exists() {
+    public boolean exists() {
         return owner != null;
     }
 
     /** Why a message is refused; null when it may be handled. The thread has the context of its sender. Runs user code. */
-    @Nullable
-    String refusalOf(Map<String, String> headers) {
+    public @Nullable String refusalOf(Map<String, String> headers) {
         String caller = tenants.in(headers);
         ChildObject child = parts.child();
         if (owner == null

@@ -107,12 +107,12 @@ public record ExceptionRules(Subject subject, ChildClass traits, Set<String> ofS
     }
 
     /** Whether an exception ends the reminder of an entity, instead of causing a retry. */
-    boolean endsRun(Throwable failure) {
+    public boolean endsRun(Throwable failure) {
         return failure instanceof ChildReplyException || isInAnswers(failure);
     }
 
     /** Whether it is a checked exception after which the run of a worker is retried, as after a {@link RetryLaterException}. */
-    boolean postponesRun(Throwable failure) {
+    public boolean postponesRun(Throwable failure) {
         return subject == Subject.CHILD && isChecked(failure) && !isListed(failure);
     }
 
@@ -138,7 +138,7 @@ public record ExceptionRules(Subject subject, ChildClass traits, Set<String> ofS
     }
 
     /** Whether the application has named this exception as a business exception. */
-    boolean isListed(Throwable failure) {
+    public boolean isListed(Throwable failure) {
         return failure instanceof ChildReplyException
                 || (traits.entity() && ClientErrors.isOne(failure))
                 || isInAnswers(failure);
@@ -157,12 +157,12 @@ public record ExceptionRules(Subject subject, ChildClass traits, Set<String> ofS
     }
 
     /** Whether an unexpected exception ends only its turn, and is no crash. */
-    boolean containsFailures() {
+    public boolean containsFailures() {
         return traits.entity();
     }
 
     /** Whether the caller gets an exception as itself, although its interface may not declare it. */
-    boolean keepsItsClass(Throwable failure) {
+    public boolean keepsItsClass(Throwable failure) {
         return traits.entity()
                 && failure instanceof Exception
                 && !(failure instanceof ChildReplyException)

@@ -14,7 +14,7 @@ import org.slf4j.Logger;
  * so its exception cannot be an answer after which the instance goes on. A transactional child has {@link TransactionDriver} instead.
  * Used on the child's thread only, except where noted.
  */
-final class FailedCommits {
+public final class FailedCommits {
 
     private static final Logger LOG = LogText.logger(FailedCommits.class);
 
@@ -37,7 +37,7 @@ final class FailedCommits {
     /** The state for the next instance; null when the saved one is right, or there is no better one. */
     private @Nullable ChildChange before;
 
-    FailedCommits(InstanceParts parts, InstanceState state) {
+    public FailedCommits(InstanceParts parts, InstanceState state) {
         this.child = parts.child();
         this.ending = parts.ending();
         this.thread = parts.thread();
@@ -45,7 +45,7 @@ final class FailedCommits {
     }
 
     /** Can be called on any thread, but does nothing on another one, where a listener of a broker may call the child. */
-    ChildTransaction begin(Child target) {
+    public ChildTransaction begin(Child target) {
         if (!thread.isCurrent() || child.isTransactional()) {
             return ChildTransaction.NONE;
         }
@@ -83,18 +83,17 @@ final class FailedCommits {
     }
 
     /** Whether the child must keep its state, because its method has returned and committed before this exception. */
-    boolean cameAfterCommit(Throwable failure) {
+    public boolean cameAfterCommit(Throwable failure) {
         return committed && failure.equals(reported);
     }
 
     /** Whether the SQL of the method that has just failed is committed. */
-    boolean hasCommitted() {
+    public boolean hasCommitted() {
         return committedStep == thread.step();
     }
 
     /** A failed commit whose exception has not ended the turn, as in a {@code @Scheduled} method; null when there is none. */
-    @Nullable
-    Throwable swallowed() {
+    public @Nullable Throwable swallowed() {
         return reported != null && !committed ? reported : null;
     }
 
@@ -102,7 +101,7 @@ final class FailedCommits {
      * Looks at the exception that has ended a turn. It may be the failed commit of a bean that the method has called. Then only a
      * durable child is known to have a state from before the method. Another would lose more than the turn.
      */
-    Loss lossBy(Throwable failure) {
+    public Loss lossBy(Throwable failure) {
         boolean ofMethod = swallowed() != null;
         boolean ofBean = !failure.equals(reported) && isFailedCommit(failure);
         reported = null;
@@ -115,7 +114,7 @@ final class FailedCommits {
         return Loss.NONE;
     }
 
-    boolean isFailedCommit(Throwable failure) {
+    public boolean isFailedCommit(Throwable failure) {
         return failure.equals(lastFailed)
                 || (child.maker.factory() instanceof HookedFactory factory
                         && !child.isTransactional()
@@ -123,8 +122,7 @@ final class FailedCommits {
     }
 
     /** The state from before a failed commit, for the next instance. */
-    @Nullable
-    ChildChange stateBefore() {
+    public @Nullable ChildChange stateBefore() {
         return before;
     }
 

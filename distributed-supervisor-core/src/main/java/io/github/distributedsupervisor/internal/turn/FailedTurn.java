@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * What the classifiers may ask about a turn that has ended with an exception. These are questions and not values, because
  * some answers run code of the application or ask its database.
  */
-interface FailedTurn {
+public interface FailedTurn {
 
     Throwable failure();
 

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * call of a tenant fails or finds nothing, the id must stay free for the tenant that has the data. The owner is in the record from its
  * creation to its removal, so nothing is ever saved without it, and the next tenant gets a new entity.
  */
-final class FirstTurn {
+public final class FirstTurn {
 
     private final InstanceParts parts;
     private final Commits commits;
@@ -35,7 +35,7 @@ final class FirstTurn {
         this.owner = owner;
     }
 
-    void started() {
+    public void started() {
         savesOfStart = commits.count();
     }
 
@@ -57,7 +57,7 @@ final class FirstTurn {
     }
 
     /** Whether a message has created the child, and this is its first instance. */
-    boolean isOfNewChild() {
+    public boolean isOfNewChild() {
         ProcessOwner host = parts.owner();
         return host.isFirst(parts.name(), parts.link().incarnation()) && host.wasCreatedOnDemand(parts.name());
     }
@@ -91,7 +91,7 @@ final class FirstTurn {
     }
 
     /** Ends the instance as after a rollback, so that {@code onStop} does not take this for a termination. */
-    void removeChild(Throwable cause) {
+    public void removeChild(Throwable cause) {
         parts.ending().end(cause, new InstanceEnd(InstanceEnd.Kind.CREATED_IN_VAIN, InstanceEnd.Warning.NONE));
     }
 }

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * The answers and stream elements of one instance that wait for a commit. They leave in their order. Their memory counts
  * like that of the mailbox, and an answer goes when its caller has gone. Any thread.
  */
-final class HeldAnswers {
+public final class HeldAnswers {
 
     private static final long LOOK_MILLIS = 250;
 
@@ -25,7 +25,7 @@ final class HeldAnswers {
     private static final long GRACE_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
     /** Something that may leave only when the changes behind it are saved. */
-    interface Answer {
+    public interface Answer {
 
         /** Sends the answer, or with a failure why its commit is not certain. Runs no code of the application. */
         void release(@Nullable Throwable failure);
@@ -55,7 +55,7 @@ final class HeldAnswers {
     private boolean childWaits;
 
     /** @param wake lets the child go on after {@link #areTooLarge} */
-    HeldAnswers(Mailbox mailbox, Timer timer, Time time, Runnable wake) {
+    public HeldAnswers(Mailbox mailbox, Timer timer, Time time, Runnable wake) {
         this.mailbox = mailbox;
         this.timer = timer;
         this.time = time;
@@ -64,7 +64,7 @@ final class HeldAnswers {
 
     /** Releases an answer when a commit is confirmed or has failed, and all earlier answers have left. */
     @SuppressWarnings("ReferenceEquality") // the same commit is meant
-    void releaseAfter(CompletableFuture<?> commit, Answer answer) {
+    public void releaseAfter(CompletableFuture<?> commit, Answer answer) {
         if (commit.isDone() && isEmpty()) {
             answer.release(failureOf(commit));
             return;
@@ -104,7 +104,7 @@ final class HeldAnswers {
     }
 
     /** Tells all who wait that the changes behind their answers may be lost. */
-    void giveUp(Throwable why) {
+    public void giveUp(Throwable why) {
         release(take(each -> true), each -> each.commit().isDone() ? failureOf(each.commit()) : why);
     }
 
@@ -153,7 +153,7 @@ final class HeldAnswers {
     }
 
     /** Whether the child must take no further message until some answers have left. */
-    boolean areTooLarge() {
+    public boolean areTooLarge() {
         if (bytes == 0) {
             return false;
         }

@@ -40,7 +40,7 @@ public record InstanceEnd(Kind kind, Warning warning) {
         COMMIT
     }
 
-    static InstanceEnd of(Instance instance, Warning warning) {
+    public static InstanceEnd of(Instance instance, Warning warning) {
         return switch (instance) {
             case CRASH -> new InstanceEnd(Kind.CRASH, warning);
             case UNCOUNTED_CRASH -> new InstanceEnd(Kind.UNCOUNTED_CRASH, warning);
@@ -50,7 +50,7 @@ public record InstanceEnd(Kind kind, Warning warning) {
         };
     }
 
-    InstanceEnd ofCall() {
+    public InstanceEnd ofCall() {
         return kind == Kind.ROLLBACK ? new InstanceEnd(Kind.ROLLBACK_OF_CALL, warning) : this;
     }
 

@@ -1,7 +1,7 @@
 package io.github.distributedsupervisor.internal.turn;
 
 /** What most classes of one instance need. None of these parts knows those classes. */
-record InstanceParts(
+public record InstanceParts(
         ChildObject child,
         Ending ending,
         OwnerLink link,
@@ -9,12 +9,12 @@ record InstanceParts(
         Mailbox mailbox,
         ProcessServices services) {
 
-    String name() {
+    public String name() {
         return child.name;
     }
 
     /** The host of this instance. Known once its start was ordered. */
-    ProcessOwner owner() {
+    public ProcessOwner owner() {
         return link.owner();
     }
 }

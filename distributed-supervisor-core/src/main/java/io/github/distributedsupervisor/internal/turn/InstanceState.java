@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /** Restores and captures the state of one instance, together with its receipts. Used on the child's thread only. */
-final class InstanceState {
+public final class InstanceState {
 
     private static final Logger LOG = LogText.logger(InstanceState.class);
 
@@ -49,7 +49,7 @@ final class InstanceState {
     /** Whether {@code onStop} has begun, after which nothing is saved. */
     private boolean stopping;
 
-    InstanceState(InstanceParts parts) {
+    public InstanceState(InstanceParts parts) {
         this.child = parts.child();
         this.ending = parts.ending();
         this.link = parts.link();
@@ -59,7 +59,7 @@ final class InstanceState {
     }
 
     /** Creates the child's object, which must not use its state meanwhile. */
-    void makeChild() throws Exception {
+    public void makeChild() throws Exception {
         EntityState.Creation creation = EntityState.beginCreation(services.codec(), this::checkAccess);
         try {
             child.make();
@@ -86,7 +86,7 @@ final class InstanceState {
     }
 
     /** Calls {@code onStop}, and warns if an entity that lives on changes its state in place there, after its last save. */
-    void callOnStop(StopReason reason) {
+    public void callOnStop(StopReason reason) {
         boolean livesOn = reason != StopReason.TERMINATED && !ending.crashed();
         byte[] before = livesOn && child.traits().entity() ? capturedForOnStop() : null;
         stopping = true;
@@ -118,7 +118,7 @@ final class InstanceState {
     }
 
     /** Gives a new instance what its record has saved. */
-    void continueFrom(byte @Nullable [] saved) throws Exception {
+    public void continueFrom(byte @Nullable [] saved) throws Exception {
         if (saved != null && Receipts.areIn(saved)) {
             receipts = Receipts.of(saved, services.time().receiptMillis());
         }
@@ -134,12 +134,12 @@ final class InstanceState {
     }
 
     /** What {@link #collect} gives while nothing has changed since the restore. */
-    ChildChange asRestored(byte[] saved) {
+    public ChildChange asRestored(byte[] saved) {
         return ChildChange.ofState(Receipts.stateIn(saved), onlyReceipts());
     }
 
     /** Whether the state holds a value that no capture shows. True when that is not known. */
-    boolean hasTransientValue() {
+    public boolean hasTransientValue() {
         try {
             return child.get() instanceof Stateful<?> stateful
                     && Stream.ofNullable(stateful.captureState()).anyMatch(StateCopies::hasTransientValue);
@@ -156,12 +156,12 @@ final class InstanceState {
     }
 
     /** The receipts without the state, as a tombstone keeps them; null when there are none. */
-    byte @Nullable [] onlyReceipts() {
+    public byte @Nullable [] onlyReceipts() {
         return receipts == null ? null : receipts.frame();
     }
 
     /** Captures the state of a child that keeps running. The capture at its stop reports what fails. */
-    void captureAhead(Consumer<byte[]> keep) {
+    public void captureAhead(Consumer<byte[]> keep) {
         try {
             keep.accept(Objects.requireNonNull(collect().savedState()));
         } catch (Throwable e) {
@@ -171,7 +171,7 @@ final class InstanceState {
     }
 
     /** Reports a class of states that cannot be saved now, and not first when a node stops. */
-    void inspect() {
+    public void inspect() {
         String why = child.get() instanceof Stateful<?> stateful && services.codec() instanceof StateCodec codec
                 ? codec.inspectOnce(stateful)
                 : null;
@@ -223,7 +223,7 @@ final class InstanceState {
      * Captures the state for the next instance. Returns null when the child has no state or the capture fails. After a
      * failure, the next instance continues from the last checkpoint.
      */
-    byte @Nullable [] capture() {
+    public byte @Nullable [] capture() {
         if (child.isDisposed() || !(child.get() instanceof Stateful)) {
             return null;
         }
@@ -242,8 +242,7 @@ final class InstanceState {
      * Prepares the call of {@code mergeState} with the state of another instance, after a network split. Null when there is
      * nothing to merge. If the state cannot be read, this is reported and the state is ignored.
      */
-    @Nullable
-    Runnable merging(byte[] other, byte @Nullable [] common) {
+    public @Nullable Runnable merging(byte[] other, byte @Nullable [] common) {
         if (!(child.get() instanceof Stateful<?> stateful)) {
             return null;
         }
@@ -263,7 +262,7 @@ final class InstanceState {
     }
 
     /** The state and the receipts. Receipts that expire are no reason for a write, so they go with the next change. */
-    ChildChange collect() {
+    public ChildChange collect() {
         byte[] state = withoutReceipts();
         if (!Arrays.equals(state, last)) {
             pruneReceipts();
@@ -274,17 +273,17 @@ final class InstanceState {
     }
 
     /** The receipts as they are now, with a state that was captured earlier. */
-    ChildChange withReceipts(byte[] state) {
+    public ChildChange withReceipts(byte[] state) {
         return ChildChange.ofState(state.length == 0 ? null : state, onlyReceipts());
     }
 
     /** Can be called on any thread. */
-    void stored(byte[] frame) {
+    public void stored(byte[] frame) {
         storedReceipts.set(frame);
     }
 
     /** Lets the receipts leave the record whose rows are confirmed. That is no reason for a write, so it is called before one. */
-    void settleReceipts() {
+    public void settleReceipts() {
         if (receipts == null) {
             return;
         }
@@ -316,12 +315,12 @@ final class InstanceState {
         return withOther(services.limits().checkState(name, newest));
     }
 
-    byte @Nullable [] lastOrCurrent() {
+    public byte @Nullable [] lastOrCurrent() {
         return last != null ? last : current();
     }
 
     /** For a comparison; null when the state cannot be captured, as may be the case before the first message. */
-    byte @Nullable [] current() {
+    public byte @Nullable [] current() {
         try {
             return withoutReceipts();
         } catch (Throwable e) {

@@ -7,7 +7,7 @@ import io.github.distributedsupervisor.internal.turn.transactions.Job;
  * A job must not crash when its method fails, so it decides by itself whether its run is repeated. But it does not know the
  * obstacles that its transaction has met. This class finds out whose decision counts for a failed run.
  */
-final class JobFailureClassifier {
+public final class JobFailureClassifier {
 
     /** The first that fits applies. */
     enum Case {
@@ -36,7 +36,7 @@ final class JobFailureClassifier {
         return decision.runsAgain() ? Case.RUNS_AGAIN : Case.FAILED;
     }
 
-    static End classify(FailedTurn run) {
+    public static End classify(FailedTurn run) {
         return switch (caseOf(run)) {
             case GIVEN_UP -> TurnFailureClassifier.asGivenUp(run);
             case OBSTRUCTED -> overrule(byRules(run), End.TRANSIENT_FAILURE);

@@ -3,7 +3,7 @@ package io.github.distributedsupervisor.internal.turn;
 import java.util.concurrent.TimeUnit;
 
 /** Decides whether a call that has not begun can still finish in time. The methods are pure, and take nanoseconds. */
-final class Lateness {
+public final class Lateness {
 
     private static final long LONGEST_RESERVE = TimeUnit.SECONDS.toNanos(1);
 
@@ -15,7 +15,7 @@ final class Lateness {
     }
 
     /** Whether a call has hardly waited. It always runs, which also corrects what is expected of later calls. */
-    static boolean isPrompt(long timeout, long left) {
+    public static boolean isPrompt(long timeout, long left) {
         return timeout - left <= reserve(timeout);
     }
 

@@ -25,7 +25,7 @@ public final class Mailbox {
     private static final long IMPATIENT_MILLIS = 3_000;
 
     /** Kept here, because a rollback replaces the instance. */
-    final CallDurations durations = new CallDurations();
+    public final CallDurations durations = new CallDurations();
 
     private final ArrayDeque<Delivery> queue = new ArrayDeque<>(1);
     private final Map<String, Position> senders = new HashMap<>(2);
@@ -72,7 +72,7 @@ public final class Mailbox {
     }
 
     /** Sets the action that runs after each new message. */
-    void setConsumer(Runnable newConsumer) {
+    public void setConsumer(Runnable newConsumer) {
         consumer = newConsumer;
     }
 
@@ -123,7 +123,7 @@ public final class Mailbox {
         senders.remove(sender);
     }
 
-    synchronized @Nullable Delivery poll() {
+    public synchronized @Nullable Delivery poll() {
         if (door == Door.PAUSED) {
             return null;
         }
@@ -138,7 +138,7 @@ public final class Mailbox {
     }
 
     /** Makes a polled message the next one again. */
-    void putBack(Delivery delivery) {
+    public void putBack(Delivery delivery) {
         Reply refused;
         synchronized (this) {
             refused = isOpen() ? null : refusal;
@@ -184,7 +184,7 @@ public final class Mailbox {
      * Keeps the order of a sender that is going to retry a call: takes its later messages, and accepts no more of that session. The
      * result refuses them, so that they are sent again behind that call.
      */
-    synchronized Runnable takeLaterThan(Envelope retried) {
+    public synchronized Runnable takeLaterThan(Envelope retried) {
         Position expected = senders.get(retried.sender());
         if (expected != null && expected.session == retried.session()) {
             expected.sequence = -1;
@@ -196,12 +196,12 @@ public final class Mailbox {
     }
 
     /** See {@link ChildMailbox#keptAcrossRollbacks}. */
-    synchronized Object keep(Object key, Object first) {
+    public synchronized Object keep(Object key, Object first) {
         kept = kept.isEmpty() ? new HashMap<>(2) : kept;
         return Objects.requireNonNullElse(kept.putIfAbsent(key, first), first);
     }
 
-    synchronized void forgetKept() {
+    public synchronized void forgetKept() {
         kept = Map.of();
     }
 
@@ -246,11 +246,11 @@ public final class Mailbox {
     }
 
     /** Counts the memory of a polled message until {@link #release}, because its answer comes later. */
-    void retain(Delivery delivery) {
+    public void retain(Delivery delivery) {
         space.add(delivery.envelope().size());
     }
 
-    void release(Delivery delivery) {
+    public void release(Delivery delivery) {
         space.release(delivery.envelope().size());
     }
 
@@ -263,12 +263,12 @@ public final class Mailbox {
         return space.isExceeded();
     }
 
-    synchronized boolean isOpen() {
+    public synchronized boolean isOpen() {
         return door != Door.SEALED;
     }
 
     /** Whether {@link #poll} would return a message. */
-    synchronized boolean hasNext() {
+    public synchronized boolean hasNext() {
         return door != Door.PAUSED && !queue.isEmpty();
     }
 
@@ -319,7 +319,7 @@ public final class Mailbox {
     }
 
     /** Carries out {@link #sealAtStop}. */
-    void stopBegins() {
+    public void stopBegins() {
         String betterNode;
         synchronized (this) {
             if (door == Door.OPEN || door == Door.SEALED) {
@@ -331,7 +331,7 @@ public final class Mailbox {
     }
 
     /** Keeps the messages of a child that is to be handed off in the queue, unless a caller has no time for that. */
-    synchronized void pause() {
+    public synchronized void pause() {
         if (door == Door.LEAVING && queue.stream().noneMatch(Mailbox::isImpatient)) {
             door = Door.PAUSED;
         }
@@ -341,7 +341,7 @@ public final class Mailbox {
         return delivery.envelope().remainingMillis() <= IMPATIENT_MILLIS;
     }
 
-    void endPause() {
+    public void endPause() {
         synchronized (this) {
             if (door == Door.PAUSED) {
                 door = Door.LEAVING;

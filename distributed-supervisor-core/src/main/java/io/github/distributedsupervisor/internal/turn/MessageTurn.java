@@ -20,7 +20,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The turn in which a child makes an {@link Attempt} at a durable message. After any exception it rolls back. */
-final class MessageTurn implements Work {
+public final class MessageTurn implements Work {
 
     private final InstanceParts parts;
     private final OnceCalls once;
@@ -48,7 +48,7 @@ final class MessageTurn implements Work {
 
     private @Nullable Object[] call = {};
 
-    MessageTurn(InstanceParts parts, OnceCalls once, EntityOwner owner, OrderedReader reader, Attempt attempt) {
+    public MessageTurn(InstanceParts parts, OnceCalls once, EntityOwner owner, OrderedReader reader, Attempt attempt) {
         this.parts = parts;
         this.once = once;
         this.owner = owner;
@@ -84,11 +84,11 @@ final class MessageTurn implements Work {
         return WorkKind.MESSAGE;
     }
 
-    boolean hasRun() {
+    public boolean hasRun() {
         return turn != null || unreadable != null;
     }
 
-    boolean wasDuplicate() {
+    public boolean wasDuplicate() {
         return duplicate;
     }
 
@@ -97,7 +97,7 @@ final class MessageTurn implements Work {
         return attempt;
     }
 
-    String key() {
+    public String key() {
         return attempt.content().key().toString();
     }
 

@@ -49,8 +49,7 @@ public final class Observing {
                 incarnation);
     }
 
-    @Nullable
-    Handling handling(Envelope envelope, Object message, String type, long incarnation) {
+    public @Nullable Handling handling(Envelope envelope, Object message, String type, long incarnation) {
         return quietly(() -> new QuietHandling(observer.handling(
                 new Message(
                         supervisor,

@@ -25,19 +25,23 @@ import org.jspecify.annotations.Nullable;
  * Lets the calls of one instance take effect once: notes a receipt before the method begins, and answers repetitions from
  * it. Receipts are part of the turn's change, so no reply leaves before its receipt is saved. Used on the child's thread only.
  */
-final class OnceCalls {
+public final class OnceCalls {
 
     /** A key outlasts the timeout of its call by this time, because the sender repeats the call until then. */
     private static final long MARGIN_MILLIS = 60_000;
 
     /** What becomes of a call that takes effect once. */
-    sealed interface Verdict {}
+    public sealed interface Verdict {}
 
-    /** @param reply null when it gets the reply of its original, which is still open */
-    record Answered(@Nullable Reply reply) implements Verdict {}
+    /**
+     * The call is answered without running.
+     *
+     * @param reply null when it gets the reply of its original, which is still open
+     */
+    public record Answered(@Nullable Reply reply) implements Verdict {}
 
     /** A call whose method runs. */
-    static final class Begun implements Verdict {
+    public static final class Begun implements Verdict {
         private final Receipts.Id id;
         private Receipts.Receipt receipt;
         private final OnceMethod method;
@@ -55,7 +59,7 @@ final class OnceCalls {
             this.deadline = deadline;
         }
 
-        List<Delivery> repetitions() {
+        public List<Delivery> repetitions() {
             return repetitions;
         }
     }
@@ -70,7 +74,7 @@ final class OnceCalls {
     /** The calls whose answer is not complete. Created on first use. */
     private Map<Receipts.Id, Begun> running = Map.of();
 
-    OnceCalls(InstanceParts parts, InstanceState state, Reminders reminders) {
+    public OnceCalls(InstanceParts parts, InstanceState state, Reminders reminders) {
         this.parts = parts;
         this.services = parts.services();
         this.state = state;
@@ -78,14 +82,13 @@ final class OnceCalls {
     }
 
     /** Reads the annotations of a new child's class. */
-    void begin(Class<?> type) {
+    public void begin(Class<?> type) {
         methods = OnceMethod.allOf(type);
         hiddenKeys = DefaultMethods.thatHideKeys(type);
     }
 
     /** Decides whether the method of a message runs. Null for a message that nobody repeats, which always does. */
-    @Nullable
-    Verdict admit(Delivery delivery, Object message) {
+    public @Nullable Verdict admit(Delivery delivery, Object message) {
         Envelope.Kind kind = delivery.envelope().kind();
         if (!(message instanceof Object[] call && call.length > 0 && call[0] instanceof String signature)
                 || !(kind == Envelope.Kind.INVOKE_ONCE || kind == Envelope.Kind.INVOKE)) {
@@ -139,8 +142,7 @@ final class OnceCalls {
     }
 
     /** Like {@link #admit}, for a durable message. It takes effect once anyway, so only a key needs a receipt. Runs user code. */
-    @Nullable
-    Verdict admitMessage(@Nullable Object[] message, Map<String, String> headers) {
+    public @Nullable Verdict admitMessage(@Nullable Object[] message, Map<String, String> headers) {
         OnceMethod method = methods.get(message[0]);
         String key = method == null ? null : method.keyIn(message);
         if (method == null || key == null || key.isBlank()) {
@@ -257,7 +259,7 @@ final class OnceCalls {
     }
 
     /** Completes the receipt of a call, or forgets it. */
-    void end(Begun call, Reply reply, EndOfTurn turn) {
+    public void end(Begun call, Reply reply, EndOfTurn turn) {
         close(call);
         boolean freesKey = call.id.isKey()
                 && (turn.end() == End.RETRY_LATER || (isRefusal(reply, turn) && hasChangedNothing(call)));
@@ -285,14 +287,14 @@ final class OnceCalls {
     }
 
     /** Leaves the receipt without an answer. */
-    void close(Begun call) {
+    public void close(Begun call) {
         if (running.remove(call.id) != null) {
             call.repetitions.forEach(parts.mailbox()::release);
         }
     }
 
     /** Changes the receipt of a call that has ended. Returns whether it had another answer. */
-    boolean replaceAnswer(Begun call, Reply reply) {
+    public boolean replaceAnswer(Begun call, Reply reply) {
         Receipts.Receipt kept = state.receipts().find(call.id);
         byte[] answer = KeptAnswer.of(reply, services.codec());
         if (kept == null || Arrays.equals(kept.answer(), answer)) {
@@ -311,7 +313,7 @@ final class OnceCalls {
     }
 
     /** Forgets a call that has had no effect. */
-    void cancel(Begun call) {
+    public void cancel(Begun call) {
         close(call);
         state.receipts().cancel(call.id);
     }

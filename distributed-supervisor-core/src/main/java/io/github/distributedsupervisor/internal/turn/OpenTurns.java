@@ -9,7 +9,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The turns of one instance whose answers are completed later. Used on the child's thread only, except where noted. */
-final class OpenTurns {
+public final class OpenTurns {
 
     /** The time that a reentrant child which wants to end gets for its other open answers, such as those to long polls. */
     private static final Duration OTHER_ANSWERS = Duration.ofSeconds(1);
@@ -54,7 +54,7 @@ final class OpenTurns {
      * Called while the instance wants to end. The turn that has asked for the end may finish. After it, the others have the same
      * limit, whichever way the end was asked for.
      */
-    void limit() {
+    public void limit() {
         if (!limited && parts.child().traits().reentrant() && (asker == null || !open.contains(asker))) {
             limited = true;
             Runnable cut = () -> parts.thread().order(this::cutShort);
@@ -63,7 +63,7 @@ final class OpenTurns {
     }
 
     /** Ends them without their answers, because the instance stops. */
-    void cutShort() {
+    public void cutShort() {
         List<Work> unfinished = List.copyOf(open);
         boolean halfDone = parts.ending().terminates()
                 ? any && !limited
@@ -78,11 +78,11 @@ final class OpenTurns {
     }
 
     /** Can be called on any thread. */
-    boolean any() {
+    public boolean any() {
         return any;
     }
 
-    Duration ageOfOldest() {
+    public Duration ageOfOldest() {
         long now = parts.services().time().nanos();
         return Duration.ofNanos(open.stream()
                 .mapToLong(work -> now - Objects.requireNonNull(work.delivery()).arrivedAtNanos())

@@ -24,10 +24,10 @@ import org.jspecify.annotations.Nullable;
  * Gives one instance its durable messages in their order, one attempt at a time. It reads after a hint, which has no
  * message, because it could overtake one that was lost. Used on the child's thread only, except where noted.
  */
-final class OrderedReader implements Attempt.Receiver {
+public final class OrderedReader implements Attempt.Receiver {
 
     /** The reply to a hint when nothing is left that could be delivered now. */
-    static final Reply DONE = Reply.Accepted.INSTANCE;
+    public static final Reply DONE = Reply.Accepted.INSTANCE;
 
     /** The reply that asks for another hint. */
     static final Reply MORE = new Reply.Answer(Payload.NULL);
@@ -73,14 +73,14 @@ final class OrderedReader implements Attempt.Receiver {
     /** While it waits for this, it holds no place and may sleep, because each sweep hints again. */
     private volatile @Nullable Ticket retry;
 
-    OrderedReader(InstanceParts parts, MessageTable table) {
+    public OrderedReader(InstanceParts parts, MessageTable table) {
         this.parts = parts;
         this.table = table;
         this.transactions = parts.owner().transactions();
         this.reception = parts.owner().receptionOf(parts.name(), table.policies());
     }
 
-    void hinted(Delivery hint) {
+    public void hinted(Delivery hint) {
         long now = parts.services().time().nanos();
         unread.removeIf(each -> each.isExpired(now)); // during an outage
         unread.add(hint);
@@ -97,7 +97,7 @@ final class OrderedReader implements Attempt.Receiver {
     }
 
     /** Whether there is a message to handle, or a reason to read. Can be called on any thread. */
-    boolean isActive() {
+    public boolean isActive() {
         Ticket own = place;
         Ticket last = lastChance;
         return own == null ? mayRetry() : own.isGranted() && (last == null || last.isGranted());
@@ -109,7 +109,7 @@ final class OrderedReader implements Attempt.Receiver {
     }
 
     /** A child that waits for a place may sleep when its hint has expired, because the dispatcher then wakes another. Any thread. */
-    boolean keepsAwake() {
+    public boolean keepsAwake() {
         return isActive()
                 || mayRetry()
                 || (place != null
@@ -117,8 +117,7 @@ final class OrderedReader implements Attempt.Receiver {
     }
 
     /** The attempt at the next message, which stays until it is {@link #handled}. Null when there is none, or the mailbox has its turn. */
-    @Nullable
-    Attempt next() {
+    public @Nullable Attempt next() {
         askForPlace();
         if (place == null || !isActive() || (mailboxIsNext && parts.mailbox().hasNext())) {
             mailboxIsNext = false;
@@ -196,17 +195,17 @@ final class OrderedReader implements Attempt.Receiver {
     }
 
     /** Whether the last read has found nothing that may create this child, although a hint may have done that. */
-    boolean wasCreatedForNothing() {
+    public boolean wasCreatedForNothing() {
         return createdForNothing;
     }
 
     /** Whether the messages are handled for which a hint may have created this child. */
-    boolean hasServedItsCreator() {
+    public boolean hasServedItsCreator() {
         return mayBeCreated && place == null;
     }
 
     /** The next read decides whether this child was created for nothing, even if its own hint could not create it. */
-    void decideAtNextRead() {
+    public void decideAtNextRead() {
         createdBeforeRead = mayBeCreated;
         createdForNothing = false;
     }
@@ -243,8 +242,7 @@ final class OrderedReader implements Attempt.Receiver {
     }
 
     /** The next message waits for a shared commit. Returns the attempt that may join it now; null for none. */
-    @Nullable
-    Attempt nextToShare() {
+    public @Nullable Attempt nextToShare() {
         batch.remove();
         StoredMessage next = batch.peek();
         boolean mayJoin = ++shared < MOST_SHARED
@@ -264,7 +262,7 @@ final class OrderedReader implements Attempt.Receiver {
     }
 
     /** The messages that have passed have their commit. */
-    void committed() {
+    public void committed() {
         mailboxIsNext = true;
         endRetry();
         if (batch.isEmpty() || lastChance != null || parts.services().time().millis() - readAtMillis > BATCH_MILLIS) {
@@ -287,12 +285,12 @@ final class OrderedReader implements Attempt.Receiver {
     }
 
     /** Can be called on any thread, for an instance whose method may never return. */
-    void freePlaces() {
+    public void freePlaces() {
         Stream.of(place, lastChance, retry).filter(Objects::nonNull).forEach(Ticket::release);
     }
 
     /** This instance takes no message for now, and asks for another hint. */
-    void stop() {
+    public void stop() {
         served.addAll(unread);
         unread.clear();
         endBatch(MORE);

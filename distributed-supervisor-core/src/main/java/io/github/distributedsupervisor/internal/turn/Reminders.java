@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * The reminders as one instance sees them: those that its host is to save, and its own changes that no commit has taken
  * yet. Changed on the child's thread only; any thread may read.
  */
-final class Reminders {
+public final class Reminders {
 
     private final OwnerLink link;
     private Map<String, @Nullable Long> changed = Map.of();
@@ -38,12 +38,12 @@ final class Reminders {
 
     private @Nullable Map<String, Long> searched;
 
-    Reminders(OwnerLink link) {
+    public Reminders(OwnerLink link) {
         this.link = link;
     }
 
     /** When they are due, by name, in epoch millis. */
-    synchronized Map<String, Long> all() {
+    public synchronized Map<String, Long> all() {
         Map<String, Long> all = new HashMap<>(seen());
         all.keySet().removeIf(Recurrence::isEntry);
         return all;
@@ -51,7 +51,7 @@ final class Reminders {
 
     /** Null unless the reminder recurs. */
     @SuppressWarnings("ReferenceEquality") // a turn that sets many reminders searches them only once
-    synchronized @Nullable Recurrence recurrenceOf(String name) {
+    public synchronized @Nullable Recurrence recurrenceOf(String name) {
         Map<String, Long> seen = seen();
         if (seen != searched) {
             Map<String, Recurrence> found = Recurrence.among(seen.keySet().stream());
@@ -62,17 +62,16 @@ final class Reminders {
     }
 
     /** The same without the changes that no commit has taken. */
-    @Nullable
-    Recurrence savedRecurrenceOf(String name) {
+    public @Nullable Recurrence savedRecurrenceOf(String name) {
         return Recurrence.among(link.reminders().keySet().stream()).get(name);
     }
 
     /** In epoch millis; null when there is no such reminder. */
-    synchronized @Nullable Long dueOf(String name) {
+    public synchronized @Nullable Long dueOf(String name) {
         return seen().get(name);
     }
 
-    synchronized int count() {
+    public synchronized int count() {
         return seen().size();
     }
 
@@ -105,7 +104,7 @@ final class Reminders {
      * @param withTurn whether the change may wait for the commit of its turn
      * @return what must be saved at once
      */
-    synchronized ChildChange plan(String name, @Nullable Long due, boolean withTurn) {
+    public synchronized ChildChange plan(String name, @Nullable Long due, boolean withTurn) {
         changes++;
         searched = Recurrence.isEntry(name) ? null : searched;
         if (name.equals(running) && endOfRun == null) {
@@ -126,16 +125,16 @@ final class Reminders {
         return changes;
     }
 
-    synchronized boolean hasChanged(String name) {
+    public synchronized boolean hasChanged(String name) {
         return changed.containsKey(name);
     }
 
     /** On the child's thread, for each turn. */
-    boolean anyUncommitted() {
+    public boolean anyUncommitted() {
         return endOfRun != null || !changed.isEmpty();
     }
 
-    synchronized void runBegins(RunningChild.DueRun run) {
+    public synchronized void runBegins(RunningChild.DueRun run) {
         running = run.isReminder() ? run.name() : null;
         runningDue = run.scheduledFor();
         again = null;
@@ -143,12 +142,16 @@ final class Reminders {
     }
 
     /** When the child has set the running reminder again; null when it has not. */
-    synchronized @Nullable Long again() {
+    public synchronized @Nullable Long again() {
         return again;
     }
 
-    /** @param end null when the run stays planned */
-    synchronized void runEnded(ChildChange.@Nullable EndOfRun end) {
+    /**
+     * Notes that the turn of a run is over.
+     *
+     * @param end null when the run stays planned
+     */
+    public synchronized void runEnded(ChildChange.@Nullable EndOfRun end) {
         endOfRun = end;
         running = end == null ? null : running;
         runningDue = again;
@@ -156,17 +159,17 @@ final class Reminders {
     }
 
     /** Whether a turn has set or cancelled another reminder than the one that runs. */
-    boolean anyPlanned() {
+    public boolean anyPlanned() {
         return !changed.isEmpty();
     }
 
     /** Like {@link #take}, for a turn that was rolled back. Its run has ended all the same. */
-    ChildChange takeEndOfRun() {
+    public ChildChange takeEndOfRun() {
         return ChildChange.ofRuns(Map.of(), take().endOfRun());
     }
 
     /** Hands the changes over to a commit. */
-    ChildChange take() {
+    public ChildChange take() {
         if (!anyUncommitted()) {
             return ChildChange.NONE;
         }

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /** Makes the work for the runs of schedules and reminders. Used on the child's thread only. */
-final class RunHandling {
+public final class RunHandling {
 
     private static final Logger LOG = LogText.logger(RunHandling.class);
 
@@ -35,14 +35,14 @@ final class RunHandling {
     private final Reminders reminders;
     private final TurnEnds ends;
 
-    RunHandling(InstanceParts parts, ChildTimers timers, Reminders reminders, TurnEnds ends) {
+    public RunHandling(InstanceParts parts, ChildTimers timers, Reminders reminders, TurnEnds ends) {
         this.ends = ends;
         this.timers = timers;
         this.parts = parts;
         this.reminders = reminders;
     }
 
-    Work workFor(RunningChild.DueRun run) {
+    public Work workFor(RunningChild.DueRun run) {
         return new Run(run, parts.services().time().epochMillis());
     }
 

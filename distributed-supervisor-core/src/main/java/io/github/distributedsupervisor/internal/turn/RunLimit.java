@@ -6,7 +6,7 @@ import io.github.distributedsupervisor.internal.turn.transactions.Obstacle;
  * Decides when a run that keeps meeting an {@link Obstacle} is not retried any more. Attempts that an outage or a stop
  * has ended do not count. Pure functions.
  */
-enum RunLimit {
+public enum RunLimit {
     /** Fails at a limit as Spring's scheduled method would, because its next run is at the usual time. */
     JOB(15),
     /** The back-off of so many attempts outlasts the five minutes for which a frozen node can keep its locks. */
@@ -21,10 +21,12 @@ enum RunLimit {
     }
 
     /**
+     * Whether this attempt is the last.
+     *
      * @param earlier how many earlier attempts have met an obstacle
      * @param isRepeated whether there may have been an earlier attempt, whose transaction may still have its locks
      */
-    boolean endsRun(Obstacle obstacle, int earlier, boolean isRepeated) {
+    public boolean endsRun(Obstacle obstacle, int earlier, boolean isRepeated) {
         boolean wasLast = earlier + 1 >= attempts;
         return switch (obstacle) {
             case NONE -> false;

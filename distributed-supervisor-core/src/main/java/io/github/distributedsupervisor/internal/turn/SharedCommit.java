@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * is captured after each, so a message that fails takes back no earlier one. No other turn comes in between. Used on the child's
  * thread only.
  */
-final class SharedCommit {
+public final class SharedCommit {
 
     /** A slower method probably calls another system. It commits alone, so that a crash repeats only one such call. */
     private static final long QUICK_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
@@ -34,7 +34,7 @@ final class SharedCommit {
         this.queue = queue;
     }
 
-    int size() {
+    public int size() {
         return attempts.size();
     }
 

@@ -4,21 +4,21 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** Knows which thread runs a child at the moment, so that no interruption reaches the next user of that thread. */
-final class ThreadSlot {
+public final class ThreadSlot {
 
     private @Nullable Thread thread;
     private @Nullable CompletableFuture<@Nullable Void> idle;
     private boolean watched;
 
     /** Begins a turn on the current thread. Returns whether it is the first since {@link #watch}. */
-    synchronized boolean enter() {
+    public synchronized boolean enter() {
         thread = Thread.currentThread();
         boolean first = watched;
         watched = false;
         return first;
     }
 
-    void leave() {
+    public void leave() {
         CompletableFuture<@Nullable Void> waited;
         synchronized (this) {
             thread = null;
@@ -32,16 +32,16 @@ final class ThreadSlot {
     }
 
     /** Asks to hear of the next turn, and returns whether one runs now. */
-    synchronized boolean watch() {
+    public synchronized boolean watch() {
         watched = true;
         return thread != null;
     }
 
-    synchronized StackTraceElement[] stack() {
+    public synchronized StackTraceElement[] stack() {
         return thread == null ? new StackTraceElement[0] : thread.getStackTrace();
     }
 
-    synchronized CompletableFuture<@Nullable Void> whenIdle() {
+    public synchronized CompletableFuture<@Nullable Void> whenIdle() {
         if (thread == null) {
             return CompletableFuture.completedFuture(null);
         }
@@ -55,7 +55,7 @@ final class ThreadSlot {
         return Thread.currentThread().equals(thread);
     }
 
-    synchronized void interrupt() {
+    public synchronized void interrupt() {
         if (thread != null) {
             thread.interrupt();
         }

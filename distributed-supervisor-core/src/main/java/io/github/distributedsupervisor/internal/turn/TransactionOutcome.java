@@ -25,7 +25,7 @@ public record TransactionOutcome(
         boolean written) {
 
     /** For a method without a transaction. */
-    static final TransactionOutcome NONE = new TransactionOutcome(Stage.NONE, null, null, null, null, false);
+    public static final TransactionOutcome NONE = new TransactionOutcome(Stage.NONE, null, null, null, null, false);
 
     /** How far a transaction has come. */
     public enum Stage {
@@ -40,7 +40,7 @@ public record TransactionOutcome(
         COMMITTED
     }
 
-    static TransactionOutcome notBegun(Throwable why) {
+    public static TransactionOutcome notBegun(Throwable why) {
         return new TransactionOutcome(Stage.NOT_BEGUN, null, null, why, why, false);
     }
 
@@ -48,8 +48,7 @@ public record TransactionOutcome(
      * The exception that ends a turn which has not committed. Advice may translate it, or give a caller a result instead. But it
      * cannot hide a failure of the library, or one of work that would then be lost.
      */
-    @Nullable
-    Throwable failureOfTurn(boolean hasCaller) {
+    public @Nullable Throwable failureOfTurn(boolean hasCaller) {
         boolean ofLibrary = stage == Stage.NOT_BEGUN
                 || inside instanceof NotCommittedException
                 || inside instanceof UnknownCommitException

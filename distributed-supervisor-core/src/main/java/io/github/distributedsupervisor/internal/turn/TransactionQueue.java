@@ -16,7 +16,7 @@ import org.slf4j.Logger;
  * Lets a transactional child wait without a thread: for its earlier saves, and then for its share of the connections.
  * Used on the child's thread only, except where noted.
  */
-final class TransactionQueue {
+public final class TransactionQueue {
 
     private static final Logger LOG = LogText.logger(TransactionQueue.class);
     private static final long PAUSE_MILLIS = 500;
@@ -43,7 +43,7 @@ final class TransactionQueue {
     private Waiting waiting = Waiting.NOTHING;
 
     /** The kind of work that waits for its transaction. A timer must not come first, or it would lose its place. */
-    enum Waiting {
+    public enum Waiting {
         NOTHING,
         MESSAGE,
         DURABLE_MESSAGE
@@ -62,11 +62,11 @@ final class TransactionQueue {
     }
 
     /** Whether the child takes no turn until it is woken. Can be called on any thread. */
-    boolean waits() {
+    public boolean waits() {
         return waits;
     }
 
-    Waiting waiting() {
+    public Waiting waiting() {
         return waiting;
     }
 
@@ -155,13 +155,13 @@ final class TransactionQueue {
     }
 
     /** Whether a message or run waits for a connection, and would let a call go first. Can be called on any thread. */
-    boolean canGiveWay() {
+    public boolean canGiveWay() {
         Request asked = overtakable();
         return asked != null && !asked.ticket().isGranted();
     }
 
     /** Ends such a wait, so that the child can take a call. Returns false if there is none. */
-    boolean giveWay() {
+    public boolean giveWay() {
         Request asked = overtakable();
         if (asked == null || !asked.ticket().withdraw()) {
             return false;
@@ -205,7 +205,7 @@ final class TransactionQueue {
     }
 
     /** Ends the wait of an instance that is over, because the gate may outlive its node. Can be called on any thread. */
-    void withdraw() {
+    public void withdraw() {
         Request asked = request;
         if (asked != null) {
             asked.ticket().withdraw();
@@ -213,7 +213,7 @@ final class TransactionQueue {
     }
 
     /** Called after each turn, and when the child gives its thread back without having used its place. */
-    void release() {
+    public void release() {
         Ticket given = held;
         held = null;
         if (given != null) {

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Tells whether a turn has changed its instance, so that its rollback needs a new one. Used on the child's thread only. */
-final class TurnChanges {
+public final class TurnChanges {
 
     private final InstanceParts parts;
     private final InstanceState state;
@@ -84,12 +84,12 @@ final class TurnChanges {
         return !parts.child().traits().reentrant() || step == parts.thread().step();
     }
 
-    void emitted() {
+    public void emitted() {
         emitted = true;
     }
 
     /** Can be called on any thread. */
-    void hasIndirectStreams(boolean any) {
+    public void hasIndirectStreams(boolean any) {
         indirectStreams = any;
     }
 

@@ -8,10 +8,10 @@ import io.github.distributedsupervisor.internal.turn.TurnRules.WorkKind;
  * An exception of the child's own code may not be all that has gone wrong: a stop, a crash or a failed commit can have spoilt
  * the turn too. This class names that damage, and corrects the end that the exception alone would give.
  */
-final class TurnDamageClassifier {
+public final class TurnDamageClassifier {
 
     /** What a failed commit outside the turn's own transaction has made useless. */
-    enum Loss {
+    public enum Loss {
         NONE,
         /** The changes of the turn, which can be rolled back. */
         TURN,
@@ -59,8 +59,12 @@ final class TurnDamageClassifier {
         return Case.NONE;
     }
 
-    /** @param end what the exception alone says; a failure of the database or of the JVM stays what it is */
-    static End classify(FailedTurn turn, End end, Loss loss) {
+    /**
+     * Returns how the turn has ended.
+     *
+     * @param end what the exception alone says; a failure of the database or of the JVM stays what it is
+     */
+    public static End classify(FailedTurn turn, End end, Loss loss) {
         boolean expected = end == End.BUSINESS_EXCEPTION || end == End.RETRY_LATER;
         if (!expected && end != End.CRASH) {
             return end;

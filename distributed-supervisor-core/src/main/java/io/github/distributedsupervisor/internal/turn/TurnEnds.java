@@ -27,7 +27,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Finds out how a turn has ended. What follows from that is left to {@link TurnRules}. Used on the child's thread only, except where noted. */
-final class TurnEnds {
+public final class TurnEnds {
 
     private final InstanceParts parts;
     private final ChildObject child;
@@ -35,7 +35,7 @@ final class TurnEnds {
     private final FailedCommits commits;
     private volatile Set<String> ofSpec;
 
-    TurnEnds(InstanceParts parts, FailedCommits commits) {
+    public TurnEnds(InstanceParts parts, FailedCommits commits) {
         this.parts = parts;
         this.child = parts.child();
         this.ending = parts.ending();
@@ -44,7 +44,7 @@ final class TurnEnds {
     }
 
     /** Replaces the business exceptions that the spec lists. Can be called on any thread. */
-    void follow(Set<String> answers) {
+    public void follow(Set<String> answers) {
         ofSpec = answers;
     }
 
@@ -106,7 +106,7 @@ final class TurnEnds {
     }
 
     /** Can be called on any thread. */
-    ExceptionRules rules() {
+    public ExceptionRules rules() {
         ChildFactory factory = child.maker.factory();
         Subject subject = factory == null || TypeKind.of(factory) == TypeKind.ORDINARY ? Subject.CHILD : Subject.JOB;
         return new ExceptionRules(
@@ -122,7 +122,7 @@ final class TurnEnds {
     }
 
     /** See {@code CurrentRun.Retry}. Can be called on any thread. */
-    boolean retriesRun(@Nullable Throwable failure) {
+    public boolean retriesRun(@Nullable Throwable failure) {
         ExceptionRules rules = rules();
         if (rules.subject() != Subject.JOB && child.isTransactional()) {
             return false; // the turn's own transaction asks mayCommit
@@ -165,7 +165,7 @@ final class TurnEnds {
      *
      * @param chosen whether the application has chosen it as the result, so that its cause does not matter
      */
-    boolean isTransient(Throwable failure, boolean expected, boolean chosen) {
+    public boolean isTransient(Throwable failure, boolean expected, boolean chosen) {
         Transactions transactions = parts.link().transactions();
         if (transactions == null) {
             return false;
@@ -180,7 +180,7 @@ final class TurnEnds {
     }
 
     /** Describes a transient failure, in a sentence that begins with the child. */
-    String explain(End end, Throwable failure, TransactionOutcome transaction) {
+    public String explain(End end, Throwable failure, TransactionOutcome transaction) {
         if (parts.link().transactions() == null) {
             return LogText.explain(failure);
         }
@@ -223,7 +223,7 @@ final class TurnEnds {
     }
 
     /** See {@link ExceptionRules#keepsItsClass}. Can be called on any thread. */
-    boolean keepsItsClass(Throwable failure) {
+    public boolean keepsItsClass(Throwable failure) {
         return rules().keepsItsClass(failure);
     }
 

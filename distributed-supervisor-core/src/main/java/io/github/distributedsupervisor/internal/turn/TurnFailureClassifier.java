@@ -9,7 +9,7 @@ import io.github.distributedsupervisor.internal.turn.TurnRules.WorkKind;
  * an answer, and a stop can cause any. This class names the case, and {@link ExceptionRules} judges the exception within it.
  * The runs of jobs have {@link JobFailureClassifier}.
  */
-final class TurnFailureClassifier {
+public final class TurnFailureClassifier {
 
     /** The first that fits applies. */
     enum Case {
@@ -45,7 +45,7 @@ final class TurnFailureClassifier {
         return turn.isObstructedRun() ? Case.OBSTRUCTED : Case.ORDINARY;
     }
 
-    static End classify(FailedTurn turn) {
+    public static End classify(FailedTurn turn) {
         return switch (caseOf(turn)) {
             case GIVEN_UP -> asGivenUp(turn);
             case REFUSED_CALL, COMMITTED_BY_SPRING, AFTER_COMMIT -> asAnswer(turn);

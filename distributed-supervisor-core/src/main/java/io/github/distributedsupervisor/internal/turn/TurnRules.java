@@ -51,7 +51,7 @@ package io.github.distributedsupervisor.internal.turn;
  */
 public final class TurnRules {
 
-    enum ChildKind {
+    public enum ChildKind {
         PLAIN,
         DURABLE,
         TRANSACTIONAL,
@@ -62,7 +62,7 @@ public final class TurnRules {
             return this == TRANSACTIONAL || this == TRANSACTIONAL_ENTITY;
         }
 
-        boolean isEntity() {
+        public boolean isEntity() {
             return this == DURABLE_ENTITY || this == TRANSACTIONAL_ENTITY;
         }
     }
@@ -82,17 +82,17 @@ public final class TurnRules {
         /** A timer, a merge or a step of a stream. */
         TIMER;
 
-        boolean hasCaller() {
+        public boolean hasCaller() {
             return this == CALL || this == ONCE_CALL;
         }
 
         /** Whether it is saved until it has succeeded. */
-        boolean isStored() {
+        public boolean isStored() {
             return this == MESSAGE || this == RUN;
         }
 
         /** Whether somebody else can cause it at will, so that its bad input must not quarantine the child. */
-        boolean isSent() {
+        public boolean isSent() {
             return hasCaller() || this == CAST || this == MESSAGE;
         }
     }
@@ -126,7 +126,7 @@ public final class TurnRules {
         BROKEN_TRANSACTION
     }
 
-    enum Saved {
+    public enum Saved {
         /** All changes stay. A plain child keeps its state only in memory. */
         ALL,
         /** Only the receipt or the end of the run, so that a retry cannot get another result. */
@@ -135,7 +135,7 @@ public final class TurnRules {
     }
 
     /** What a caller gets whose call is not retried. */
-    enum Caller {
+    public enum Caller {
         /** The result or the exception of the method. */
         OUTCOME,
         /** An unexpected exception of an entity, as itself where that is possible. */
@@ -145,7 +145,7 @@ public final class TurnRules {
         UNKNOWN
     }
 
-    enum Retry {
+    public enum Retry {
         NO,
         /** As soon as an instance can take it. */
         SOON,
@@ -157,7 +157,7 @@ public final class TurnRules {
         DEAD_LETTER
     }
 
-    enum Instance {
+    public enum Instance {
         CONTINUES,
         NEW_IF_CHANGED,
         NEW,
@@ -166,13 +166,13 @@ public final class TurnRules {
         CRASH
     }
 
-    record Outcome(Saved saved, Caller caller, Retry retry, Instance instance) {}
+    public record Outcome(Saved saved, Caller caller, Retry retry, Instance instance) {}
 
     private static final Outcome DONE = new Outcome(Saved.ALL, Caller.OUTCOME, Retry.NO, Instance.CONTINUES);
 
     private TurnRules() {}
 
-    static Outcome decide(ChildKind child, WorkKind work, End end) {
+    public static Outcome decide(ChildKind child, WorkKind work, End end) {
         boolean message = work == WorkKind.MESSAGE;
         Retry afterRefusal = retry(work, Retry.NO, Retry.NO, Retry.SET_ASIDE);
         Retry afterFault = retry(work, Retry.NO, Retry.SOON, Retry.ATTEMPT);
@@ -223,7 +223,7 @@ public final class TurnRules {
     }
 
     /** Decides for an entity . Its turn has rolled back, so only the failed work waits. */
-    static Outcome decideContained(ChildKind child, WorkKind work, End end) {
+    public static Outcome decideContained(ChildKind child, WorkKind work, End end) {
         Outcome supervised = decide(child, work, end);
         Retry retry = retry(work, Retry.NO, Retry.BACK_OFF, Retry.ATTEMPT);
         // each new instance may set the same timer again

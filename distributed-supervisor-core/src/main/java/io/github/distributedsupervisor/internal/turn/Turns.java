@@ -27,14 +27,14 @@ import org.jspecify.annotations.Nullable;
  * it from top to bottom: admit it, run it, and carry out what {@link TurnRules} says about its end. Only a transaction blocks.
  * Used on the child's thread only.
  */
-final class Turns {
+public final class Turns {
 
-    final TurnChanges changes;
-    final Commits commits;
-    final OpenTurns open;
-    final TransactionQueue queue;
-    final SharedCommit shared;
-    final FirstTurn first;
+    public final TurnChanges changes;
+    public final Commits commits;
+    public final OpenTurns open;
+    public final TransactionQueue queue;
+    public final SharedCommit shared;
+    public final FirstTurn first;
 
     private final InstanceParts parts;
     private final TurnEnds ends;
@@ -57,7 +57,7 @@ final class Turns {
     /** When the method of the current durable message has begun, in nanoseconds. */
     private long beganAt;
 
-    Turns(InstanceParts parts, InstanceState state, Reminders reminders, TurnEnds ends, EntityOwner owner) {
+    public Turns(InstanceParts parts, InstanceState state, Reminders reminders, TurnEnds ends, EntityOwner owner) {
         this.parts = parts;
         this.ends = ends;
         this.child = parts.child();
@@ -71,7 +71,7 @@ final class Turns {
         this.first = new FirstTurn(parts, commits, owner);
     }
 
-    void take(Work work) {
+    public void take(Work work) {
         Transactions transactions = parts.link().transactions();
         if (transactions != null) {
             Method method = work.method();
@@ -348,14 +348,14 @@ final class Turns {
     }
 
     /** Whether a durable message can follow those that wait for their commit. */
-    boolean mayJoinShared(Work work) {
+    public boolean mayJoinShared(Work work) {
         Method method = work.method();
         Transactions transactions = Objects.requireNonNull(parts.link().transactions());
         return method != null && transactions.boundaryOf(child.get(), child.type(), method) == null;
     }
 
     /** Commits them outside a turn. Returns whether that has succeeded. */
-    boolean commitShared() {
+    public boolean commitShared() {
         CurrentChild current = CurrentChild.enter(child.name, List.of());
         try {
             return shared.commit() == null;
@@ -407,7 +407,7 @@ final class Turns {
     }
 
     /** Commits the state and all else that the child has changed so far. */
-    CompletableFuture<Checkpoint> checkpoint() {
+    public CompletableFuture<Checkpoint> checkpoint() {
         if (boundary != null || !sent.isEmpty() || (running != null && running.attempt() != null)) {
             throw new IllegalStateException(
                     "child '" + child.name + "' must not call checkpoint() from a method that has"

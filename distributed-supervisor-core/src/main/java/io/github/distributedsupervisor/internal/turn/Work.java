@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * What a child does in one turn: a message, a timer, a run, a merge or a background step. {@link Turns} calls these
  * methods in their order, on the child's thread, except where noted.
  */
-interface Work {
+public interface Work {
 
     /** What follows from {@link #admit}. */
     enum Admission {

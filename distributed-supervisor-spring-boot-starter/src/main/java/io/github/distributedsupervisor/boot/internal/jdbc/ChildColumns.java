@@ -7,7 +7,7 @@ import java.time.Instant;
 import java.util.List;
 
 /** The columns of the table of children, and their parameters in statements. */
-final class ChildColumns {
+public final class ChildColumns {
 
     static final String KEY = "cluster_name, supervisor_name, child_name";
     private static final List<String> COLUMNS =
@@ -19,11 +19,11 @@ final class ChildColumns {
     private ChildColumns() {}
 
     /** The parameters for {@link #columns}. */
-    static String marks() {
+    public static String marks() {
         return "?, ?, ?, ?, " + each("?");
     }
 
-    static String columns() {
+    public static String columns() {
         return " (" + KEY + ", updated_at, " + each("#") + ")";
     }
 
@@ -40,12 +40,12 @@ final class ChildColumns {
                         "int8", children.stream().map(StoredChild::incarnation).toArray(Long[]::new)));
     }
 
-    static List<Object> valuesOf(StoredChild child) {
+    public static List<Object> valuesOf(StoredChild child) {
         return List.of(
                 child.type(), child.phase(), child.removed(), child.content(), child.revision(), child.incarnation());
     }
 
-    static Timestamp now() {
+    public static Timestamp now() {
         return Timestamp.from(Instant.now());
     }
 

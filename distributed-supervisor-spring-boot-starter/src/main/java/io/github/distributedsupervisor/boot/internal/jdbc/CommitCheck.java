@@ -27,7 +27,7 @@ import org.springframework.dao.DataAccessException;
  * Proves at the start that the statements of the store commit: it inserts a row, reads it through another connection, and
  * deletes it. Only a row that stays invisible fails the start. A database that is locked or read-only proves nothing.
  */
-final class CommitCheck {
+public final class CommitCheck {
 
     private static final Logger LOGGER = LogText.logger(CommitCheck.class);
 
@@ -46,13 +46,13 @@ final class CommitCheck {
     private final String table;
     private final String name = UUID.randomUUID().toString();
 
-    CommitCheck(Statements statements, Connector connector, String table) {
+    public CommitCheck(Statements statements, Connector connector, String table) {
         this.statements = statements;
         this.connector = connector;
         this.table = table;
     }
 
-    void run() {
+    public void run() {
         boolean visible;
         try {
             insert();

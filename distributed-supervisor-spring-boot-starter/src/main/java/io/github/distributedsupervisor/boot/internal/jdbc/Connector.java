@@ -18,7 +18,7 @@ import org.springframework.jdbc.datasource.AbstractDriverBasedDataSource;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
 /** Opens connections like the application's data source does, or borrows them from it where that is not possible. */
-final class Connector {
+public final class Connector {
 
     private static final Logger LOGGER = LogText.logger(Connector.class);
 
@@ -35,7 +35,7 @@ final class Connector {
     private boolean renewed;
 
     /** Tries a login, and warns if the connections of the application must be used. */
-    Connector(DataSource given, boolean onlyForStore, Dialect dialect) {
+    public Connector(DataSource given, boolean onlyForStore, Dialect dialect) {
         this.given = given;
         this.withoutContext = Borrower.of(given);
         this.onlyForStore = onlyForStore;
@@ -135,7 +135,7 @@ final class Connector {
     }
 
     /** Lets the search use a connection as the application has configured it. Must come before {@link #takeFirst}. */
-    <T> T search(Function<TableSearch, T> search) {
+    public <T> T search(Function<TableSearch, T> search) {
         if (first != null) {
             return search.apply(searchOn(first.connection, true));
         }
@@ -151,7 +151,7 @@ final class Connector {
     }
 
     /** The connection of the first login, so that the start needs no second one. */
-    Optional<Link> takeFirst() {
+    public Optional<Link> takeFirst() {
         Optional<Link> taken = Optional.ofNullable(first);
         first = null;
         return taken;
@@ -162,7 +162,7 @@ final class Connector {
     }
 
     /** Whether each statement about children borrows its connection. */
-    boolean lendsForChildren() {
+    public boolean lendsForChildren() {
         return login == null || onlyForStore;
     }
 
@@ -181,7 +181,7 @@ final class Connector {
         return Objects.equals(link.userOfPool, login.user());
     }
 
-    Link open() throws SQLException {
+    public Link open() throws SQLException {
         if (login == null) {
             return borrow();
         }
@@ -191,7 +191,7 @@ final class Connector {
         return link;
     }
 
-    Link borrow() throws SQLException {
+    public Link borrow() throws SQLException {
         return new Link(withoutContext.getConnection(), true, dialect);
     }
 }

@@ -28,7 +28,7 @@ public enum Dialect {
         };
     }
 
-    TransactionDialect transactions() {
+    public TransactionDialect transactions() {
         return switch (this) {
             case POSTGRESQL -> new PostgresDialect();
             case MYSQL -> new MysqlDialect(Map.of());
@@ -36,17 +36,17 @@ public enum Dialect {
         };
     }
 
-    static Optional<Dialect> of(Connection connection) throws SQLException {
+    public static Optional<Dialect> of(Connection connection) throws SQLException {
         return ofProduct(connection.getMetaData().getDatabaseProductName());
     }
 
     /** The expression for the clock of the database. */
-    String now() {
+    public String now() {
         return now;
     }
 
     /** Ends a query. H2 knows {@code LIMIT} only in some of its modes. */
-    String limit(int rows) {
+    public String limit(int rows) {
         return this == H2 ? " FETCH FIRST " + rows + " ROWS ONLY" : " LIMIT " + rows;
     }
 
@@ -54,7 +54,7 @@ public enum Dialect {
      * Ends an INSERT. On PostgreSQL, the statement then fails while a dump is loaded, which creates the key last. A row of
      * this node beside that of the dump would make the restore fail.
      */
-    String unlessPresent(String key) {
+    public String unlessPresent(String key) {
         return this == POSTGRESQL ? " ON CONFLICT (" + key + ") DO NOTHING" : "";
     }
 }

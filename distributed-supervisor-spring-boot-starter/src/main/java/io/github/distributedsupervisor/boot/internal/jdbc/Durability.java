@@ -13,7 +13,7 @@ import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /** What a database needs so that a saved row is on its disk. Some confirm a commit before they have written it. */
-final class Durability {
+public final class Durability {
 
     private static final Logger LOGGER = LogText.logger(Durability.class);
 
@@ -24,7 +24,7 @@ final class Durability {
      *
      * @return the statement that must follow a commit; null when the commit is enough
      */
-    static @Nullable String prepare(DataSource dataSource, Dialect dialect, String table) {
+    public static @Nullable String prepare(DataSource dataSource, Dialect dialect, String table) {
         JdbcTemplate jdbc = Pools.queries(dataSource);
         if (dialect == Dialect.POSTGRESQL) {
             checkPostgres(jdbc, table);

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 final class H2Dialect extends TransactionDialect {
 
     @Override
-    String identity() {
+    public String identity() {
         return "CONCAT(DATABASE(), ' ', DATABASE_PATH())";
     }
 
@@ -18,7 +18,7 @@ final class H2Dialect extends TransactionDialect {
     }
 
     @Override
-    Sql existenceOf(String table) {
+    public Sql existenceOf(String table) {
         return Sql.of(
                 "SELECT 1 FROM INFORMATION_SCHEMA.TABLES WHERE UPPER(REPLACE(?, '\"', '')) IN (UPPER(TABLE_SCHEMA || '.' || TABLE_NAME),"
                         + " CASE WHEN TABLE_SCHEMA = CURRENT_SCHEMA THEN UPPER(TABLE_NAME) END)",
@@ -26,7 +26,7 @@ final class H2Dialect extends TransactionDialect {
     }
 
     @Override
-    boolean hasWritten(Connection connection, @Nullable Long writesBefore) throws SQLException {
+    public boolean hasWritten(Connection connection, @Nullable Long writesBefore) throws SQLException {
         return Sql.ask(connection, "TRANSACTION_ID()") != null;
     }
 }

@@ -18,7 +18,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
  * @param condition selects the rows of a partial index; otherwise empty
  * @param usable false if queries ignore it
  */
-record Index(String name, List<String> columns, String condition, boolean unique, boolean usable) {
+public record Index(String name, List<String> columns, String condition, boolean unique, boolean usable) {
 
     static final String BYTEWISE = " COLLATE \"C\"";
 

@@ -15,20 +15,21 @@ import org.springframework.dao.DataAccessException;
  * Tells MySQL which index of the messages to use, because the statistics of a queue are always out of date. A hint
  * with an unknown name is an error, so the names come from the server. Other databases get no hints. Any thread.
  */
-final class IndexHints {
+public final class IndexHints {
 
-    static final Index DUE =
+    public static final Index DUE =
             Index.needed("supervised_message_due", "", "cluster_name", "supervisor_name", "due_at", "receiver", "id");
 
     /** An optional index on MySQL. */
-    static final Index READY = Index.needed(
+    public static final Index READY = Index.needed(
             "supervised_message_ready", "", "cluster_name", "supervisor_name", "due_at", "retry_at", "receiver", "id");
 
     /** The due events by their keys, on MySQL and H2. */
-    static final Index KEYED = Index.needed("supervised_message_keyed", "", "receiver", "due_at", "event_key", "id");
+    public static final Index KEYED =
+            Index.needed("supervised_message_keyed", "", "receiver", "due_at", "event_key", "id");
 
     /** The failed events of a key, on MySQL and H2. */
-    static final Index HOLDING = Index.needed("supervised_message_holding", "", "event_key", "retry_at");
+    public static final Index HOLDING = Index.needed("supervised_message_holding", "", "event_key", "retry_at");
 
     /** An optional index on PostgreSQL. */
     static final Index UNTRIED = Index.needed(
@@ -54,13 +55,13 @@ final class IndexHints {
 
     private record Catalog(List<Index> indexes, long readNanos) {}
 
-    IndexHints(Statements statements, String table) {
+    public IndexHints(Statements statements, String table) {
         this.statements = statements;
         this.table = table;
     }
 
     /** Runs code that builds and sends queries with hints, and repeats it if one of their indexes is gone. */
-    <T> T run(Supplier<T> queries) {
+    public <T> T run(Supplier<T> queries) {
         try {
             return queries.get();
         } catch (DataAccessException e) {
@@ -73,7 +74,7 @@ final class IndexHints {
     }
 
     /** Returns the table with a hint for such an index, if it has one. Use it inside {@link #run}. */
-    Optional<String> tableWith(Index needed) {
+    public Optional<String> tableWith(Index needed) {
         if (statements.dialect() != Dialect.MYSQL) {
             return Optional.empty();
         }
@@ -83,7 +84,7 @@ final class IndexHints {
     }
 
     /** Whether the table has its optional index. Only for PostgreSQL. */
-    boolean hasUntried() {
+    public boolean hasUntried() {
         return current().stream().anyMatch(index -> !index.condition().isEmpty() && index.serves(UNTRIED));
     }
 

@@ -9,7 +9,7 @@ import java.util.Collections;
 import java.util.List;
 
 /** The row of one supervisor in {@code supervisor_group}. */
-final class JdbcGroupStore implements GroupStore {
+public final class JdbcGroupStore implements GroupStore {
 
     private static final String VALUES = "term, beat, nodes, wait_millis, lease_millis, tolerance_millis";
     private static final String SAME_CHANGE = Owner.WHERE + " AND term = ? AND nodes = ?";
@@ -20,7 +20,7 @@ final class JdbcGroupStore implements GroupStore {
     private final Tables tables;
     private final Owner owner;
 
-    JdbcGroupStore(Statements statements, int seconds, Tables tables, Owner owner) {
+    public JdbcGroupStore(Statements statements, int seconds, Tables tables, Owner owner) {
         this.statements = statements;
         this.runner = statements.of(Purpose.MEMBERSHIP, seconds);
         this.dialect = statements.dialect();

@@ -186,7 +186,7 @@ public final class JdbcMessageTable implements MessageTable {
     }
 
     /** In the transaction that has handled them. They have one receiver. */
-    static Sql deletion(TablePlace place, List<StoredMessage> messages) {
+    public static Sql deletion(TablePlace place, List<StoredMessage> messages) {
         String delete = place.dialect.deleteByIds(place.message);
         if (messages.size() == 1) {
             return new Sql(delete + THIS_ONE, keyOf(messages.get(0)));

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.RowMapper;
 
 /** The rows of one supervisor as the owners of its children. */
-final class JdbcRowTable implements RowTable {
+public final class JdbcRowTable implements RowTable {
 
     /** A search of an operator may have to read all names. */
     private static final int SEARCH_SECONDS = 5;
@@ -48,7 +48,7 @@ final class JdbcRowTable implements RowTable {
     private final boolean postgres;
     private final Purpose reads;
 
-    JdbcRowTable(OwnedRowWrites writes, Transactions transactions) {
+    public JdbcRowTable(OwnedRowWrites writes, Transactions transactions) {
         this(writes, transactions, Purpose.READ);
     }
 

@@ -11,7 +11,7 @@ import org.slf4j.Logger;
 import org.springframework.jdbc.support.JdbcUtils;
 
 /** One connection with auto-commit, for one thread at a time. A borrowed one goes back to its pool as it came. */
-final class Link {
+public final class Link {
 
     private static final Logger LOGGER = LogText.logger(Link.class);
     private static final int UNKNOWN = -1;
@@ -20,7 +20,7 @@ final class Link {
     private static final String LIMIT_LOCKS =
             "SET SESSION lock_wait_timeout = %d, SESSION innodb_lock_wait_timeout = %d";
 
-    final Connection connection;
+    public final Connection connection;
     final boolean borrowed;
 
     /** Whether its session on PostgreSQL keeps the settings that a write needs. */
@@ -40,7 +40,7 @@ final class Link {
     private @Nullable String usualLockLimits;
 
     /** Closes the connection if it cannot be prepared. */
-    Link(Connection connection, boolean borrowed, Dialect dialect) throws SQLException {
+    public Link(Connection connection, boolean borrowed, Dialect dialect) throws SQLException {
         this.connection = connection;
         this.borrowed = borrowed;
         try {
@@ -86,7 +86,7 @@ final class Link {
     }
 
     /** Without this limit, it takes many minutes until the operating system notices that a server is gone. */
-    void limitAnswers(int millis) {
+    public void limitAnswers(int millis) {
         try {
             if (usualTimeout != UNKNOWN) {
                 connection.setNetworkTimeout(Runnable::run, millis);
@@ -96,7 +96,7 @@ final class Link {
         }
     }
 
-    void execute(String sql) throws SQLException {
+    public void execute(String sql) throws SQLException {
         Sql.execute(connection, sql);
     }
 
@@ -109,7 +109,7 @@ final class Link {
         }
     }
 
-    void close() {
+    public void close() {
         try {
             if (borrowed) {
                 if (usualLockLimits != null) {

@@ -21,10 +21,10 @@ import org.jspecify.annotations.Nullable;
  * a change reads, and the gaps too. Druid's SQL firewall refuses versioned comments, a savepoint in SQL, and the
  * variable {@code datadir}, so no statement has these.
  */
-final class MysqlDialect extends TransactionDialect {
+public final class MysqlDialect extends TransactionDialect {
 
     /** Aurora marks a reader with the second variable alone. Newer versions of MariaDB have words for the first. */
-    static final String IS_PRIMARY = "(CONCAT(@@read_only) IN ('0', 'OFF') AND @@innodb_read_only = 0)";
+    public static final String IS_PRIMARY = "(CONCAT(@@read_only) IN ('0', 'OFF') AND @@innodb_read_only = 0)";
 
     /** It ends with its transaction. After a deadlock, the next statement would silently begin another one. */
     private static final String SAVEPOINT = "distributed_supervisor_turn";
@@ -65,13 +65,13 @@ final class MysqlDialect extends TransactionDialect {
     }
 
     @Override
-    TransactionDialect fittedTo(Lookup server) {
+    public TransactionDialect fittedTo(Lookup server) {
         return new MysqlDialect(server.pairs(Sql.of(VARIABLES)));
     }
 
     /** Servers that are too old for transactional children wait instead. */
     @Override
-    String lockOrSkip() {
+    public String lockOrSkip() {
         return MysqlRequirements.supports(variables.getOrDefault("version", "")) ? super.lockOrSkip() : " FOR UPDATE";
     }
 
@@ -94,7 +94,7 @@ final class MysqlDialect extends TransactionDialect {
 
     /** Names the server, because one transaction can write to all its databases. */
     @Override
-    String identity() {
+    public String identity() {
         return "HEX(CONCAT_WS(' ', @@hostname, @@port, @@pid_file, @@GLOBAL.server_id"
                 + (variables.containsKey("server_uuid") ? ", @@server_uuid))" : "))");
     }
@@ -105,12 +105,12 @@ final class MysqlDialect extends TransactionDialect {
     }
 
     @Override
-    String quoted(String name) {
+    public String quoted(String name) {
         return '`' + name.replace("`", "``") + '`';
     }
 
     @Override
-    Sql existenceOf(String table) {
+    public Sql existenceOf(String table) {
         return inCatalog("1", "tables", table);
     }
 
@@ -124,17 +124,17 @@ final class MysqlDialect extends TransactionDialect {
     }
 
     @Override
-    boolean isReplica(Connection connection) throws SQLException {
+    public boolean isReplica(Connection connection) throws SQLException {
         return "0".equals(Sql.ask(connection, IS_PRIMARY));
     }
 
     @Override
-    void requireSafeServer(String need, Lookup server, Tables tables) {
+    public void requireSafeServer(String need, Lookup server, Tables tables) {
         new MysqlRequirements(need, server).check(tables);
     }
 
     @Override
-    void requireLimits(String need, Connection connection) throws SQLException {
+    public void requireLimits(String need, Connection connection) throws SQLException {
         Sql.execute(connection, "SET " + keep + ", " + withTime(limitAll, Duration.ofSeconds(PROBE_SECONDS)));
         String ignored;
         try {
@@ -166,7 +166,7 @@ final class MysqlDialect extends TransactionDialect {
     }
 
     @Override
-    void begin(Connection connection, TurnWriter turn, int idleSeconds) throws SQLException {
+    public void begin(Connection connection, TurnWriter turn, int idleSeconds) throws SQLException {
         if (turn.hasMethod()) {
             Sql.execute(connection, "SET " + keep + ", " + withTime(limitIdling, Duration.ofSeconds(idleSeconds)));
             OF_TURN.set(connection.setSavepoint(SAVEPOINT));
@@ -176,7 +176,8 @@ final class MysqlDialect extends TransactionDialect {
     }
 
     @Override
-    List<Integer> write(Connection connection, TurnWriter turn, List<Sql> changes, String child) throws SQLException {
+    public List<Integer> write(Connection connection, TurnWriter turn, List<Sql> changes, String child)
+            throws SQLException {
         if (turn.hasMethod()) {
             requireSameTransaction(connection, child);
             Sql.execute(connection, "SET " + withTime(limitAll, turn.lease()));
@@ -205,14 +206,14 @@ final class MysqlDialect extends TransactionDialect {
     }
 
     @Override
-    void restore(Connection connection) throws SQLException {
+    public void restore(Connection connection) throws SQLException {
         OF_TURN.remove();
         Sql.execute(connection, restore);
     }
 
     /** Counts the statements of the session, because only an administrator may ask about a transaction. */
     @Override
-    Long writesSoFar(Connection connection) throws SQLException {
+    public Long writesSoFar(Connection connection) throws SQLException {
         long sum = 0;
         try (Statement statement = connection.createStatement();
                 ResultSet counts = statement.executeQuery(
@@ -226,50 +227,50 @@ final class MysqlDialect extends TransactionDialect {
     }
 
     @Override
-    boolean hasWritten(Connection connection, @Nullable Long writesBefore) throws SQLException {
+    public boolean hasWritten(Connection connection, @Nullable Long writesBefore) throws SQLException {
         return !writesSoFar(connection).equals(writesBefore);
     }
 
     @Override
-    String sendingIf(String condition) {
+    public String sendingIf(String condition) {
         return " FROM DUAL WHERE " + condition;
     }
 
     @Override
-    boolean restartsUnnoticed() {
+    public boolean restartsUnnoticed() {
         return true;
     }
 
     /** That depends on the driver's {@code useAffectedRows}. */
     @Override
-    boolean countsUnchangedRows() {
+    public boolean countsUnchangedRows() {
         return false;
     }
 
     @Override
-    String updateByIds(String table) {
+    public String updateByIds(String table) {
         return "UPDATE " + table + " FORCE INDEX (PRIMARY)";
     }
 
     /** Only the form for several tables takes a hint. */
     @Override
-    String deleteByIds(String table) {
+    public String deleteByIds(String table) {
         return "DELETE " + table + " FROM " + table + " FORCE INDEX (PRIMARY)";
     }
 
     /** A deletion that reads only the id scans a small table despite the hint, and so locks the rows of others. */
     @Override
-    String whereAnyMessage() {
+    public String whereAnyMessage() {
         return " WHERE CHAR_LENGTH(receiver) >= 0";
     }
 
     @Override
-    Sql anyOf(String column, Sql.ArrayOf values) {
+    public Sql anyOf(String column, Sql.ArrayOf values) {
         return in(column, "?", List.of((Object[]) values.elements()));
     }
 
     @Override
-    Sql isOneOf(List<StoredMessage> messages) {
+    public Sql isOneOf(List<StoredMessage> messages) {
         return in(
                 "(id, due_since)",
                 "(?, ?)",

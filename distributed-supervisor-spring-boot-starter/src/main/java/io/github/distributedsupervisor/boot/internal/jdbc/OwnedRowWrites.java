@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
  *
  * @param batches whether the table can take several rows in one statement
  */
-record OwnedRowWrites(Statements statements, Tables tables, Owner owner, String node, boolean batches) {
+public record OwnedRowWrites(Statements statements, Tables tables, Owner owner, String node, boolean batches) {
 
     private static final List<String> COLUMNS =
             List.of("child_type", "phase", "removed", "content", "revision", "incarnation", "due_at");
@@ -54,7 +54,7 @@ record OwnedRowWrites(Statements statements, Tables tables, Owner owner, String 
      * A table of the application's own making may have another key. This is decided once: while a dump is loaded, the key is
      * missing, and saves must then fail instead of inserting rows that the dump has too.
      */
-    static boolean takesBatches(Statements statements, String table) {
+    public static boolean takesBatches(Statements statements, String table) {
         String key =
                 "SELECT 1 FROM pg_index WHERE indrelid = to_regclass(?) AND indisunique AND indimmediate AND indpred IS NULL"
                         + " AND ARRAY(SELECT attname::text FROM pg_attribute WHERE attrelid = indrelid AND attnum = ANY (indkey) ORDER BY 1)"
@@ -98,7 +98,7 @@ record OwnedRowWrites(Statements statements, Tables tables, Owner owner, String 
         return IntStream.rangeClosed(1, rows.size()).mapToObj(written::contains).toList();
     }
 
-    ReceiptWrites receiptsIn(String table) {
+    public ReceiptWrites receiptsIn(String table) {
         return new ReceiptWrites(statements.dialect(), table, owner);
     }
 
@@ -151,11 +151,11 @@ record OwnedRowWrites(Statements statements, Tables tables, Owner owner, String 
     }
 
     /** Returns the update of one row, to which further conditions can be appended. */
-    static String updateIn(String table) {
+    public static String updateIn(String table) {
         return "UPDATE " + table + " SET updated_at = ?, " + ASSIGNED + Owner.WHERE + " AND child_name = ?";
     }
 
-    List<?> valuesOfUpdate(Row row, Object... ofConditions) {
+    public List<?> valuesOfUpdate(Row row, Object... ofConditions) {
         return List.of(
                 ChildColumns.now(), valuesOf(row), owner.key(), row.child().name(), List.of(ofConditions));
     }

@@ -14,7 +14,7 @@ public record Owner(String cluster, String supervisor) {
     public static final String WHERE = " WHERE cluster_name = ? AND supervisor_name = ?";
 
     /** The parameters of {@link #WHERE}. */
-    List<String> key() {
+    public List<String> key() {
         return List.of(cluster, supervisor);
     }
 }

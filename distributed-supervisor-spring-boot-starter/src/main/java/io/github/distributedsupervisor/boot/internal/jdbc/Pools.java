@@ -53,7 +53,7 @@ public final class Pools {
     }
 
     /** For the library's checks. They use the transaction of the thread, or a connection from {@link #borrow}. */
-    static JdbcTemplate queries(DataSource source) {
+    public static JdbcTemplate queries(DataSource source) {
         return new JdbcTemplate(new Lender(source));
     }
 
@@ -61,7 +61,7 @@ public final class Pools {
      * Without auto-commit, HikariCP sets its schema in a transaction that it leaves open. The rollback after a mere
      * query would undo that for all later users of the connection, so this commits first.
      */
-    static Connection borrow(DataSource source) throws SQLException {
+    public static Connection borrow(DataSource source) throws SQLException {
         Connection connection = source.getConnection();
         try {
             connection.getMetaData(); // makes a lazy connection real

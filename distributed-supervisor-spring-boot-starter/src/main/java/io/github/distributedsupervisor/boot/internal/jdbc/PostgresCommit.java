@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
  * Sends the last statements of a turn and its commit to PostgreSQL in one round trip. Nobody can look at their results in between,
  * so each check is an expression that fails. The server then skips the commit. Any thread.
  */
-final class PostgresCommit {
+public final class PostgresCommit {
 
     /** A wrapper may act on {@code commit()}, or suppress it. That of HikariCP only passes it on. */
     private static final String OF_POOL = "com.zaxxer.hikari.pool.HikariProxyConnection";
@@ -40,7 +40,7 @@ final class PostgresCommit {
      *
      * @param identity see {@link TransactionDialect#identity}
      */
-    boolean isPossible(Connection connection, String identity, TurnWriter turn) throws SQLException {
+    public boolean isPossible(Connection connection, String identity, TurnWriter turn) throws SQLException {
         if (!connection.getClass().getName().equals(OF_POOL)) {
             return false;
         }
@@ -61,7 +61,7 @@ final class PostgresCommit {
      *
      * @param expected how many rows each of the first changes must change
      */
-    List<Integer> send(
+    public List<Integer> send(
             Connection connection,
             TurnWriter turn,
             List<Sql> changes,

@@ -34,7 +34,7 @@ final class PostgresDialect extends TransactionDialect {
     private final PostgresCommit joinedCommits = new PostgresCommit();
 
     @Override
-    String identity() {
+    public String identity() {
         return "concat(current_database(), ' ', CAST(extract(epoch FROM pg_postmaster_start_time()) * 1000000 AS bigint))";
     }
 
@@ -46,13 +46,13 @@ final class PostgresDialect extends TransactionDialect {
     }
 
     @Override
-    Sql existenceOf(String table) {
+    public Sql existenceOf(String table) {
         return Sql.of("SELECT 1 WHERE to_regclass(?) IS NOT NULL", table);
     }
 
     /** Unlike a query, {@code SHOW} takes no snapshot. Its setting exists since version 14. */
     @Override
-    boolean isReplica(Connection connection) throws SQLException {
+    public boolean isReplica(Connection connection) throws SQLException {
         boolean hasSetting = connection.getMetaData().getDatabaseMajorVersion() >= 14;
         try (Statement statement = connection.createStatement();
                 ResultSet answer =
@@ -63,14 +63,13 @@ final class PostgresDialect extends TransactionDialect {
 
     /** The driver would change the session. */
     @Override
-    @Nullable
-    String isolating(int level) {
+    public @Nullable String isolating(int level) {
         return ISOLATIONS.get(level);
     }
 
     /** A host that stops reading a large result is not idle, and needs the limit of TCP. Unlike a query, {@code SET} takes no snapshot. */
     @Override
-    void begin(Connection connection, TurnWriter turn, int idleSeconds) throws SQLException {
+    public void begin(Connection connection, TurnWriter turn, int idleSeconds) throws SQLException {
         if (turn.hasMethod()) {
             String sql = turn.texts().get(idleSeconds);
             if (sql == null) { // the driver parses the version each time
@@ -92,13 +91,14 @@ final class PostgresDialect extends TransactionDialect {
     }
 
     @Override
-    PostgresCommit joinedCommits() {
+    public PostgresCommit joinedCommits() {
         return joinedCommits;
     }
 
     /** Sends the limits and all changes in one round trip. */
     @Override
-    List<Integer> write(Connection connection, TurnWriter turn, List<Sql> changes, String child) throws SQLException {
+    public List<Integer> write(Connection connection, TurnWriter turn, List<Sql> changes, String child)
+            throws SQLException {
         List<String> texts = new ArrayList<>(changes.size());
         List<Object> values = new ArrayList<>(changes.size() + 1);
         values.add(turn.database());
@@ -130,23 +130,23 @@ final class PostgresDialect extends TransactionDialect {
     }
 
     @Override
-    void confirm(Connection connection) throws SQLException {
+    public void confirm(Connection connection) throws SQLException {
         SqlFailure.requireReplicated(connection.getWarnings());
     }
 
     @Override
-    boolean hasWritten(Connection connection, @Nullable Long writesBefore) throws SQLException {
+    public boolean hasWritten(Connection connection, @Nullable Long writesBefore) throws SQLException {
         return Sql.ask(connection, "txid_current_if_assigned()") != null;
     }
 
     /** The commit must be durable, because the receiver may act on another system. */
     @Override
-    String sendingIf(String condition) {
+    public String sendingIf(String condition) {
         return " WHERE " + condition + " AND concat(" + PostgresSettings.SYNCHRONOUS + ") IS NOT NULL";
     }
 
     @Override
-    String unlessLocked() {
+    public String unlessLocked() {
         return " FOR UPDATE SKIP LOCKED";
     }
 }

@@ -9,7 +9,7 @@ import org.springframework.beans.BeanWrapper;
 import org.springframework.beans.PropertyAccessorFactory;
 
 /** The isolation level, the time limits and the durability of a statement on PostgreSQL. */
-final class PostgresSettings {
+public final class PostgresSettings {
 
     /** A wrapper may replace the session behind its connection, for example after a failover. */
     private static final String OF_DRIVER = "org.postgresql.jdbc.PgConnection";
@@ -46,7 +46,7 @@ final class PostgresSettings {
     }
 
     /** Begins a transaction whose settings end with it. These two statements have a result each. */
-    static String begin(int seconds) {
+    public static String begin(int seconds) {
         return BEGIN.replace("#", Integer.toString(seconds));
     }
 
@@ -55,7 +55,7 @@ final class PostgresSettings {
      *
      * @return whether the session has the settings now
      */
-    static boolean setForSession(Connection connection, int seconds) throws SQLException {
+    public static boolean setForSession(Connection connection, int seconds) throws SQLException {
         String direct = isWithoutPooler(connection);
         if (direct == null) {
             return false;

@@ -1,7 +1,7 @@
 package io.github.distributedsupervisor.boot.internal.jdbc;
 
 /** What a connection is needed for, the most urgent first. Each purpose leaves one connection to each more urgent one. */
-enum Purpose {
+public enum Purpose {
     /** Asks whether the server still runs statements that this node has given up. */
     CHECK(0, 1),
     /** The list of active nodes, and their addresses. Its statements are never repeated. */
@@ -26,7 +26,7 @@ enum Purpose {
     }
 
     /** How many connections the purposes that it {@link #covers} may use together. */
-    int shareOf(int limit) {
+    public int shareOf(int limit) {
         return Math.max(1, limit - rank - (isBackground() ? 1 : 0));
     }
 

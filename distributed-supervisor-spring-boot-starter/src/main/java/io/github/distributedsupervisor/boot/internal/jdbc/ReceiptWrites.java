@@ -16,7 +16,7 @@ import java.util.function.IntFunction;
  *
  * @param table that of the receipts
  */
-record ReceiptWrites(Dialect dialect, String table, Owner owner) {
+public record ReceiptWrites(Dialect dialect, String table, Owner owner) {
 
     private static final List<String> CHANGING = List.of("content", "expires_at");
     private static final List<String> KEY = List.of("cluster_name", "supervisor_name", "child_name", "key_hash");
@@ -30,7 +30,7 @@ record ReceiptWrites(Dialect dialect, String table, Owner owner) {
     record Row(StoredChild child, StoredReceipt receipt) {}
 
     /** In the order of their names, so that two statements cannot lock children crosswise. */
-    static List<Row> rowsOf(List<StoredChild> children) {
+    public static List<Row> rowsOf(List<StoredChild> children) {
         return children.stream()
                 .filter(child -> !child.receipts().isEmpty())
                 .sorted(Comparator.comparing(StoredChild::name))
@@ -45,11 +45,11 @@ record ReceiptWrites(Dialect dialect, String table, Owner owner) {
     }
 
     /** For one receipt, in the transaction that writes its child's row. It takes {@link #valuesOf}. */
-    String ofOne() {
+    public String ofOne() {
         return upsert(selection());
     }
 
-    List<?> valuesOf(String child, StoredReceipt receipt) {
+    public List<?> valuesOf(String child, StoredReceipt receipt) {
         return List.of(owner.key(), child, bytesOf(receipt.key()), receipt.content(), receipt.expiresAt());
     }
 
@@ -74,7 +74,7 @@ record ReceiptWrites(Dialect dialect, String table, Owner owner) {
     }
 
     /** For PostgreSQL, as part of the statement that writes the children. It leaves out those not among the written names. */
-    Sql within(List<Row> rows, String writtenNames) {
+    public Sql within(List<Row> rows, String writtenNames) {
         String source = "SELECT ?::text AS new_cluster_name, ?::text AS new_supervisor_name, * FROM unnest(?::text[],"
                 + " ?::bytea[], ?::bytea[], ?::int8[]) AS n (new_child_name, new_key_hash, "
                 + Sql.each(CHANGING, "new_#") + ") WHERE new_child_name IN (" + writtenNames + ")";

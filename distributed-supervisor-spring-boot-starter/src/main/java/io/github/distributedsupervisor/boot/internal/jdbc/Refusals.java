@@ -6,7 +6,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Remembers why the database takes no changes, so that callers learn it, and keeps this node from flooding it. Any thread. */
-final class Refusals {
+public final class Refusals {
 
     /** Longer than the pause before a save is repeated. */
     private static final long KEPT_MILLIS = 5_000;
@@ -106,7 +106,7 @@ final class Refusals {
         return logins.begin(millis.getAsLong());
     }
 
-    synchronized Optional<String> latest() {
+    public synchronized Optional<String> latest() {
         return text.isEmpty() || millis.getAsLong() - failedMillis > KEPT_MILLIS ? Optional.empty() : Optional.of(text);
     }
 }

@@ -28,7 +28,7 @@ public record RowInTransaction(
 
     private static final String AS_CONFIRMED = " AND incarnation = ? AND revision = ?";
 
-    RowInTransaction(OwnedRowWrites writes, TablePlace place, Duration lease, boolean hasMethod) {
+    public RowInTransaction(OwnedRowWrites writes, TablePlace place, Duration lease, boolean hasMethod) {
         this(writes, place, lease, hasMethod, new ConcurrentHashMap<>());
     }
 

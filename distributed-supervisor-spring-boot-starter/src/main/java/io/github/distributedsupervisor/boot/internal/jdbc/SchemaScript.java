@@ -72,7 +72,7 @@ public record SchemaScript(String path) {
     }
 
     /** Returns a sentence without its full stop. */
-    String howToRun() {
+    public String howToRun() {
         return "Add the script " + path + " from the starter's jar to your migrations, or run it once";
     }
 

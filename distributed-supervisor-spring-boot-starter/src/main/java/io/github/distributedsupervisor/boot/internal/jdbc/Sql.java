@@ -11,43 +11,43 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A statement or a part of one, with its parameters. A list among them stands for its elements. */
-record Sql(String text, List<?> values) {
+public record Sql(String text, List<?> values) {
 
     /** How long a statement of the store waits for a lock. */
-    static final int LOCK_SECONDS = 1;
+    public static final int LOCK_SECONDS = 1;
 
     /** A parameter that is an array of this SQL type. */
-    record ArrayOf(String type, Object elements) {}
+    public record ArrayOf(String type, Object elements) {}
 
-    static Sql of(String text, Object... values) {
+    public static Sql of(String text, Object... values) {
         return new Sql(text, List.of(values));
     }
 
-    Sql and(Sql condition) {
+    public Sql and(Sql condition) {
         return new Sql(
                 text + " AND " + condition.text,
                 Stream.<Object>concat(values.stream(), condition.values.stream())
                         .toList());
     }
 
-    static void execute(Connection connection, String text) throws SQLException {
+    public static void execute(Connection connection, String text) throws SQLException {
         try (Statement statement = connection.createStatement()) {
             statement.execute(text);
         }
     }
 
     /** A list that has the same element several times. */
-    static String repeated(String element, int times) {
+    public static String repeated(String element, int times) {
         return String.join(", ", Collections.nCopies(times, element));
     }
 
     /** Repeats a text for each column, whose name takes the place of {@code #}. */
-    static String each(List<String> columns, String text) {
+    public static String each(List<String> columns, String text) {
         return columns.stream().map(column -> text.replace("#", column)).collect(Collectors.joining(", "));
     }
 
     /** The value of an expression; null if there is none. */
-    static @Nullable String ask(Connection connection, String expression) throws SQLException {
+    public static @Nullable String ask(Connection connection, String expression) throws SQLException {
         try (Statement statement = connection.createStatement();
                 ResultSet answer = statement.executeQuery("SELECT " + expression)) {
             return answer.next() ? answer.getString(1) : null;

@@ -142,7 +142,7 @@ public enum SqlFailure {
     }
 
     /** Whether the server has answered, so that the statement has certainly ended and the connection is alive. */
-    boolean isAnswer() {
+    public boolean isAnswer() {
         return switch (this) {
             case ENDED_AT_LIMIT, SILENT, LOST, UNKNOWN -> false;
             default -> true;
@@ -172,21 +172,21 @@ public enum SqlFailure {
         return this == READ_ONLY || this == MAYBE_READ_ONLY;
     }
 
-    boolean isDenied() {
+    public boolean isDenied() {
         return this == NO_RIGHT || this == DENIED;
     }
 
-    boolean refusesAllWrites() {
+    public boolean refusesAllWrites() {
         return mayBeReadOnly() || this == OUT_OF_SPACE;
     }
 
     /** Whether the server has refused one statement for a reason that says nothing about others. */
-    boolean isOfStatement() {
+    public boolean isOfStatement() {
         return isAnswer() && !refusesAllWrites() && !isDenied() && this != SERVER_FULL;
     }
 
     /** Whether no child is at fault when a row of the library cannot be changed. All would be quarantined otherwise. */
-    boolean refusesRow() {
+    public boolean refusesRow() {
         return this == LOCKED || this == RAISED || isDenied();
     }
 
@@ -203,7 +203,7 @@ public enum SqlFailure {
     }
 
     /** When an administrator cancels the wait for a replica, only a warning tells of it. Its text is translated. */
-    static void requireReplicated(@Nullable SQLWarning first) throws SQLException {
+    public static void requireReplicated(@Nullable SQLWarning first) throws SQLException {
         for (SQLWarning warning = first; warning != null; warning = warning.getNextWarning()) {
             String routine = routineOf(warning);
             if (routine == null || routine.startsWith("SyncRep")) {
@@ -213,7 +213,7 @@ public enum SqlFailure {
     }
 
     /** The function in PostgreSQL's source that has reported something; null when the driver does not tell. */
-    static @Nullable String routineOf(SQLException report) {
+    public static @Nullable String routineOf(SQLException report) {
         String origin = "serverErrorMessage.routine";
         BeanWrapper details = PropertyAccessorFactory.forBeanPropertyAccess(report);
         return details.isReadableProperty(origin) ? String.valueOf(details.getPropertyValue(origin)) : null;

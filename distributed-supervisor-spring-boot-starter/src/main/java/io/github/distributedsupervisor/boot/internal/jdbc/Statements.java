@@ -38,7 +38,7 @@ public final class Statements {
 
     private static final long CHECK_MILLIS = 250;
 
-    final Refusals refusals = new Refusals(() -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
+    public final Refusals refusals = new Refusals(() -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
 
     /** Counts the connections that were given up without an answer. */
     final AtomicLong lostConnections = new AtomicLong();
@@ -59,19 +59,19 @@ public final class Statements {
         T of(PreparedStatement executed) throws SQLException;
     }
 
-    Statements(StoreConnections connections, Dialect dialect, @Nullable String flush, String emptyText) {
+    public Statements(StoreConnections connections, Dialect dialect, @Nullable String flush, String emptyText) {
         this.emptyText = emptyText;
         this.connections = connections;
         this.dialect = dialect;
         this.flush = flush;
     }
 
-    Dialect dialect() {
+    public Dialect dialect() {
         return dialect;
     }
 
     /**  The first call may ask the server. */
-    TransactionDialect transactions() {
+    public TransactionDialect transactions() {
         TransactionDialect known = fitted;
         if (known == null) {
             known = dialect.transactions().fittedTo(of(Purpose.READ)::query);
@@ -81,40 +81,40 @@ public final class Statements {
     }
 
     /** What stands for an empty text in the database. Parameters are converted to it. */
-    String emptyText() {
+    public String emptyText() {
         return emptyText;
     }
 
     /** Reads a column that may hold {@link #emptyText}. */
-    String textIn(ResultSet row, int column) throws SQLException {
+    public String textIn(ResultSet row, int column) throws SQLException {
         String text = row.getString(column);
         return emptyText.equals(text) ? "" : text;
     }
 
-    int concurrentWrites() {
+    public int concurrentWrites() {
         return Math.min(RowTable.CONCURRENT_WRITES, Purpose.WRITE.shareOf(connections.limit()));
     }
 
-    Runner of(Purpose purpose) {
+    public Runner of(Purpose purpose) {
         return of(purpose, purpose.seconds);
     }
 
-    Runner of(Purpose purpose, int seconds) {
+    public Runner of(Purpose purpose, int seconds) {
         return new Runner(purpose, seconds, purpose.isForChildren(), false);
     }
 
     /** For a statement that must not be sent again after its connection has broken, because it may have committed. */
-    Runner once(Purpose purpose) {
+    public Runner once(Purpose purpose) {
         return new Runner(purpose, purpose.seconds, false, false);
     }
 
     /** Writes a {@link StorableText}, whose refusal is not reported as a failure of the database. */
-    Runner tryingText() {
+    public Runner tryingText() {
         return new Runner(Purpose.BACKGROUND_WRITE, Purpose.BACKGROUND_WRITE.seconds, true, true);
     }
 
     /** Runs the statements of one purpose. All values are parameters, and a list among them stands for its elements. */
-    final class Runner {
+    public final class Runner {
         private final Purpose purpose;
         private final int seconds;
         private final boolean repeats;
@@ -131,7 +131,7 @@ public final class Statements {
             return dialect;
         }
 
-        <T> List<T> query(String sql, RowMapper<T> mapper, Object... values) {
+        public <T> List<T> query(String sql, RowMapper<T> mapper, Object... values) {
             return run(sql, values, executed -> {
                 List<T> found = new ArrayList<>();
                 try (ResultSet rows = executed.getResultSet()) {
@@ -143,12 +143,12 @@ public final class Statements {
             });
         }
 
-        boolean exists(String sql, Object... values) {
+        public boolean exists(String sql, Object... values) {
             return !query(sql, (row, number) -> true, values).isEmpty();
         }
 
         /** Returns whether a row was changed, when that is on the disk. A duplicate key changes none. */
-        boolean write(String sql, Object... values) {
+        public boolean write(String sql, Object... values) {
             try {
                 return writeOrFail(sql, values);
             } catch (DuplicateKeyException e) {
@@ -157,12 +157,12 @@ public final class Statements {
         }
 
         /** Like {@link #write}, but a duplicate key is an error. */
-        boolean writeOrFail(String sql, Object... values) {
+        public boolean writeOrFail(String sql, Object... values) {
             return change(sql, values) > 0;
         }
 
         /** Like {@link #writeOrFail}, and returns the number of rows. */
-        int change(String sql, Object... values) {
+        public int change(String sql, Object... values) {
             return run(sql, values, executed -> {
                 if (executed.getUpdateCount() > 0) {
                     forceToDisk(executed.getConnection());
@@ -171,17 +171,17 @@ public final class Statements {
             });
         }
 
-        int change(Sql sql) {
+        public int change(Sql sql) {
             return change(sql.text(), sql.values());
         }
 
         /** Like {@link #write}, for a sign of life, which H2 need not force to the disk. */
-        boolean touch(String sql, Object... values) {
+        public boolean touch(String sql, Object... values) {
             return count(sql, values) > 0;
         }
 
         /** Like {@link #touch}, and returns the number of rows. */
-        int count(String sql, Object... values) {
+        public int count(String sql, Object... values) {
             return run(sql, values, PreparedStatement::getUpdateCount);
         }
 
@@ -271,7 +271,7 @@ public final class Statements {
     }
 
     /** Follows a commit. */
-    void forceToDisk(Connection connection) throws SQLException {
+    public void forceToDisk(Connection connection) throws SQLException {
         if (flush != null) {
             try (Statement statement = connection.createStatement()) {
                 statement.execute(flush);
@@ -280,7 +280,7 @@ public final class Statements {
     }
 
     /** Runs a change on a connection of the application, and returns how many rows it has changed. */
-    int runOn(Connection connection, Sql change) throws SQLException {
+    public int runOn(Connection connection, Sql change) throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement(change.text())) {
             bind(statement, 1, change.values());
             return statement.executeUpdate();
@@ -288,7 +288,7 @@ public final class Statements {
     }
 
     /** Returns the index of the next parameter. */
-    int bind(PreparedStatement statement, int first, List<?> values) throws SQLException {
+    public int bind(PreparedStatement statement, int first, List<?> values) throws SQLException {
         int index = first;
         for (Object value : values) {
             if (value instanceof List<?> several) {

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Reads and writes get their connections in the order of their arrival, as long as only a few wait. Background work
  * leaves the others one connection of each share, unless the share has only one. Any thread.
  */
-final class StoreConnections implements AutoCloseable {
+public final class StoreConnections implements AutoCloseable {
 
     /** A statement waits so long for a connection that is in use before another one is opened. */
     private static final long GROW_MILLIS = 20;
@@ -98,7 +98,7 @@ final class StoreConnections implements AutoCloseable {
         }
     }
 
-    StoreConnections(Connector connector, int limit) {
+    public StoreConnections(Connector connector, int limit) {
         this.connector = connector;
         this.limit = limit;
         this.entrances = Map.of(
@@ -397,7 +397,7 @@ final class StoreConnections implements AutoCloseable {
         return taken;
     }
 
-    static long millisSince(long nanos) {
+    public static long millisSince(long nanos) {
         return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - nanos);
     }
 

@@ -26,11 +26,11 @@ public final class TablePlace {
     private static final int MYSQL_MISSING_SCHEMA = 1049;
 
     /** With their schemas. */
-    final String child;
+    public final String child;
 
-    final String message;
-    final String receipt;
-    final TransactionDialect dialect;
+    public final String message;
+    public final String receipt;
+    public final TransactionDialect dialect;
 
     private final Statements statements;
 
@@ -85,11 +85,11 @@ public final class TablePlace {
     }
 
     /** Holds in the supervisor's database. Its one parameter is {@link #database}. */
-    String condition() {
+    public String condition() {
         return dialect.identity() + " = ?";
     }
 
-    String database() {
+    public String database() {
         return database;
     }
 
@@ -100,13 +100,13 @@ public final class TablePlace {
     }
 
     /** Whether a connection leads to the supervisor's database. If so, the condition holds for it from now on. */
-    boolean isReachedBy(Connection connection) throws SQLException {
+    public boolean isReachedBy(Connection connection) throws SQLException {
         String reached = databaseOf(connection);
         return reached.equals(database) || reached.equals(readDatabase());
     }
 
     /** Whether a statement has missed a table that the supervisor's database has. */
-    boolean hasFailedElsewhere(SQLException failure, String table) {
+    public boolean hasFailedElsewhere(SQLException failure, String table) {
         try {
             return (MISSING.matcher(String.valueOf(failure.getSQLState())).matches()
                             || failure.getErrorCode() == MYSQL_MISSING_SCHEMA)
@@ -116,8 +116,12 @@ public final class TablePlace {
         }
     }
 
-    /** @param what has not happened, as the beginning of a sentence */
-    static IllegalStateException otherDatabase(String what, @Nullable SQLException cause) {
+    /**
+     * The exception for a transaction that cannot reach the tables.
+     *
+     * @param what has not happened, as the beginning of a sentence
+     */
+    public static IllegalStateException otherDatabase(String what, @Nullable SQLException cause) {
         return new IllegalStateException(
                 what + ", because the transaction runs in another database than the tables of the"
                         + " supervisor, so they cannot commit together. A DataSource that routes by tenant has that effect. Give each tenant"

@@ -13,10 +13,10 @@ import org.springframework.jdbc.core.JdbcTemplate;
  * @param jdbc runs on one connection
  * @param unused whether no code of the application can have left its schema on that connection
  */
-record TableSearch(JdbcTemplate jdbc, Dialect dialect, boolean unused) {
+public record TableSearch(JdbcTemplate jdbc, Dialect dialect, boolean unused) {
 
     /** A table that is missing belongs beside that of the children, and that one into the current schema. */
-    Tables locate(Tables named) {
+    public Tables locate(Tables named) {
         if (!named.prefix().isEmpty()) {
             return named;
         }
@@ -32,8 +32,7 @@ record TableSearch(JdbcTemplate jdbc, Dialect dialect, boolean unused) {
      * otherwise an empty text. That of the user does not count, because users rotate. Null where no search path has
      * chosen the tables.
      */
-    @Nullable
-    String schemaBefore(Tables named) {
+    public @Nullable String schemaBefore(Tables named) {
         if (dialect != Dialect.POSTGRESQL || !named.prefix().isEmpty()) {
             return null;
         }

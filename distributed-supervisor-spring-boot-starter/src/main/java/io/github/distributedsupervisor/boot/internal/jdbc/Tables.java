@@ -45,7 +45,7 @@ public record Tables(String property, String child, String group, String member,
     }
 
     /** The names of the indexes begin with it. */
-    String childWithoutSchema() {
+    public String childWithoutSchema() {
         return withoutSchema(child);
     }
 
@@ -53,12 +53,12 @@ public record Tables(String property, String child, String group, String member,
         return table.substring(0, table.lastIndexOf('.') + 1);
     }
 
-    static String withoutSchema(String table) {
+    public static String withoutSchema(String table) {
         return table.substring(prefixOf(table).length());
     }
 
     /** Returns the schema without quotes, as the catalog has it. */
-    static @Nullable String schemaOf(String table) {
+    public static @Nullable String schemaOf(String table) {
         int dot = table.lastIndexOf('.');
         String quote = table.substring(0, 1);
         if (quote.equals("\"") || quote.equals("`")) {

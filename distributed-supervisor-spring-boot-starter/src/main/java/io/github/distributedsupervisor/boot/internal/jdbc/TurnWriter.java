@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /** What a dialect needs from a turn, to add its statements to the transaction of the application. */
-interface TurnWriter {
+public interface TurnWriter {
 
     /** Whether code of the application runs in that transaction. */
     boolean hasMethod();
