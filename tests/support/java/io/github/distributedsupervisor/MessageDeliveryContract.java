@@ -1,14 +1,14 @@
 package io.github.distributedsupervisor;
 
-import static io.github.distributedsupervisor.internal.turn.transactions.MessageTable.Types.NONE_HALTED;
+import static io.github.distributedsupervisor.internal.bridge.MessageTable.Types.NONE_HALTED;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.distributedsupervisor.internal.turn.transactions.MessageFailure;
-import io.github.distributedsupervisor.internal.turn.transactions.MessageTable;
-import io.github.distributedsupervisor.internal.turn.transactions.MessageTable.Head;
-import io.github.distributedsupervisor.internal.turn.transactions.MessageTable.NewMessage;
-import io.github.distributedsupervisor.internal.turn.transactions.StoredChild;
-import io.github.distributedsupervisor.internal.turn.transactions.StoredMessage;
+import io.github.distributedsupervisor.internal.bridge.MessageFailure;
+import io.github.distributedsupervisor.internal.bridge.MessageTable;
+import io.github.distributedsupervisor.internal.bridge.MessageTable.Head;
+import io.github.distributedsupervisor.internal.bridge.MessageTable.NewMessage;
+import io.github.distributedsupervisor.internal.bridge.StoredChild;
+import io.github.distributedsupervisor.internal.bridge.StoredMessage;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

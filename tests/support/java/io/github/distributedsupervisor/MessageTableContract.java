@@ -1,21 +1,21 @@
 package io.github.distributedsupervisor;
 
-import static io.github.distributedsupervisor.internal.turn.transactions.MessageFailure.NEVER;
-import static io.github.distributedsupervisor.internal.turn.transactions.MessageFailure.REFUSED;
-import static io.github.distributedsupervisor.internal.turn.transactions.MessageTable.Types.NONE_HALTED;
+import static io.github.distributedsupervisor.internal.bridge.MessageFailure.NEVER;
+import static io.github.distributedsupervisor.internal.bridge.MessageFailure.REFUSED;
+import static io.github.distributedsupervisor.internal.bridge.MessageTable.Types.NONE_HALTED;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.distributedsupervisor.internal.bridge.EventRows;
+import io.github.distributedsupervisor.internal.bridge.KeyRows;
+import io.github.distributedsupervisor.internal.bridge.KeyRows.First;
+import io.github.distributedsupervisor.internal.bridge.KeyRows.Scope;
+import io.github.distributedsupervisor.internal.bridge.MessageFailure;
+import io.github.distributedsupervisor.internal.bridge.MessageTable.Head;
+import io.github.distributedsupervisor.internal.bridge.MessageTable.NewMessage;
+import io.github.distributedsupervisor.internal.bridge.MessageTable.Position;
+import io.github.distributedsupervisor.internal.bridge.NameRules;
+import io.github.distributedsupervisor.internal.bridge.StoredMessage;
 import io.github.distributedsupervisor.internal.calls.content.MessageContent;
-import io.github.distributedsupervisor.internal.turn.transactions.EventRows;
-import io.github.distributedsupervisor.internal.turn.transactions.KeyRows;
-import io.github.distributedsupervisor.internal.turn.transactions.KeyRows.First;
-import io.github.distributedsupervisor.internal.turn.transactions.KeyRows.Scope;
-import io.github.distributedsupervisor.internal.turn.transactions.MessageFailure;
-import io.github.distributedsupervisor.internal.turn.transactions.MessageTable.Head;
-import io.github.distributedsupervisor.internal.turn.transactions.MessageTable.NewMessage;
-import io.github.distributedsupervisor.internal.turn.transactions.MessageTable.Position;
-import io.github.distributedsupervisor.internal.turn.transactions.NameRules;
-import io.github.distributedsupervisor.internal.turn.transactions.StoredMessage;
 import io.github.distributedsupervisor.operations.MessageBacklog;
 import java.time.Duration;
 import java.util.ArrayList;

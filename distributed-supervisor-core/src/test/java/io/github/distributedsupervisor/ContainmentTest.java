@@ -3,8 +3,8 @@ package io.github.distributedsupervisor;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.github.distributedsupervisor.internal.bridge.StoredChild;
 import io.github.distributedsupervisor.internal.records.RegistrySerialization;
-import io.github.distributedsupervisor.internal.turn.transactions.StoredChild;
 import io.github.distributedsupervisor.operations.SupervisorOperations;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -2,9 +2,9 @@ package io.github.distributedsupervisor;
 
 import static org.awaitility.Awaitility.await;
 
+import io.github.distributedsupervisor.internal.bridge.StoredChild;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.RecordFormat;
-import io.github.distributedsupervisor.internal.turn.transactions.StoredChild;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;

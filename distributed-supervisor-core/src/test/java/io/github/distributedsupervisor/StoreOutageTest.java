@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.github.distributedsupervisor.exception.ChildStartException;
 import io.github.distributedsupervisor.exception.NodeUnavailableException;
 import io.github.distributedsupervisor.exception.SupervisorException;
-import io.github.distributedsupervisor.internal.turn.transactions.StoredChild;
+import io.github.distributedsupervisor.internal.bridge.StoredChild;
 import io.github.distributedsupervisor.operations.NodeReport;
 import java.time.Duration;
 import java.time.Instant;

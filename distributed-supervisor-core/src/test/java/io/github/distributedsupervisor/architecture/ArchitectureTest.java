@@ -15,9 +15,9 @@ import com.tngtech.archunit.core.domain.JavaMethodCall;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
+import io.github.distributedsupervisor.internal.bridge.Gate;
 import io.github.distributedsupervisor.internal.support.BackOff;
 import io.github.distributedsupervisor.internal.support.ElasticExecutor;
-import io.github.distributedsupervisor.internal.turn.transactions.Gate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -90,7 +90,8 @@ class ArchitectureTest {
                 .orShould()
                 .callMethod(UUID.class, "randomUUID")),
         A_RUNNING_CHILD_KNOWS_NO_HAZELCAST(noClasses()
-                .that(JavaClass.Predicates.resideInAnyPackage("..internal.turn..", "..internal.calls.content")
+                .that(JavaClass.Predicates.resideInAnyPackage(
+                                "..internal.turn..", "..internal.bridge", "..internal.calls.content")
                         .or(named("Announcement|NodeRequest|NodeReply"))
                         .or(DECISIONS))
                 .should()

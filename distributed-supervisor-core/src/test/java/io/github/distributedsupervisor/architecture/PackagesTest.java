@@ -29,23 +29,25 @@ class PackagesTest {
         SUPPORT,
         TURN_CLASSES(SUPPORT),
         TURN_TRANSACTIONS(SUPPORT),
-        RECORDS(SUPPORT, TURN_TRANSACTIONS),
+        BRIDGE(SUPPORT, TURN_TRANSACTIONS),
+        RECORDS(SUPPORT, TURN_TRANSACTIONS, BRIDGE),
         TIME(SUPPORT, RECORDS),
         CODEC(SUPPORT, RECORDS),
         PLACEMENT_DECISIONS(SUPPORT, RECORDS, TIME),
-        CALLS_CONTENT(SUPPORT, TURN_TRANSACTIONS),
-        TURN(SUPPORT, TURN_CLASSES, TURN_TRANSACTIONS, RECORDS, CODEC, CALLS_CONTENT),
+        CALLS_CONTENT(SUPPORT, BRIDGE),
+        TURN(SUPPORT, TURN_CLASSES, TURN_TRANSACTIONS, BRIDGE, RECORDS, CODEC, CALLS_CONTENT),
         STREAMS(SUPPORT, CALLS_CONTENT, TURN),
         TRANSPORT(SUPPORT, RECORDS, PLACEMENT_DECISIONS, CALLS_CONTENT, STREAMS),
         CLUSTER(SUPPORT, RECORDS, TIME, PLACEMENT_DECISIONS, TRANSPORT),
         CLUSTER_DATABASE(SUPPORT, RECORDS, TIME, PLACEMENT_DECISIONS, TRANSPORT, CLUSTER),
         CLUSTER_MAJORITY(SUPPORT, TIME, PLACEMENT_DECISIONS, TRANSPORT, CLUSTER),
-        RECORDS_ROWS(SUPPORT, TURN_TRANSACTIONS, RECORDS, PLACEMENT_DECISIONS, TRANSPORT, CLUSTER),
+        RECORDS_ROWS(SUPPORT, TURN_TRANSACTIONS, BRIDGE, RECORDS, PLACEMENT_DECISIONS, TRANSPORT, CLUSTER),
         RECORDS_MAP(SUPPORT, RECORDS),
         HOST(
                 SUPPORT,
                 TURN_CLASSES,
                 TURN_TRANSACTIONS,
+                BRIDGE,
                 RECORDS,
                 TIME,
                 PLACEMENT_DECISIONS,
@@ -53,11 +55,11 @@ class PackagesTest {
                 TURN,
                 TRANSPORT,
                 CLUSTER),
-        PLACEMENT(SUPPORT, RECORDS, TIME, CODEC, PLACEMENT_DECISIONS, CALLS_CONTENT, TURN, TRANSPORT, CLUSTER, HOST),
+        PLACEMENT(SUPPORT, RECORDS, TIME, CODEC, PLACEMENT_DECISIONS, CALLS_CONTENT, TRANSPORT, CLUSTER, HOST),
         CALLS(
                 SUPPORT,
                 TURN_CLASSES,
-                TURN_TRANSACTIONS,
+                BRIDGE,
                 RECORDS,
                 PLACEMENT_DECISIONS,
                 CALLS_CONTENT,
@@ -70,6 +72,7 @@ class PackagesTest {
                 SUPPORT,
                 TURN_CLASSES,
                 TURN_TRANSACTIONS,
+                BRIDGE,
                 RECORDS,
                 PLACEMENT_DECISIONS,
                 CALLS_CONTENT,
@@ -81,7 +84,7 @@ class PackagesTest {
         NODE(
                 SUPPORT,
                 TURN_CLASSES,
-                TURN_TRANSACTIONS,
+                BRIDGE,
                 RECORDS,
                 TIME,
                 CODEC,
@@ -173,6 +176,21 @@ class PackagesTest {
                         "SenderAssembly",
                         "SetUpAssembly",
                         "SupervisorAssembly");
+    }
+
+    /** Stored failures and the replies to other nodes have these names. */
+    @Test
+    void exceptionsOfTransactionsKeepTheirNames() {
+        assertThat(CORE.stream()
+                        .filter(type -> type.isAssignableTo(Exception.class))
+                        .filter(type -> type.getPackageName().equals(INTERNAL + "turn.transactions"))
+                        .map(JavaClass::getSimpleName))
+                .contains(
+                        "BrokenTransactionException",
+                        "NotCommittedException",
+                        "SeparateSqlException",
+                        "UnknownCommitException",
+                        "WorkInterruptedException");
     }
 
     private static boolean keepsRecords(JavaClass type) {

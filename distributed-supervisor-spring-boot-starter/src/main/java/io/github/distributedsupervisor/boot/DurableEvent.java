@@ -1,7 +1,7 @@
 package io.github.distributedsupervisor.boot;
 
-import io.github.distributedsupervisor.internal.turn.transactions.CurrentEvent;
-import io.github.distributedsupervisor.internal.turn.transactions.Numbered;
+import io.github.distributedsupervisor.internal.bridge.CurrentEvent;
+import io.github.distributedsupervisor.internal.bridge.Numbered;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

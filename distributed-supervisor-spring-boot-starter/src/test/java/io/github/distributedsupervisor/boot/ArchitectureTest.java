@@ -1,7 +1,7 @@
 package io.github.distributedsupervisor.boot;
 
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -95,7 +95,10 @@ class ArchitectureTest {
         noClasses()
                 .should()
                 .dependOnClassesThat(resideInAPackage(ROOT + ".internal..")
-                        .and(resideOutsideOfPackage(ROOT + ".internal.turn.*"))
+                        .and(resideOutsideOfPackages(
+                                ROOT + ".internal.bridge",
+                                ROOT + ".internal.turn.classes",
+                                ROOT + ".internal.turn.transactions"))
                         .and(DescribedPredicate.not(JavaClass.Predicates.equivalentTo(LogText.class)))
                         .and(DescribedPredicate.not(JavaClass.Predicates.equivalentTo(BackOff.class)))
                         .and(DescribedPredicate.not(JavaClass.Predicates.equivalentTo(NodeKillers.class)))

@@ -1,6 +1,10 @@
 package io.github.distributedsupervisor.test;
 
 import io.github.distributedsupervisor.DistributedSupervisor;
+import io.github.distributedsupervisor.internal.bridge.MessagePolicies;
+import io.github.distributedsupervisor.internal.bridge.MessageTable;
+import io.github.distributedsupervisor.internal.bridge.ThreadTransaction;
+import io.github.distributedsupervisor.internal.bridge.Transactions;
 import io.github.distributedsupervisor.internal.calls.CallerTransactions;
 import io.github.distributedsupervisor.internal.calls.content.CallerContexts;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
@@ -12,10 +16,6 @@ import io.github.distributedsupervisor.internal.support.EventDispatcher;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.support.Time;
-import io.github.distributedsupervisor.internal.turn.transactions.MessagePolicies;
-import io.github.distributedsupervisor.internal.turn.transactions.MessageTable;
-import io.github.distributedsupervisor.internal.turn.transactions.ThreadTransaction;
-import io.github.distributedsupervisor.internal.turn.transactions.Transactions;
 import io.github.distributedsupervisor.test.internal.caller.CallerState;
 import io.github.distributedsupervisor.test.internal.probe.CallingThreads;
 import io.github.distributedsupervisor.test.internal.probe.HandTime;

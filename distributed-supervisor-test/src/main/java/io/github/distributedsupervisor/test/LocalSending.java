@@ -1,10 +1,10 @@
 package io.github.distributedsupervisor.test;
 
 import io.github.distributedsupervisor.EntityName;
+import io.github.distributedsupervisor.internal.bridge.MessageTable;
 import io.github.distributedsupervisor.internal.calls.content.MessageContent;
 import io.github.distributedsupervisor.internal.delivery.SendingNode;
 import io.github.distributedsupervisor.internal.turn.Observing;
-import io.github.distributedsupervisor.internal.turn.transactions.MessageTable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;

@@ -4,7 +4,7 @@ import io.github.distributedsupervisor.ChildInfo;
 import io.github.distributedsupervisor.ChildStatus;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.exception.SupervisorException;
-import io.github.distributedsupervisor.internal.turn.transactions.DelayedMessages;
+import io.github.distributedsupervisor.internal.bridge.DelayedMessages;
 import io.github.distributedsupervisor.operations.MessageBacklog;
 import io.github.distributedsupervisor.operations.MessageOperations;
 import io.github.distributedsupervisor.test.internal.database.MemoryDatabase;

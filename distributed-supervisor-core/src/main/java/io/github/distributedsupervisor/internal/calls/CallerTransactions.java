@@ -1,13 +1,13 @@
 package io.github.distributedsupervisor.internal.calls;
 
+import io.github.distributedsupervisor.internal.bridge.MessageTable;
+import io.github.distributedsupervisor.internal.bridge.ThreadTransaction;
+import io.github.distributedsupervisor.internal.bridge.TransactionOfTest;
 import io.github.distributedsupervisor.internal.calls.content.ChildMethods;
 import io.github.distributedsupervisor.internal.calls.content.Envelope;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
 import io.github.distributedsupervisor.internal.turn.classes.ChildClass;
 import io.github.distributedsupervisor.internal.turn.classes.TransactionAnnotation;
-import io.github.distributedsupervisor.internal.turn.transactions.MessageTable;
-import io.github.distributedsupervisor.internal.turn.transactions.ThreadTransaction;
-import io.github.distributedsupervisor.internal.turn.transactions.TransactionOfTest;
 import java.lang.reflect.Method;
 import java.util.Optional;
 import java.util.function.Predicate;

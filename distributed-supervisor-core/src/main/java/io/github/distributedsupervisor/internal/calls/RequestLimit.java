@@ -1,6 +1,6 @@
 package io.github.distributedsupervisor.internal.calls;
 
-import io.github.distributedsupervisor.internal.turn.transactions.RequestThreads;
+import io.github.distributedsupervisor.internal.bridge.RequestThreads;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;

@@ -2,11 +2,11 @@ package io.github.distributedsupervisor.internal.delivery;
 
 import io.github.distributedsupervisor.EntityName;
 import io.github.distributedsupervisor.exception.SupervisorException;
+import io.github.distributedsupervisor.internal.bridge.DelayedMessages;
+import io.github.distributedsupervisor.internal.bridge.DurableListener;
+import io.github.distributedsupervisor.internal.bridge.MessageTable;
+import io.github.distributedsupervisor.internal.bridge.StoredMessage;
 import io.github.distributedsupervisor.internal.support.LogText;
-import io.github.distributedsupervisor.internal.turn.transactions.DelayedMessages;
-import io.github.distributedsupervisor.internal.turn.transactions.DurableListener;
-import io.github.distributedsupervisor.internal.turn.transactions.MessageTable;
-import io.github.distributedsupervisor.internal.turn.transactions.StoredMessage;
 import io.github.distributedsupervisor.operations.FailedMessage;
 import io.github.distributedsupervisor.operations.FailedPage;
 import io.github.distributedsupervisor.operations.MessageBacklog;

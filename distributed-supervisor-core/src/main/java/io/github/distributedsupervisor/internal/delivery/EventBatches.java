@@ -1,12 +1,12 @@
 package io.github.distributedsupervisor.internal.delivery;
 
+import io.github.distributedsupervisor.internal.bridge.MessageFailure;
+import io.github.distributedsupervisor.internal.bridge.RetryRules;
+import io.github.distributedsupervisor.internal.bridge.StoredMessage;
 import io.github.distributedsupervisor.internal.calls.content.CallerContexts;
 import io.github.distributedsupervisor.internal.calls.content.HandledNames;
 import io.github.distributedsupervisor.internal.calls.content.MdcHeader;
 import io.github.distributedsupervisor.internal.calls.content.MessageContent;
-import io.github.distributedsupervisor.internal.turn.transactions.MessageFailure;
-import io.github.distributedsupervisor.internal.turn.transactions.RetryRules;
-import io.github.distributedsupervisor.internal.turn.transactions.StoredMessage;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

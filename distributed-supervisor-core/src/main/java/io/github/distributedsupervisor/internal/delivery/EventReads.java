@@ -1,6 +1,6 @@
 package io.github.distributedsupervisor.internal.delivery;
 
-import io.github.distributedsupervisor.internal.turn.transactions.StoredMessage;
+import io.github.distributedsupervisor.internal.bridge.StoredMessage;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;

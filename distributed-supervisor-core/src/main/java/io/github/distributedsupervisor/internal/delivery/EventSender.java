@@ -1,9 +1,9 @@
 package io.github.distributedsupervisor.internal.delivery;
 
 import io.github.distributedsupervisor.DurableEvents;
-import io.github.distributedsupervisor.internal.turn.transactions.DurableListener;
-import io.github.distributedsupervisor.internal.turn.transactions.MessageTable;
-import io.github.distributedsupervisor.internal.turn.transactions.NameRules;
+import io.github.distributedsupervisor.internal.bridge.DurableListener;
+import io.github.distributedsupervisor.internal.bridge.MessageTable;
+import io.github.distributedsupervisor.internal.bridge.NameRules;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;

@@ -1,11 +1,11 @@
 package io.github.distributedsupervisor.internal.delivery;
 
+import io.github.distributedsupervisor.internal.bridge.EventRows;
+import io.github.distributedsupervisor.internal.bridge.KeyRows;
+import io.github.distributedsupervisor.internal.bridge.StoredMessage;
 import io.github.distributedsupervisor.internal.calls.content.MdcHeader;
 import io.github.distributedsupervisor.internal.calls.content.MessageContent;
 import io.github.distributedsupervisor.internal.delivery.EventReads.Event;
-import io.github.distributedsupervisor.internal.turn.transactions.EventRows;
-import io.github.distributedsupervisor.internal.turn.transactions.KeyRows;
-import io.github.distributedsupervisor.internal.turn.transactions.StoredMessage;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.github.distributedsupervisor.internal.delivery;
 
-import io.github.distributedsupervisor.internal.turn.transactions.KeyRows;
-import io.github.distributedsupervisor.internal.turn.transactions.KeyRows.First;
+import io.github.distributedsupervisor.internal.bridge.KeyRows;
+import io.github.distributedsupervisor.internal.bridge.KeyRows.First;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,12 +1,12 @@
 package io.github.distributedsupervisor.internal.delivery;
 
+import io.github.distributedsupervisor.internal.bridge.MessageTable;
 import io.github.distributedsupervisor.internal.delivery.EventReads.Event;
 import io.github.distributedsupervisor.internal.delivery.ListenerCall.Result;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.support.Timer;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
 import io.github.distributedsupervisor.internal.transport.NodeRequest.LoanRequest;
-import io.github.distributedsupervisor.internal.turn.transactions.MessageTable;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;

@@ -1,13 +1,13 @@
 package io.github.distributedsupervisor.internal.delivery;
 
+import io.github.distributedsupervisor.internal.bridge.Gate.Ticket;
+import io.github.distributedsupervisor.internal.bridge.MessageTable;
+import io.github.distributedsupervisor.internal.bridge.StoredMessage;
 import io.github.distributedsupervisor.internal.support.FatalError;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.turn.Attempt;
 import io.github.distributedsupervisor.internal.turn.TransactionOutcome;
 import io.github.distributedsupervisor.internal.turn.TurnRules;
-import io.github.distributedsupervisor.internal.turn.transactions.Gate.Ticket;
-import io.github.distributedsupervisor.internal.turn.transactions.MessageTable;
-import io.github.distributedsupervisor.internal.turn.transactions.StoredMessage;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.util.ArrayList;

@@ -1,5 +1,11 @@
 package io.github.distributedsupervisor.internal.delivery;
 
+import io.github.distributedsupervisor.internal.bridge.DurableListener;
+import io.github.distributedsupervisor.internal.bridge.MessageFailure;
+import io.github.distributedsupervisor.internal.bridge.MessageTable;
+import io.github.distributedsupervisor.internal.bridge.Shares.Group;
+import io.github.distributedsupervisor.internal.bridge.StoredMessage;
+import io.github.distributedsupervisor.internal.bridge.Transactions;
 import io.github.distributedsupervisor.internal.calls.content.MessageContent;
 import io.github.distributedsupervisor.internal.support.CurrentChild;
 import io.github.distributedsupervisor.internal.support.Time;
@@ -7,12 +13,6 @@ import io.github.distributedsupervisor.internal.support.Timer;
 import io.github.distributedsupervisor.internal.turn.Attempt;
 import io.github.distributedsupervisor.internal.turn.ProcessOwner;
 import io.github.distributedsupervisor.internal.turn.ProcessServices;
-import io.github.distributedsupervisor.internal.turn.transactions.DurableListener;
-import io.github.distributedsupervisor.internal.turn.transactions.MessageFailure;
-import io.github.distributedsupervisor.internal.turn.transactions.MessageTable;
-import io.github.distributedsupervisor.internal.turn.transactions.Shares.Group;
-import io.github.distributedsupervisor.internal.turn.transactions.StoredMessage;
-import io.github.distributedsupervisor.internal.turn.transactions.Transactions;
 import java.util.Collections;
 import java.util.List;
 

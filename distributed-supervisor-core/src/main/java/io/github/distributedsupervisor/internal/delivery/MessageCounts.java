@@ -1,11 +1,11 @@
 package io.github.distributedsupervisor.internal.delivery;
 
+import io.github.distributedsupervisor.internal.bridge.DurableListener;
+import io.github.distributedsupervisor.internal.bridge.MessageTable;
 import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
 import io.github.distributedsupervisor.internal.placement.decisions.ClusterView;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.Time;
-import io.github.distributedsupervisor.internal.turn.transactions.DurableListener;
-import io.github.distributedsupervisor.internal.turn.transactions.MessageTable;
 import io.github.distributedsupervisor.operations.MessageBacklog;
 import java.util.HashSet;
 import java.util.Map;

@@ -1,5 +1,11 @@
 package io.github.distributedsupervisor.internal.delivery;
 
+import io.github.distributedsupervisor.internal.bridge.Gate;
+import io.github.distributedsupervisor.internal.bridge.Gate.Ticket;
+import io.github.distributedsupervisor.internal.bridge.MessageTable;
+import io.github.distributedsupervisor.internal.bridge.Shares;
+import io.github.distributedsupervisor.internal.bridge.Shares.Group;
+import io.github.distributedsupervisor.internal.bridge.StoredMessage;
 import io.github.distributedsupervisor.internal.calls.Channels;
 import io.github.distributedsupervisor.internal.calls.content.MessageContent;
 import io.github.distributedsupervisor.internal.calls.content.Payload;
@@ -7,12 +13,6 @@ import io.github.distributedsupervisor.internal.calls.content.Reply;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.Timer;
-import io.github.distributedsupervisor.internal.turn.transactions.Gate;
-import io.github.distributedsupervisor.internal.turn.transactions.Gate.Ticket;
-import io.github.distributedsupervisor.internal.turn.transactions.MessageTable;
-import io.github.distributedsupervisor.internal.turn.transactions.Shares;
-import io.github.distributedsupervisor.internal.turn.transactions.Shares.Group;
-import io.github.distributedsupervisor.internal.turn.transactions.StoredMessage;
 import io.github.distributedsupervisor.spi.MessageCodec;
 import java.util.HashMap;
 import java.util.List;

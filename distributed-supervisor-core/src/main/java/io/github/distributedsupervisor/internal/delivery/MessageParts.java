@@ -1,14 +1,14 @@
 package io.github.distributedsupervisor.internal.delivery;
 
+import io.github.distributedsupervisor.internal.bridge.DurableListener;
+import io.github.distributedsupervisor.internal.bridge.MessageFailure;
+import io.github.distributedsupervisor.internal.bridge.MessageTable;
+import io.github.distributedsupervisor.internal.bridge.StoredMessage;
 import io.github.distributedsupervisor.internal.calls.content.MessageContent;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
 import io.github.distributedsupervisor.internal.support.Timer;
-import io.github.distributedsupervisor.internal.turn.transactions.DurableListener;
-import io.github.distributedsupervisor.internal.turn.transactions.MessageFailure;
-import io.github.distributedsupervisor.internal.turn.transactions.MessageTable;
-import io.github.distributedsupervisor.internal.turn.transactions.StoredMessage;
 import io.github.distributedsupervisor.operations.FailedMessage;
 
 /**

@@ -1,11 +1,11 @@
 package io.github.distributedsupervisor.internal.delivery;
 
+import io.github.distributedsupervisor.internal.bridge.MessageTable;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
 import io.github.distributedsupervisor.internal.support.LimitedWarnings;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.Timer;
-import io.github.distributedsupervisor.internal.turn.transactions.MessageTable;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;

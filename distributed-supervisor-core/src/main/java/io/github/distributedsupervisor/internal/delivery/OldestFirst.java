@@ -1,8 +1,8 @@
 package io.github.distributedsupervisor.internal.delivery;
 
-import io.github.distributedsupervisor.internal.turn.transactions.EventRows;
-import io.github.distributedsupervisor.internal.turn.transactions.KeyRows;
-import io.github.distributedsupervisor.internal.turn.transactions.StoredMessage;
+import io.github.distributedsupervisor.internal.bridge.EventRows;
+import io.github.distributedsupervisor.internal.bridge.KeyRows;
+import io.github.distributedsupervisor.internal.bridge.StoredMessage;
 import java.util.ArrayList;
 import java.util.List;
 

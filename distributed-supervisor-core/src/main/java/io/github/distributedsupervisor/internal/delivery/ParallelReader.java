@@ -1,14 +1,14 @@
 package io.github.distributedsupervisor.internal.delivery;
 
 import io.github.distributedsupervisor.StopReason;
+import io.github.distributedsupervisor.internal.bridge.Gate.Ticket;
+import io.github.distributedsupervisor.internal.bridge.StoredMessage;
 import io.github.distributedsupervisor.internal.calls.content.MessageContent;
 import io.github.distributedsupervisor.internal.delivery.EventReads.Event;
 import io.github.distributedsupervisor.internal.support.LimitedWarnings;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.turn.QueueOwner;
 import io.github.distributedsupervisor.internal.turn.Reception;
-import io.github.distributedsupervisor.internal.turn.transactions.Gate.Ticket;
-import io.github.distributedsupervisor.internal.turn.transactions.StoredMessage;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

@@ -1,5 +1,7 @@
 package io.github.distributedsupervisor.internal.delivery;
 
+import io.github.distributedsupervisor.internal.bridge.MessageTable.NewMessage;
+import io.github.distributedsupervisor.internal.bridge.NameRules;
 import io.github.distributedsupervisor.internal.calls.content.HandledNames;
 import io.github.distributedsupervisor.internal.calls.content.Tenants;
 import io.github.distributedsupervisor.internal.host.HostedChild;
@@ -7,8 +9,6 @@ import io.github.distributedsupervisor.internal.support.CurrentChild;
 import io.github.distributedsupervisor.internal.support.CurrentChild.InTransaction;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.turn.OwnName;
-import io.github.distributedsupervisor.internal.turn.transactions.MessageTable.NewMessage;
-import io.github.distributedsupervisor.internal.turn.transactions.NameRules;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.github.distributedsupervisor.internal.delivery;
 
+import io.github.distributedsupervisor.internal.bridge.Shares;
 import io.github.distributedsupervisor.internal.delivery.EventBatches.Group;
 import io.github.distributedsupervisor.internal.delivery.EventReads.Event;
-import io.github.distributedsupervisor.internal.turn.transactions.Shares;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

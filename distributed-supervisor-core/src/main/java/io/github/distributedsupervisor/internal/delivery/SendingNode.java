@@ -1,12 +1,12 @@
 package io.github.distributedsupervisor.internal.delivery;
 
+import io.github.distributedsupervisor.internal.bridge.MessageTable;
 import io.github.distributedsupervisor.internal.calls.content.CallerContexts;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
 import io.github.distributedsupervisor.internal.host.HostedChild;
 import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.turn.Observing;
-import io.github.distributedsupervisor.internal.turn.transactions.MessageTable;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

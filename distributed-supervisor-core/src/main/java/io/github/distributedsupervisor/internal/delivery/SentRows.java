@@ -2,14 +2,14 @@ package io.github.distributedsupervisor.internal.delivery;
 
 import io.github.distributedsupervisor.EntityName;
 import io.github.distributedsupervisor.exception.ChildUnavailableException;
+import io.github.distributedsupervisor.internal.bridge.CurrentEvent;
+import io.github.distributedsupervisor.internal.bridge.DurableListener;
+import io.github.distributedsupervisor.internal.bridge.MessageTable;
+import io.github.distributedsupervisor.internal.bridge.StoredMessage;
 import io.github.distributedsupervisor.internal.calls.content.MessageContent;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
 import io.github.distributedsupervisor.internal.support.CurrentChild;
 import io.github.distributedsupervisor.internal.support.Portions;
-import io.github.distributedsupervisor.internal.turn.transactions.CurrentEvent;
-import io.github.distributedsupervisor.internal.turn.transactions.DurableListener;
-import io.github.distributedsupervisor.internal.turn.transactions.MessageTable;
-import io.github.distributedsupervisor.internal.turn.transactions.StoredMessage;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,5 +1,7 @@
 package io.github.distributedsupervisor.internal.delivery;
 
+import io.github.distributedsupervisor.internal.bridge.RetryRules;
+import io.github.distributedsupervisor.internal.bridge.StoredMessage;
 import io.github.distributedsupervisor.internal.calls.content.MessageContent;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Outcome;
@@ -7,8 +9,6 @@ import io.github.distributedsupervisor.internal.support.Batches;
 import io.github.distributedsupervisor.internal.support.LimitedWarnings;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.Portions;
-import io.github.distributedsupervisor.internal.turn.transactions.RetryRules;
-import io.github.distributedsupervisor.internal.turn.transactions.StoredMessage;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.internal.host;
 
 import io.github.distributedsupervisor.StartReason;
+import io.github.distributedsupervisor.internal.bridge.DurableListener;
 import io.github.distributedsupervisor.internal.calls.content.Envelope;
 import io.github.distributedsupervisor.internal.calls.content.Reply;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
@@ -20,7 +21,6 @@ import io.github.distributedsupervisor.internal.turn.Mailbox;
 import io.github.distributedsupervisor.internal.turn.MailboxAlarm;
 import io.github.distributedsupervisor.internal.turn.ProcessOwner;
 import io.github.distributedsupervisor.internal.turn.RunningChild;
-import io.github.distributedsupervisor.internal.turn.transactions.DurableListener;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

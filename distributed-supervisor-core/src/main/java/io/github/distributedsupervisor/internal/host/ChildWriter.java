@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.internal.host;
 
 import io.github.distributedsupervisor.ChildContext.Checkpoint;
+import io.github.distributedsupervisor.internal.bridge.Transaction;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.FastFailover;
 import io.github.distributedsupervisor.internal.records.Outcome;
@@ -18,7 +19,6 @@ import io.github.distributedsupervisor.internal.turn.Confirmation;
 import io.github.distributedsupervisor.internal.turn.HeldRecord;
 import io.github.distributedsupervisor.internal.turn.ProcessOwner;
 import io.github.distributedsupervisor.internal.turn.RunningChild;
-import io.github.distributedsupervisor.internal.turn.transactions.Transaction;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

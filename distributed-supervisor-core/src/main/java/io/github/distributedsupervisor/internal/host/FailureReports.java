@@ -1,12 +1,12 @@
 package io.github.distributedsupervisor.internal.host;
 
 import io.github.distributedsupervisor.ChildFailure;
+import io.github.distributedsupervisor.internal.bridge.MessageTable;
+import io.github.distributedsupervisor.internal.bridge.RetryRules;
 import io.github.distributedsupervisor.internal.support.CurrentChild;
 import io.github.distributedsupervisor.internal.support.EventDispatcher;
 import io.github.distributedsupervisor.internal.support.GroupedWarnings;
 import io.github.distributedsupervisor.internal.support.Time;
-import io.github.distributedsupervisor.internal.turn.transactions.MessageTable;
-import io.github.distributedsupervisor.internal.turn.transactions.RetryRules;
 import io.github.distributedsupervisor.operations.FailedMessage;
 import java.util.List;
 import java.util.Set;

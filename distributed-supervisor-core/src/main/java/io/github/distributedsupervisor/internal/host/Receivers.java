@@ -1,12 +1,12 @@
 package io.github.distributedsupervisor.internal.host;
 
+import io.github.distributedsupervisor.internal.bridge.Gate;
+import io.github.distributedsupervisor.internal.bridge.Gate.Ticket;
+import io.github.distributedsupervisor.internal.bridge.MessagePolicies;
+import io.github.distributedsupervisor.internal.bridge.MessageTable;
+import io.github.distributedsupervisor.internal.bridge.Shares;
+import io.github.distributedsupervisor.internal.bridge.Shares.Group;
 import io.github.distributedsupervisor.internal.turn.Reception;
-import io.github.distributedsupervisor.internal.turn.transactions.Gate;
-import io.github.distributedsupervisor.internal.turn.transactions.Gate.Ticket;
-import io.github.distributedsupervisor.internal.turn.transactions.MessagePolicies;
-import io.github.distributedsupervisor.internal.turn.transactions.MessageTable;
-import io.github.distributedsupervisor.internal.turn.transactions.Shares;
-import io.github.distributedsupervisor.internal.turn.transactions.Shares.Group;
 import java.time.Duration;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;

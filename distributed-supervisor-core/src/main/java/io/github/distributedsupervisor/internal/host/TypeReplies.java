@@ -1,8 +1,8 @@
 package io.github.distributedsupervisor.internal.host;
 
 import io.github.distributedsupervisor.SupervisorNode;
+import io.github.distributedsupervisor.internal.bridge.Inventory;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
-import io.github.distributedsupervisor.internal.turn.transactions.Inventory;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;

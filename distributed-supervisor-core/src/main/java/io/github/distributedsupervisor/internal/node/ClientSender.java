@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.internal.node;
 
 import io.github.distributedsupervisor.exception.NodeUnavailableException;
 import io.github.distributedsupervisor.exception.UnknownChildTypeException;
+import io.github.distributedsupervisor.internal.bridge.MessageTable;
 import io.github.distributedsupervisor.internal.calls.content.CallerContexts;
 import io.github.distributedsupervisor.internal.cluster.ClientMember;
 import io.github.distributedsupervisor.internal.delivery.SendingNode;
@@ -10,7 +11,6 @@ import io.github.distributedsupervisor.internal.host.HostedChild;
 import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.turn.Observing;
-import io.github.distributedsupervisor.internal.turn.transactions.MessageTable;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;

@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.internal.node;
 
 import com.hazelcast.core.HazelcastInstance;
+import io.github.distributedsupervisor.internal.bridge.TypeKind;
 import io.github.distributedsupervisor.internal.calls.Channels;
 import io.github.distributedsupervisor.internal.cluster.NodeIdentity;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
@@ -9,7 +10,6 @@ import io.github.distributedsupervisor.internal.support.ThreadPools;
 import io.github.distributedsupervisor.internal.time.ClusterTime;
 import io.github.distributedsupervisor.internal.turn.ChildWatch;
 import io.github.distributedsupervisor.internal.turn.classes.ChildClass;
-import io.github.distributedsupervisor.internal.turn.transactions.TypeKind;
 import io.github.distributedsupervisor.spi.ChildFactory;
 import java.util.Map;
 import java.util.Set;

@@ -3,11 +3,11 @@ package io.github.distributedsupervisor.internal.node;
 import com.hazelcast.cluster.Member;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.HazelcastInstanceNotActiveException;
+import io.github.distributedsupervisor.internal.bridge.TypeKind;
 import io.github.distributedsupervisor.internal.cluster.AuthorityStatus;
 import io.github.distributedsupervisor.internal.cluster.ClientMember;
 import io.github.distributedsupervisor.internal.cluster.NodeCondition;
 import io.github.distributedsupervisor.internal.transport.MemberEnd;
-import io.github.distributedsupervisor.internal.turn.transactions.TypeKind;
 import java.util.Set;
 
 /** Collects what a probe must know about this node. Any thread. */

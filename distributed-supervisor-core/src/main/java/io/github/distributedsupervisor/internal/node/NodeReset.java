@@ -2,11 +2,11 @@ package io.github.distributedsupervisor.internal.node;
 
 import io.github.distributedsupervisor.EntityName;
 import io.github.distributedsupervisor.exception.ChildStartException;
+import io.github.distributedsupervisor.internal.bridge.TypeKind;
 import io.github.distributedsupervisor.internal.delivery.MessageSender;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
 import io.github.distributedsupervisor.internal.transport.NodeRequest;
-import io.github.distributedsupervisor.internal.turn.transactions.TypeKind;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;

@@ -1,5 +1,7 @@
 package io.github.distributedsupervisor.internal.node;
 
+import io.github.distributedsupervisor.internal.bridge.RequestThreads;
+import io.github.distributedsupervisor.internal.bridge.ThreadTransaction;
 import io.github.distributedsupervisor.internal.calls.Bottlenecks;
 import io.github.distributedsupervisor.internal.calls.CallerTransactions;
 import io.github.distributedsupervisor.internal.calls.Channels;
@@ -17,8 +19,6 @@ import io.github.distributedsupervisor.internal.placement.decisions.ClusterView;
 import io.github.distributedsupervisor.internal.records.rows.ClusterDatabase;
 import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.support.ThreadPools;
-import io.github.distributedsupervisor.internal.turn.transactions.RequestThreads;
-import io.github.distributedsupervisor.internal.turn.transactions.ThreadTransaction;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,6 @@
 package io.github.distributedsupervisor.internal.records;
 
-import io.github.distributedsupervisor.internal.turn.transactions.StoredReceipt;
+import io.github.distributedsupervisor.internal.bridge.StoredReceipt;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,6 +1,6 @@
 package io.github.distributedsupervisor.internal.records;
 
-import io.github.distributedsupervisor.internal.turn.transactions.StoredChild;
+import io.github.distributedsupervisor.internal.bridge.StoredChild;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutput;
 import java.io.DataOutputStream;

@@ -5,8 +5,8 @@ import static io.github.distributedsupervisor.internal.records.WireValues.writeI
 import static io.github.distributedsupervisor.internal.records.WireValues.writeNumber;
 import static io.github.distributedsupervisor.internal.records.WireValues.writeText;
 
+import io.github.distributedsupervisor.internal.bridge.StoredChild;
 import io.github.distributedsupervisor.internal.records.WireValues.Input;
-import io.github.distributedsupervisor.internal.turn.transactions.StoredChild;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInput;

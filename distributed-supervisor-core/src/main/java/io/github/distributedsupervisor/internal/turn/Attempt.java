@@ -1,6 +1,12 @@
 package io.github.distributedsupervisor.internal.turn;
 
 import io.github.distributedsupervisor.exception.RetryLaterException;
+import io.github.distributedsupervisor.internal.bridge.MessageFailure;
+import io.github.distributedsupervisor.internal.bridge.Numbered;
+import io.github.distributedsupervisor.internal.bridge.RetryRules;
+import io.github.distributedsupervisor.internal.bridge.StoredMessage;
+import io.github.distributedsupervisor.internal.bridge.Transaction;
+import io.github.distributedsupervisor.internal.bridge.Transactions;
 import io.github.distributedsupervisor.internal.calls.content.CallerContexts;
 import io.github.distributedsupervisor.internal.calls.content.HandledNames;
 import io.github.distributedsupervisor.internal.calls.content.MdcHeader;
@@ -11,13 +17,7 @@ import io.github.distributedsupervisor.internal.support.NodeKillers;
 import io.github.distributedsupervisor.internal.turn.TurnRules.ChildKind;
 import io.github.distributedsupervisor.internal.turn.TurnRules.End;
 import io.github.distributedsupervisor.internal.turn.TurnRules.WorkKind;
-import io.github.distributedsupervisor.internal.turn.transactions.MessageFailure;
 import io.github.distributedsupervisor.internal.turn.transactions.NotCommittedException;
-import io.github.distributedsupervisor.internal.turn.transactions.Numbered;
-import io.github.distributedsupervisor.internal.turn.transactions.RetryRules;
-import io.github.distributedsupervisor.internal.turn.transactions.StoredMessage;
-import io.github.distributedsupervisor.internal.turn.transactions.Transaction;
-import io.github.distributedsupervisor.internal.turn.transactions.Transactions;
 import io.github.distributedsupervisor.operations.FailedMessage;
 import io.github.distributedsupervisor.spi.MessageObserver;
 import java.io.IOException;

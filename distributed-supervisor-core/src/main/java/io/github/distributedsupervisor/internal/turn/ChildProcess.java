@@ -2,10 +2,10 @@ package io.github.distributedsupervisor.internal.turn;
 
 import io.github.distributedsupervisor.Shutdown;
 import io.github.distributedsupervisor.StopReason;
+import io.github.distributedsupervisor.internal.bridge.DurableListener;
 import io.github.distributedsupervisor.internal.calls.content.Reply;
 import io.github.distributedsupervisor.internal.turn.TransactionQueue.Waiting;
 import io.github.distributedsupervisor.internal.turn.classes.ChildClass;
-import io.github.distributedsupervisor.internal.turn.transactions.DurableListener;
 import io.github.distributedsupervisor.spi.ChildFactory;
 import java.time.Duration;
 import java.util.Map;

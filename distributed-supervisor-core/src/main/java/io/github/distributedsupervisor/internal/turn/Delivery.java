@@ -1,9 +1,9 @@
 package io.github.distributedsupervisor.internal.turn;
 
+import io.github.distributedsupervisor.internal.bridge.ChildMailbox;
 import io.github.distributedsupervisor.internal.calls.content.Envelope;
 import io.github.distributedsupervisor.internal.calls.content.MessageContent;
 import io.github.distributedsupervisor.internal.calls.content.Reply;
-import io.github.distributedsupervisor.internal.turn.transactions.ChildMailbox;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;

@@ -1,10 +1,10 @@
 package io.github.distributedsupervisor.internal.turn;
 
 import io.github.distributedsupervisor.exception.RetryLaterException;
+import io.github.distributedsupervisor.internal.bridge.Obstacle;
 import io.github.distributedsupervisor.internal.turn.TurnRules.End;
 import io.github.distributedsupervisor.internal.turn.TurnRules.Outcome;
 import io.github.distributedsupervisor.internal.turn.TurnRules.Saved;
-import io.github.distributedsupervisor.internal.turn.transactions.Obstacle;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 

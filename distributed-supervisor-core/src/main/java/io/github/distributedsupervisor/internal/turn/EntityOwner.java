@@ -1,13 +1,13 @@
 package io.github.distributedsupervisor.internal.turn;
 
+import io.github.distributedsupervisor.internal.bridge.MessageTable;
+import io.github.distributedsupervisor.internal.bridge.StoredMessage;
 import io.github.distributedsupervisor.internal.calls.content.CallerContexts;
 import io.github.distributedsupervisor.internal.calls.content.MessageContent;
 import io.github.distributedsupervisor.internal.calls.content.Tenants;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.turn.classes.ChildClass;
-import io.github.distributedsupervisor.internal.turn.transactions.MessageTable;
 import io.github.distributedsupervisor.internal.turn.transactions.NotCommittedException;
-import io.github.distributedsupervisor.internal.turn.transactions.StoredMessage;
 import io.github.distributedsupervisor.spi.ChildFactory;
 import java.io.IOException;
 import java.util.Map;

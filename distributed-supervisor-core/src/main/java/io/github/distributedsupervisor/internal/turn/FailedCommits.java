@@ -2,10 +2,10 @@ package io.github.distributedsupervisor.internal.turn;
 
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.Stateful;
+import io.github.distributedsupervisor.internal.bridge.ChildTransaction;
+import io.github.distributedsupervisor.internal.bridge.HookedFactory;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.turn.TurnDamageClassifier.Loss;
-import io.github.distributedsupervisor.internal.turn.transactions.ChildTransaction;
-import io.github.distributedsupervisor.internal.turn.transactions.HookedFactory;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 

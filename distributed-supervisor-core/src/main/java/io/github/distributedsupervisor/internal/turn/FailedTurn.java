@@ -1,9 +1,9 @@
 package io.github.distributedsupervisor.internal.turn;
 
+import io.github.distributedsupervisor.internal.bridge.Job;
+import io.github.distributedsupervisor.internal.bridge.Obstacle;
 import io.github.distributedsupervisor.internal.turn.TransactionOutcome.Stage;
 import io.github.distributedsupervisor.internal.turn.TurnRules.WorkKind;
-import io.github.distributedsupervisor.internal.turn.transactions.Job;
-import io.github.distributedsupervisor.internal.turn.transactions.Obstacle;
 import java.lang.reflect.Method;
 import org.jspecify.annotations.Nullable;
 

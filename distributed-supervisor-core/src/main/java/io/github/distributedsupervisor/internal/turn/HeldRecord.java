@@ -1,7 +1,7 @@
 package io.github.distributedsupervisor.internal.turn;
 
 import io.github.distributedsupervisor.ChildContext.Checkpoint;
-import io.github.distributedsupervisor.internal.turn.transactions.Transaction;
+import io.github.distributedsupervisor.internal.bridge.Transaction;
 import java.util.concurrent.CompletableFuture;
 
 /**

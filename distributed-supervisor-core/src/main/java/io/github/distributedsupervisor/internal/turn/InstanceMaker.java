@@ -1,7 +1,7 @@
 package io.github.distributedsupervisor.internal.turn;
 
 import io.github.distributedsupervisor.Child;
-import io.github.distributedsupervisor.internal.turn.transactions.Transaction;
+import io.github.distributedsupervisor.internal.bridge.Transaction;
 import io.github.distributedsupervisor.spi.ChildFactory;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,7 @@
 package io.github.distributedsupervisor.internal.turn;
 
+import io.github.distributedsupervisor.internal.bridge.Job;
 import io.github.distributedsupervisor.internal.turn.TurnRules.End;
-import io.github.distributedsupervisor.internal.turn.transactions.Job;
 
 /**
  * A job must not crash when its method fails, so it decides by itself whether its run is repeated. But it does not know the

@@ -1,10 +1,10 @@
 package io.github.distributedsupervisor.internal.turn;
 
+import io.github.distributedsupervisor.internal.bridge.ChildMailbox;
 import io.github.distributedsupervisor.internal.calls.content.Envelope;
 import io.github.distributedsupervisor.internal.calls.content.Rejection;
 import io.github.distributedsupervisor.internal.calls.content.Reply;
 import io.github.distributedsupervisor.internal.support.SharedSpace;
-import io.github.distributedsupervisor.internal.turn.transactions.ChildMailbox;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,6 +1,8 @@
 package io.github.distributedsupervisor.internal.turn;
 
 import io.github.distributedsupervisor.Child;
+import io.github.distributedsupervisor.internal.bridge.RetryRules;
+import io.github.distributedsupervisor.internal.bridge.StoredMessage;
 import io.github.distributedsupervisor.internal.calls.content.ChildMethods;
 import io.github.distributedsupervisor.internal.calls.content.MessageContent;
 import io.github.distributedsupervisor.internal.calls.content.Payload;
@@ -10,8 +12,6 @@ import io.github.distributedsupervisor.internal.calls.content.UncallableExceptio
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.turn.TurnRules.End;
 import io.github.distributedsupervisor.internal.turn.TurnRules.WorkKind;
-import io.github.distributedsupervisor.internal.turn.transactions.RetryRules;
-import io.github.distributedsupervisor.internal.turn.transactions.StoredMessage;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.util.List;

@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.internal.turn;
 
 import io.github.distributedsupervisor.exception.ChildUnavailableException;
+import io.github.distributedsupervisor.internal.bridge.StoredReceipt;
 import io.github.distributedsupervisor.internal.calls.content.CallNumber;
 import io.github.distributedsupervisor.internal.calls.content.CallRules;
 import io.github.distributedsupervisor.internal.calls.content.KeyedRequest;
@@ -10,7 +11,6 @@ import io.github.distributedsupervisor.internal.calls.content.Reply;
 import io.github.distributedsupervisor.internal.calls.content.ValueHash;
 import io.github.distributedsupervisor.internal.records.ReceiptStore;
 import io.github.distributedsupervisor.internal.support.LogText;
-import io.github.distributedsupervisor.internal.turn.transactions.StoredReceipt;
 import io.github.distributedsupervisor.spi.MessageCodec;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,7 @@
 package io.github.distributedsupervisor.internal.turn;
 
 import io.github.distributedsupervisor.ChildContext.Checkpoint;
-import io.github.distributedsupervisor.internal.turn.transactions.Transactions;
+import io.github.distributedsupervisor.internal.bridge.Transactions;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;

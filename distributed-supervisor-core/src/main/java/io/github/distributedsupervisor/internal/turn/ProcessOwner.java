@@ -2,9 +2,9 @@ package io.github.distributedsupervisor.internal.turn;
 
 import io.github.distributedsupervisor.ChildContext.Checkpoint;
 import io.github.distributedsupervisor.StopReason;
+import io.github.distributedsupervisor.internal.bridge.MessagePolicies;
+import io.github.distributedsupervisor.internal.bridge.Transactions;
 import io.github.distributedsupervisor.internal.records.ReceiptStore;
-import io.github.distributedsupervisor.internal.turn.transactions.MessagePolicies;
-import io.github.distributedsupervisor.internal.turn.transactions.Transactions;
 import io.github.distributedsupervisor.operations.FailedMessage;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;

@@ -1,8 +1,8 @@
 package io.github.distributedsupervisor.internal.turn;
 
+import io.github.distributedsupervisor.internal.bridge.StoredReceipt;
 import io.github.distributedsupervisor.internal.records.ReceiptEntries;
 import io.github.distributedsupervisor.internal.records.ReceiptFrame;
-import io.github.distributedsupervisor.internal.turn.transactions.StoredReceipt;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Collection;

@@ -1,6 +1,6 @@
 package io.github.distributedsupervisor.internal.turn;
 
-import io.github.distributedsupervisor.internal.turn.transactions.Gate.Ticket;
+import io.github.distributedsupervisor.internal.bridge.Gate.Ticket;
 import java.util.UUID;
 
 /** What a receiver of durable messages needs from its host. Used on the child's thread. */

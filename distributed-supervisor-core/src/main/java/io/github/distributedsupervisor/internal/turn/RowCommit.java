@@ -1,8 +1,8 @@
 package io.github.distributedsupervisor.internal.turn;
 
+import io.github.distributedsupervisor.internal.bridge.Transaction;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.turn.transactions.NotCommittedException;
-import io.github.distributedsupervisor.internal.turn.transactions.Transaction;
 import io.github.distributedsupervisor.internal.turn.transactions.UnknownCommitException;
 import java.util.List;
 import java.util.Objects;

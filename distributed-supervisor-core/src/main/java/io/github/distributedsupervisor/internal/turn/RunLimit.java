@@ -1,6 +1,6 @@
 package io.github.distributedsupervisor.internal.turn;
 
-import io.github.distributedsupervisor.internal.turn.transactions.Obstacle;
+import io.github.distributedsupervisor.internal.bridge.Obstacle;
 
 /**
  * Decides when a run that keeps meeting an {@link Obstacle} is not retried any more. Attempts that an outage or a stop

@@ -1,8 +1,8 @@
 package io.github.distributedsupervisor.internal.turn;
 
+import io.github.distributedsupervisor.internal.bridge.RetryRules;
+import io.github.distributedsupervisor.internal.bridge.Transactions;
 import io.github.distributedsupervisor.internal.support.LogText;
-import io.github.distributedsupervisor.internal.turn.transactions.RetryRules;
-import io.github.distributedsupervisor.internal.turn.transactions.Transactions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

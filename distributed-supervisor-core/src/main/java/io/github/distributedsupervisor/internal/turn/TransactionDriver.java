@@ -1,13 +1,13 @@
 package io.github.distributedsupervisor.internal.turn;
 
 import io.github.distributedsupervisor.Child;
+import io.github.distributedsupervisor.internal.bridge.Transaction;
+import io.github.distributedsupervisor.internal.bridge.Transactions;
 import io.github.distributedsupervisor.internal.support.CurrentChild;
 import io.github.distributedsupervisor.internal.support.CurrentChild.InTransaction;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.turn.TransactionOutcome.Stage;
 import io.github.distributedsupervisor.internal.turn.transactions.NotCommittedException;
-import io.github.distributedsupervisor.internal.turn.transactions.Transaction;
-import io.github.distributedsupervisor.internal.turn.transactions.Transactions;
 import java.util.Objects;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;

@@ -1,9 +1,9 @@
 package io.github.distributedsupervisor.internal.turn;
 
+import io.github.distributedsupervisor.internal.bridge.Obstacle;
+import io.github.distributedsupervisor.internal.bridge.Transaction;
 import io.github.distributedsupervisor.internal.turn.transactions.BrokenTransactionException;
 import io.github.distributedsupervisor.internal.turn.transactions.NotCommittedException;
-import io.github.distributedsupervisor.internal.turn.transactions.Obstacle;
-import io.github.distributedsupervisor.internal.turn.transactions.Transaction;
 import io.github.distributedsupervisor.internal.turn.transactions.UnknownCommitException;
 import org.jspecify.annotations.Nullable;
 

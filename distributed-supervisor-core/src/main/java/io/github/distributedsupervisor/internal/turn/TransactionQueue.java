@@ -1,11 +1,11 @@
 package io.github.distributedsupervisor.internal.turn;
 
+import io.github.distributedsupervisor.internal.bridge.Gate;
+import io.github.distributedsupervisor.internal.bridge.Gate.Ticket;
+import io.github.distributedsupervisor.internal.bridge.MessageTable;
+import io.github.distributedsupervisor.internal.bridge.Shares.Group;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.turn.TurnRules.WorkKind;
-import io.github.distributedsupervisor.internal.turn.transactions.Gate;
-import io.github.distributedsupervisor.internal.turn.transactions.Gate.Ticket;
-import io.github.distributedsupervisor.internal.turn.transactions.MessageTable;
-import io.github.distributedsupervisor.internal.turn.transactions.Shares.Group;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -1,6 +1,9 @@
 package io.github.distributedsupervisor.internal.turn;
 
 import io.github.distributedsupervisor.ChildContext.Checkpoint;
+import io.github.distributedsupervisor.internal.bridge.Transaction;
+import io.github.distributedsupervisor.internal.bridge.Transactions;
+import io.github.distributedsupervisor.internal.bridge.Transactions.Boundary;
 import io.github.distributedsupervisor.internal.support.CurrentChild;
 import io.github.distributedsupervisor.internal.turn.TransactionOutcome.Stage;
 import io.github.distributedsupervisor.internal.turn.TurnRules.End;
@@ -9,9 +12,6 @@ import io.github.distributedsupervisor.internal.turn.TurnRules.Saved;
 import io.github.distributedsupervisor.internal.turn.classes.TransactionAnnotation;
 import io.github.distributedsupervisor.internal.turn.transactions.NotCommittedException;
 import io.github.distributedsupervisor.internal.turn.transactions.SeparateSqlException;
-import io.github.distributedsupervisor.internal.turn.transactions.Transaction;
-import io.github.distributedsupervisor.internal.turn.transactions.Transactions;
-import io.github.distributedsupervisor.internal.turn.transactions.Transactions.Boundary;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.github.distributedsupervisor.internal.turn;
 
+import io.github.distributedsupervisor.internal.bridge.Job;
+import io.github.distributedsupervisor.internal.bridge.Obstacle;
 import io.github.distributedsupervisor.internal.turn.TurnRules.WorkKind;
-import io.github.distributedsupervisor.internal.turn.transactions.Job;
-import io.github.distributedsupervisor.internal.turn.transactions.Obstacle;
 import java.lang.reflect.Method;
 import org.jspecify.annotations.Nullable;
 

@@ -2,13 +2,13 @@ package io.github.distributedsupervisor.internal.calls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.distributedsupervisor.internal.bridge.RequestThreads;
 import io.github.distributedsupervisor.internal.calls.content.Envelope;
 import io.github.distributedsupervisor.internal.calls.content.Payload;
 import io.github.distributedsupervisor.internal.calls.content.Reply;
 import io.github.distributedsupervisor.internal.support.SharedSpace;
 import io.github.distributedsupervisor.internal.support.Timer;
 import io.github.distributedsupervisor.internal.turn.PlainCodec;
-import io.github.distributedsupervisor.internal.turn.transactions.RequestThreads;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

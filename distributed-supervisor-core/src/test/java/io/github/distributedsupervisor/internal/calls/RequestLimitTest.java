@@ -4,11 +4,11 @@ import static io.github.distributedsupervisor.internal.calls.HandDrivenNetwork.c
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.distributedsupervisor.exception.ChildUnavailableException;
+import io.github.distributedsupervisor.internal.bridge.RequestThreads;
 import io.github.distributedsupervisor.internal.calls.Pending.Blocks;
 import io.github.distributedsupervisor.internal.calls.Whereabouts.Found;
 import io.github.distributedsupervisor.internal.calls.content.OnceMethod;
 import io.github.distributedsupervisor.internal.calls.content.Reply;
-import io.github.distributedsupervisor.internal.turn.transactions.RequestThreads;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

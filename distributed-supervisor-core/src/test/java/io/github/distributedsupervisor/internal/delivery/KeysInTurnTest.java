@@ -2,12 +2,12 @@ package io.github.distributedsupervisor.internal.delivery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.distributedsupervisor.internal.bridge.KeyRows;
+import io.github.distributedsupervisor.internal.bridge.KeyRows.First;
+import io.github.distributedsupervisor.internal.bridge.KeyRows.Page;
+import io.github.distributedsupervisor.internal.bridge.KeyRows.Scope;
+import io.github.distributedsupervisor.internal.bridge.StoredMessage;
 import io.github.distributedsupervisor.internal.delivery.EventReads.Event;
-import io.github.distributedsupervisor.internal.turn.transactions.KeyRows;
-import io.github.distributedsupervisor.internal.turn.transactions.KeyRows.First;
-import io.github.distributedsupervisor.internal.turn.transactions.KeyRows.Page;
-import io.github.distributedsupervisor.internal.turn.transactions.KeyRows.Scope;
-import io.github.distributedsupervisor.internal.turn.transactions.StoredMessage;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;

@@ -2,11 +2,11 @@ package io.github.distributedsupervisor.internal.delivery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.distributedsupervisor.internal.bridge.StoredMessage;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.support.Timer;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
 import io.github.distributedsupervisor.internal.transport.NodeRequest.LoanRequest;
-import io.github.distributedsupervisor.internal.turn.transactions.StoredMessage;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

@@ -2,8 +2,8 @@ package io.github.distributedsupervisor.internal.delivery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.distributedsupervisor.internal.turn.transactions.EventRows;
-import io.github.distributedsupervisor.internal.turn.transactions.StoredMessage;
+import io.github.distributedsupervisor.internal.bridge.EventRows;
+import io.github.distributedsupervisor.internal.bridge.StoredMessage;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;

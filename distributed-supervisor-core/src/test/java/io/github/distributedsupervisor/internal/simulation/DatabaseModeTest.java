@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.distributedsupervisor.Restart;
 import io.github.distributedsupervisor.exception.NodeUnavailableException;
+import io.github.distributedsupervisor.internal.bridge.StoredChild;
 import io.github.distributedsupervisor.internal.placement.decisions.NodeState;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Group;
 import io.github.distributedsupervisor.internal.transport.Announcement;
 import io.github.distributedsupervisor.internal.transport.Electorate;
 import io.github.distributedsupervisor.internal.transport.Standing;
-import io.github.distributedsupervisor.internal.turn.transactions.StoredChild;
 import io.github.distributedsupervisor.operations.NodeRole;
 import java.nio.ByteBuffer;
 import java.time.Duration;

@@ -1,6 +1,8 @@
 package io.github.distributedsupervisor.internal.simulation;
 
 import io.github.distributedsupervisor.ChildSpec;
+import io.github.distributedsupervisor.internal.bridge.MessageTable;
+import io.github.distributedsupervisor.internal.bridge.RequestThreads;
 import io.github.distributedsupervisor.internal.calls.Channels;
 import io.github.distributedsupervisor.internal.calls.RequestLimit;
 import io.github.distributedsupervisor.internal.calls.content.Envelope;
@@ -14,8 +16,6 @@ import io.github.distributedsupervisor.internal.records.rows.MemoryRows;
 import io.github.distributedsupervisor.internal.simulation.SimulatedMessages.Rule;
 import io.github.distributedsupervisor.internal.support.SharedSpace;
 import io.github.distributedsupervisor.internal.support.SizeLimits;
-import io.github.distributedsupervisor.internal.turn.transactions.MessageTable;
-import io.github.distributedsupervisor.internal.turn.transactions.RequestThreads;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletionException;

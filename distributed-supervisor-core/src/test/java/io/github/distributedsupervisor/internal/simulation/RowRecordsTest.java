@@ -7,10 +7,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.NodePin;
+import io.github.distributedsupervisor.internal.bridge.StoredChild;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Group;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
-import io.github.distributedsupervisor.internal.turn.transactions.StoredChild;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

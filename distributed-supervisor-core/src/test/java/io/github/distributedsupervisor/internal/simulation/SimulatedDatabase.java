@@ -1,11 +1,11 @@
 package io.github.distributedsupervisor.internal.simulation;
 
+import io.github.distributedsupervisor.internal.bridge.StoredChild;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Group;
 import io.github.distributedsupervisor.internal.records.GroupStore;
 import io.github.distributedsupervisor.internal.records.RecordFormat;
 import io.github.distributedsupervisor.internal.records.rows.MemoryRows;
-import io.github.distributedsupervisor.internal.turn.transactions.StoredChild;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.HashSet;

@@ -1,17 +1,17 @@
 package io.github.distributedsupervisor.internal.simulation;
 
+import io.github.distributedsupervisor.internal.bridge.EventRows;
+import io.github.distributedsupervisor.internal.bridge.MessageFailure;
+import io.github.distributedsupervisor.internal.bridge.MessagePolicies;
+import io.github.distributedsupervisor.internal.bridge.MessagePolicy;
+import io.github.distributedsupervisor.internal.bridge.MessageTable;
+import io.github.distributedsupervisor.internal.bridge.MessageTable.NewMessage;
+import io.github.distributedsupervisor.internal.bridge.StoredChild;
+import io.github.distributedsupervisor.internal.bridge.StoredMessage;
 import io.github.distributedsupervisor.internal.records.rows.MemoryRows;
 import io.github.distributedsupervisor.internal.records.rows.RowTable.Head;
 import io.github.distributedsupervisor.internal.simulation.SimulatedMessages.Rule;
 import io.github.distributedsupervisor.internal.transport.Batch;
-import io.github.distributedsupervisor.internal.turn.transactions.EventRows;
-import io.github.distributedsupervisor.internal.turn.transactions.MessageFailure;
-import io.github.distributedsupervisor.internal.turn.transactions.MessagePolicies;
-import io.github.distributedsupervisor.internal.turn.transactions.MessagePolicy;
-import io.github.distributedsupervisor.internal.turn.transactions.MessageTable;
-import io.github.distributedsupervisor.internal.turn.transactions.MessageTable.NewMessage;
-import io.github.distributedsupervisor.internal.turn.transactions.StoredChild;
-import io.github.distributedsupervisor.internal.turn.transactions.StoredMessage;
 import io.github.distributedsupervisor.operations.MessageBacklog;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package io.github.distributedsupervisor.internal.simulation;
 
+import io.github.distributedsupervisor.internal.bridge.MessageTable.NewMessage;
+import io.github.distributedsupervisor.internal.bridge.StoredMessage;
 import io.github.distributedsupervisor.internal.simulation.TurnReferee.Turn;
-import io.github.distributedsupervisor.internal.turn.transactions.MessageTable.NewMessage;
-import io.github.distributedsupervisor.internal.turn.transactions.StoredMessage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;

@@ -1,11 +1,11 @@
 package io.github.distributedsupervisor.internal.simulation;
 
+import io.github.distributedsupervisor.internal.bridge.Transactions;
 import io.github.distributedsupervisor.internal.records.Group;
 import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.rows.MemoryRows;
 import io.github.distributedsupervisor.internal.records.rows.ReceiptTable;
 import io.github.distributedsupervisor.internal.records.rows.RowTable.Version;
-import io.github.distributedsupervisor.internal.turn.transactions.Transactions;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.Function;

@@ -1,12 +1,12 @@
 package io.github.distributedsupervisor.internal.simulation;
 
+import io.github.distributedsupervisor.internal.bridge.StoredChild;
+import io.github.distributedsupervisor.internal.bridge.StoredReceipt;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.rows.ReceiptTable;
 import io.github.distributedsupervisor.internal.records.rows.RowTable;
 import io.github.distributedsupervisor.internal.simulation.TurnReferee.Turn;
-import io.github.distributedsupervisor.internal.turn.transactions.StoredChild;
-import io.github.distributedsupervisor.internal.turn.transactions.StoredReceipt;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;

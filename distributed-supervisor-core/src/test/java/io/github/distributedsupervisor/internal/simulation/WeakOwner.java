@@ -2,6 +2,8 @@ package io.github.distributedsupervisor.internal.simulation;
 
 import io.github.distributedsupervisor.ChildContext.Checkpoint;
 import io.github.distributedsupervisor.StopReason;
+import io.github.distributedsupervisor.internal.bridge.MessagePolicies;
+import io.github.distributedsupervisor.internal.bridge.Transactions;
 import io.github.distributedsupervisor.internal.records.ReceiptStore;
 import io.github.distributedsupervisor.internal.turn.ChildChange;
 import io.github.distributedsupervisor.internal.turn.Confirmation;
@@ -9,8 +11,6 @@ import io.github.distributedsupervisor.internal.turn.HeldRecord;
 import io.github.distributedsupervisor.internal.turn.ProcessOwner;
 import io.github.distributedsupervisor.internal.turn.Reception;
 import io.github.distributedsupervisor.internal.turn.RunningChild;
-import io.github.distributedsupervisor.internal.turn.transactions.MessagePolicies;
-import io.github.distributedsupervisor.internal.turn.transactions.Transactions;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;

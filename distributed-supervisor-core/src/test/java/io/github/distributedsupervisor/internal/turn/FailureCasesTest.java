@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.internal.turn;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.distributedsupervisor.exception.RetryLaterException;
+import io.github.distributedsupervisor.internal.bridge.Job;
 import io.github.distributedsupervisor.internal.calls.content.CallRules;
 import io.github.distributedsupervisor.internal.turn.ExceptionRules.Subject;
 import io.github.distributedsupervisor.internal.turn.TransactionOutcome.Stage;
@@ -10,7 +11,6 @@ import io.github.distributedsupervisor.internal.turn.TurnDamageClassifier.Loss;
 import io.github.distributedsupervisor.internal.turn.TurnRules.End;
 import io.github.distributedsupervisor.internal.turn.TurnRules.WorkKind;
 import io.github.distributedsupervisor.internal.turn.classes.ChildClass;
-import io.github.distributedsupervisor.internal.turn.transactions.Job;
 import io.github.distributedsupervisor.internal.turn.transactions.UnknownCommitException;
 import java.io.IOException;
 import java.lang.reflect.Method;

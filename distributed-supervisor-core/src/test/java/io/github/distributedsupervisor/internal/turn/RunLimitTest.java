@@ -2,9 +2,9 @@ package io.github.distributedsupervisor.internal.turn;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.distributedsupervisor.internal.bridge.Obstacle;
 import io.github.distributedsupervisor.internal.records.StoredSpec.PlannedRun;
 import io.github.distributedsupervisor.internal.time.RunPlanner;
-import io.github.distributedsupervisor.internal.turn.transactions.Obstacle;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

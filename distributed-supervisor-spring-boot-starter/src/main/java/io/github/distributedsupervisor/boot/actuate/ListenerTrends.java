@@ -1,8 +1,8 @@
 package io.github.distributedsupervisor.boot.actuate;
 
 import io.github.distributedsupervisor.DistributedSupervisor;
+import io.github.distributedsupervisor.internal.bridge.Inventory;
 import io.github.distributedsupervisor.internal.support.LogText;
-import io.github.distributedsupervisor.internal.turn.transactions.Inventory;
 import io.github.distributedsupervisor.operations.MessageBacklog;
 import io.github.distributedsupervisor.operations.NodeRole;
 import java.util.HashMap;

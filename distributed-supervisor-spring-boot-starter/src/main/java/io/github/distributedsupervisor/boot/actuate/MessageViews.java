@@ -1,7 +1,7 @@
 package io.github.distributedsupervisor.boot.actuate;
 
 import io.github.distributedsupervisor.DistributedSupervisor;
-import io.github.distributedsupervisor.internal.turn.transactions.NoMessages;
+import io.github.distributedsupervisor.internal.bridge.NoMessages;
 import io.github.distributedsupervisor.operations.FailedMessage;
 import io.github.distributedsupervisor.operations.FailedPage;
 import io.github.distributedsupervisor.operations.MessageBacklog;

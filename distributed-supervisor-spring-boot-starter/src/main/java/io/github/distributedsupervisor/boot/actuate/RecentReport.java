@@ -1,6 +1,6 @@
 package io.github.distributedsupervisor.boot.actuate;
 
-import io.github.distributedsupervisor.internal.turn.transactions.FailingRuns;
+import io.github.distributedsupervisor.internal.bridge.FailingRuns;
 import io.github.distributedsupervisor.operations.NodeReport;
 import io.github.distributedsupervisor.operations.SupervisorOperations;
 import java.time.Duration;

@@ -4,7 +4,7 @@ import io.github.distributedsupervisor.ChildStatus;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.boot.actuate.SupervisorViews.Outcome;
 import io.github.distributedsupervisor.exception.SupervisorException;
-import io.github.distributedsupervisor.internal.turn.transactions.Outsiders;
+import io.github.distributedsupervisor.internal.bridge.Outsiders;
 import io.github.distributedsupervisor.operations.SavedState;
 import io.github.distributedsupervisor.operations.StateNode;
 import java.util.Map;

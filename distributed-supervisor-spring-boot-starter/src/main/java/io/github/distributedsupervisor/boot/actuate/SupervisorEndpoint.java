@@ -14,7 +14,7 @@ import io.github.distributedsupervisor.boot.actuate.SupervisorViews.Summary;
 import io.github.distributedsupervisor.exception.ChildStartException;
 import io.github.distributedsupervisor.exception.NodeUnavailableException;
 import io.github.distributedsupervisor.exception.SupervisorException;
-import io.github.distributedsupervisor.internal.turn.transactions.Outsiders;
+import io.github.distributedsupervisor.internal.bridge.Outsiders;
 import io.github.distributedsupervisor.operations.ChildQuery;
 import io.github.distributedsupervisor.operations.HistoryEvent;
 import io.github.distributedsupervisor.operations.MessageOperations;

@@ -3,7 +3,7 @@ package io.github.distributedsupervisor.boot.actuate;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.boot.internal.setup.ProcessRole;
 import io.github.distributedsupervisor.boot.internal.setup.SupervisorProperties;
-import io.github.distributedsupervisor.internal.turn.transactions.SupervisorOfTest;
+import io.github.distributedsupervisor.internal.bridge.SupervisorOfTest;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;

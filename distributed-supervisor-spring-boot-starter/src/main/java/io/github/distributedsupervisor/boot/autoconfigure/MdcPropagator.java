@@ -3,7 +3,7 @@ package io.github.distributedsupervisor.boot.autoconfigure;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.github.distributedsupervisor.boot.internal.context.Credentials;
-import io.github.distributedsupervisor.internal.turn.transactions.CarriedContext;
+import io.github.distributedsupervisor.internal.bridge.CarriedContext;
 import io.github.distributedsupervisor.spi.ContextPropagator;
 import java.util.HashMap;
 import java.util.Map;

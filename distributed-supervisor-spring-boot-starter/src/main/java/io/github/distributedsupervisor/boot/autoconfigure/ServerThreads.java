@@ -1,7 +1,7 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
 import io.github.distributedsupervisor.boot.internal.jdbc.transactions.ViewConnections;
-import io.github.distributedsupervisor.internal.turn.transactions.RequestThreads;
+import io.github.distributedsupervisor.internal.bridge.RequestThreads;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.thread.Threading;
 import org.springframework.core.env.Environment;

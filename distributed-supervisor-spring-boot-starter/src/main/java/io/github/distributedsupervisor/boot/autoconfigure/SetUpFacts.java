@@ -7,7 +7,7 @@ import io.github.distributedsupervisor.boot.internal.setup.SetUpRules;
 import io.github.distributedsupervisor.boot.internal.setup.SupervisorProperties;
 import io.github.distributedsupervisor.boot.internal.setup.TrainingRun;
 import io.github.distributedsupervisor.boot.internal.setup.member.HazelcastConfigs;
-import io.github.distributedsupervisor.internal.turn.transactions.RowsOfTest;
+import io.github.distributedsupervisor.internal.bridge.RowsOfTest;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;

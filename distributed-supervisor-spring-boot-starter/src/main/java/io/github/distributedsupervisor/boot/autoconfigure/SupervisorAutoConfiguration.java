@@ -4,7 +4,7 @@ import com.hazelcast.core.HazelcastInstance;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.boot.internal.setup.SetUp;
 import io.github.distributedsupervisor.boot.internal.setup.SupervisorProperties;
-import io.github.distributedsupervisor.internal.turn.transactions.SupervisorOfTest;
+import io.github.distributedsupervisor.internal.bridge.SupervisorOfTest;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.LazyInitializationExcludeFilter;
 import org.springframework.boot.autoconfigure.AutoConfiguration;

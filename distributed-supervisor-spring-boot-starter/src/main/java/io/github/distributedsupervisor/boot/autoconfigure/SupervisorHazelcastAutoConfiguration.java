@@ -14,7 +14,7 @@ import io.github.distributedsupervisor.boot.internal.setup.member.ClusterTls;
 import io.github.distributedsupervisor.boot.internal.setup.member.HazelcastConfigPostProcessor;
 import io.github.distributedsupervisor.boot.internal.setup.member.HazelcastConfigs;
 import io.github.distributedsupervisor.boot.internal.setup.member.OwnMember;
-import io.github.distributedsupervisor.internal.turn.transactions.SupervisorOfTest;
+import io.github.distributedsupervisor.internal.bridge.SupervisorOfTest;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.config.BeanPostProcessor;

@@ -2,8 +2,8 @@ package io.github.distributedsupervisor.boot.autoconfigure;
 
 import io.github.distributedsupervisor.boot.internal.context.TenantCheck;
 import io.github.distributedsupervisor.boot.internal.setup.InvalidSupervisorSetupException;
-import io.github.distributedsupervisor.internal.turn.transactions.CarriedContext;
-import io.github.distributedsupervisor.internal.turn.transactions.Tenancy;
+import io.github.distributedsupervisor.internal.bridge.CarriedContext;
+import io.github.distributedsupervisor.internal.bridge.Tenancy;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;

@@ -1,6 +1,6 @@
 package io.github.distributedsupervisor.boot.once;
 
-import io.github.distributedsupervisor.internal.turn.transactions.CurrentRun;
+import io.github.distributedsupervisor.internal.bridge.CurrentRun;
 import io.github.distributedsupervisor.internal.turn.transactions.NotCommittedException;
 import io.github.distributedsupervisor.internal.turn.transactions.UnknownCommitException;
 import io.github.distributedsupervisor.internal.turn.transactions.WorkInterruptedException;

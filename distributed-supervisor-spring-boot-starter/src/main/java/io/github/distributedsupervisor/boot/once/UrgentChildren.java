@@ -1,7 +1,7 @@
 package io.github.distributedsupervisor.boot.once;
 
 import io.github.distributedsupervisor.Child;
-import io.github.distributedsupervisor.internal.turn.transactions.TypeKind;
+import io.github.distributedsupervisor.internal.bridge.TypeKind;
 import io.github.distributedsupervisor.spi.ChildFactory;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

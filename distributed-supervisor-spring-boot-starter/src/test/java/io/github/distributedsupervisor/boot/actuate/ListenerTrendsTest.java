@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.distributedsupervisor.boot.actuate.ListenerTrends.Point;
 import io.github.distributedsupervisor.boot.actuate.ListenerTrends.Samples;
-import io.github.distributedsupervisor.internal.turn.transactions.Inventory;
+import io.github.distributedsupervisor.internal.bridge.Inventory;
 import io.github.distributedsupervisor.operations.MessageBacklog;
 import java.time.Duration;
 import java.util.HashMap;

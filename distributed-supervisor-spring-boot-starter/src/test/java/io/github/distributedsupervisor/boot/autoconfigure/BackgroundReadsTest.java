@@ -3,10 +3,10 @@ package io.github.distributedsupervisor.boot.autoconfigure;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.github.distributedsupervisor.internal.bridge.MessageTable;
 import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.rows.ClusterDatabase;
 import io.github.distributedsupervisor.internal.records.rows.RowTable;
-import io.github.distributedsupervisor.internal.turn.transactions.MessageTable;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Arrays;

@@ -7,7 +7,7 @@ import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.boot.internal.jdbc.StoreSchema;
 import io.github.distributedsupervisor.boot.internal.jdbc.Tables;
 import io.github.distributedsupervisor.boot.internal.setup.SupervisorProperties;
-import io.github.distributedsupervisor.internal.turn.transactions.StoredChild;
+import io.github.distributedsupervisor.internal.bridge.StoredChild;
 import java.sql.Connection;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,11 +2,11 @@ package io.github.distributedsupervisor.boot.autoconfigure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.distributedsupervisor.internal.bridge.StoredChild;
 import io.github.distributedsupervisor.internal.records.Group;
 import io.github.distributedsupervisor.internal.records.GroupStore;
 import io.github.distributedsupervisor.internal.records.rows.ClusterDatabase;
 import io.github.distributedsupervisor.internal.records.rows.RowTable;
-import io.github.distributedsupervisor.internal.turn.transactions.StoredChild;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;

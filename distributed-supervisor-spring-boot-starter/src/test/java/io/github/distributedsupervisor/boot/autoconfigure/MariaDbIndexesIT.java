@@ -1,9 +1,9 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
-import static io.github.distributedsupervisor.internal.turn.transactions.MessageTable.Types.NONE_HALTED;
+import static io.github.distributedsupervisor.internal.bridge.MessageTable.Types.NONE_HALTED;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.distributedsupervisor.internal.turn.transactions.MessageTable;
+import io.github.distributedsupervisor.internal.bridge.MessageTable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -2,9 +2,9 @@ package io.github.distributedsupervisor.boot.autoconfigure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.distributedsupervisor.internal.turn.transactions.MessageFailure;
-import io.github.distributedsupervisor.internal.turn.transactions.MessageTable;
-import io.github.distributedsupervisor.internal.turn.transactions.StoredMessage;
+import io.github.distributedsupervisor.internal.bridge.MessageFailure;
+import io.github.distributedsupervisor.internal.bridge.MessageTable;
+import io.github.distributedsupervisor.internal.bridge.StoredMessage;
 import java.sql.Connection;
 import java.sql.Statement;
 import java.util.Collections;

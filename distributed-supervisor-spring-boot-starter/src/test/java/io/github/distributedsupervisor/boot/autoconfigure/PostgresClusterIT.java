@@ -3,10 +3,10 @@ package io.github.distributedsupervisor.boot.autoconfigure;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.github.distributedsupervisor.internal.bridge.StoredChild;
 import io.github.distributedsupervisor.internal.records.Group;
 import io.github.distributedsupervisor.internal.records.rows.ClusterDatabase;
 import io.github.distributedsupervisor.internal.records.rows.RowTable;
-import io.github.distributedsupervisor.internal.turn.transactions.StoredChild;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;

@@ -3,7 +3,7 @@ package io.github.distributedsupervisor.boot.autoconfigure;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.github.distributedsupervisor.internal.turn.transactions.MessageTable;
+import io.github.distributedsupervisor.internal.bridge.MessageTable;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;

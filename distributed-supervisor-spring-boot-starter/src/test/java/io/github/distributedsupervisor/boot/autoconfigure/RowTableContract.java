@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.github.distributedsupervisor.ChildStatus;
+import io.github.distributedsupervisor.internal.bridge.StoredChild;
+import io.github.distributedsupervisor.internal.bridge.StoredReceipt;
 import io.github.distributedsupervisor.internal.records.Group;
 import io.github.distributedsupervisor.internal.records.GroupStore;
 import io.github.distributedsupervisor.internal.records.Phase;
@@ -16,8 +18,6 @@ import io.github.distributedsupervisor.internal.records.rows.RowTable.Row;
 import io.github.distributedsupervisor.internal.records.rows.RowTable.Take;
 import io.github.distributedsupervisor.internal.records.rows.RowTable.Taken;
 import io.github.distributedsupervisor.internal.records.rows.RowTable.Version;
-import io.github.distributedsupervisor.internal.turn.transactions.StoredChild;
-import io.github.distributedsupervisor.internal.turn.transactions.StoredReceipt;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;

@@ -1,16 +1,16 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
-import static io.github.distributedsupervisor.internal.turn.transactions.MessageTable.Types.NONE_HALTED;
+import static io.github.distributedsupervisor.internal.bridge.MessageTable.Types.NONE_HALTED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.distributedsupervisor.boot.Clusters;
-import io.github.distributedsupervisor.internal.turn.transactions.KeyRows;
-import io.github.distributedsupervisor.internal.turn.transactions.MessageFailure;
-import io.github.distributedsupervisor.internal.turn.transactions.MessageTable;
-import io.github.distributedsupervisor.internal.turn.transactions.MessageTable.Head;
-import io.github.distributedsupervisor.internal.turn.transactions.MessageTable.Types;
-import io.github.distributedsupervisor.internal.turn.transactions.RetryRules;
-import io.github.distributedsupervisor.internal.turn.transactions.StoredMessage;
+import io.github.distributedsupervisor.internal.bridge.KeyRows;
+import io.github.distributedsupervisor.internal.bridge.MessageFailure;
+import io.github.distributedsupervisor.internal.bridge.MessageTable;
+import io.github.distributedsupervisor.internal.bridge.MessageTable.Head;
+import io.github.distributedsupervisor.internal.bridge.MessageTable.Types;
+import io.github.distributedsupervisor.internal.bridge.RetryRules;
+import io.github.distributedsupervisor.internal.bridge.StoredMessage;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;

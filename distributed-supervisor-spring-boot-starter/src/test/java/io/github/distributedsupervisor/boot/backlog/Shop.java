@@ -8,7 +8,7 @@ import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.SupervisedChild;
 import io.github.distributedsupervisor.boot.DurableEventListener;
 import io.github.distributedsupervisor.exception.RetryLaterException;
-import io.github.distributedsupervisor.internal.turn.transactions.MessageTable;
+import io.github.distributedsupervisor.internal.bridge.MessageTable;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.boot.released.EventsFixtureWriter.Parcel;
 import io.github.distributedsupervisor.boot.released.EventsFixtureWriter.Trouble;
-import io.github.distributedsupervisor.internal.turn.transactions.DelayedMessages;
+import io.github.distributedsupervisor.internal.bridge.DelayedMessages;
 import io.github.distributedsupervisor.operations.FailedMessage;
 import io.github.distributedsupervisor.operations.FailedMessage.Status;
 import io.github.distributedsupervisor.operations.MessageBacklog;

@@ -13,7 +13,7 @@ import io.github.distributedsupervisor.boot.released.TenantsFixtureWriter.Tenant
 import io.github.distributedsupervisor.exception.ChildNotFoundException;
 import io.github.distributedsupervisor.exception.OtherTenantException;
 import io.github.distributedsupervisor.exception.RequestKeyException;
-import io.github.distributedsupervisor.internal.turn.transactions.DelayedMessages;
+import io.github.distributedsupervisor.internal.bridge.DelayedMessages;
 import io.github.distributedsupervisor.operations.ChildReport.ScheduleReport;
 import io.github.distributedsupervisor.operations.MessageBacklog;
 import io.github.distributedsupervisor.operations.MessageOperations;

@@ -11,7 +11,7 @@ import static org.awaitility.Awaitility.await;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.boot.released.TransactionsFixtureWriter.Ledger;
 import io.github.distributedsupervisor.exception.RequestKeyException;
-import io.github.distributedsupervisor.internal.turn.transactions.DelayedMessages;
+import io.github.distributedsupervisor.internal.bridge.DelayedMessages;
 import io.github.distributedsupervisor.operations.ChildReport.ScheduleReport;
 import io.github.distributedsupervisor.operations.FailedMessage;
 import io.github.distributedsupervisor.operations.MessageBacklog;

@@ -13,7 +13,7 @@ import io.github.distributedsupervisor.boot.DurableEventListener;
 import io.github.distributedsupervisor.boot.webhooks.Webhooks.Export;
 import io.github.distributedsupervisor.boot.webhooks.Webhooks.Notice;
 import io.github.distributedsupervisor.exception.RetryLaterException;
-import io.github.distributedsupervisor.internal.turn.transactions.DelayedMessages;
+import io.github.distributedsupervisor.internal.bridge.DelayedMessages;
 import io.github.distributedsupervisor.operations.FailedPage;
 import java.io.IOException;
 import java.time.Duration;

@@ -1,13 +1,13 @@
 package io.github.distributedsupervisor.internal.calls.content;
 
 import io.github.distributedsupervisor.exception.InvalidMessageException;
+import io.github.distributedsupervisor.internal.bridge.CarriedContext;
+import io.github.distributedsupervisor.internal.bridge.CarriedContext.Role;
+import io.github.distributedsupervisor.internal.bridge.CarriedContext.Travel;
+import io.github.distributedsupervisor.internal.bridge.Outsiders;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.SizeLimits;
 import io.github.distributedsupervisor.internal.support.ThreadPools;
-import io.github.distributedsupervisor.internal.turn.transactions.CarriedContext;
-import io.github.distributedsupervisor.internal.turn.transactions.CarriedContext.Role;
-import io.github.distributedsupervisor.internal.turn.transactions.CarriedContext.Travel;
-import io.github.distributedsupervisor.internal.turn.transactions.Outsiders;
 import io.github.distributedsupervisor.spi.ContextPropagator;
 import io.github.distributedsupervisor.spi.MessageCodec;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package io.github.distributedsupervisor.internal.calls.content;
 
 import io.github.distributedsupervisor.EntityName;
 import io.github.distributedsupervisor.exception.SupervisorException;
-import io.github.distributedsupervisor.internal.turn.transactions.Outsiders;
+import io.github.distributedsupervisor.internal.bridge.Outsiders;
 import io.github.distributedsupervisor.spi.ContextPropagator;
 import java.util.LinkedHashMap;
 import java.util.List;

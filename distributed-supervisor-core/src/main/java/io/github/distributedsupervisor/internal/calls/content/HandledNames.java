@@ -1,6 +1,6 @@
 package io.github.distributedsupervisor.internal.calls.content;
 
-import io.github.distributedsupervisor.internal.turn.transactions.NameRules;
+import io.github.distributedsupervisor.internal.bridge.NameRules;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.github.distributedsupervisor.internal.calls.content;
 
-import io.github.distributedsupervisor.internal.turn.transactions.CarriedContext;
+import io.github.distributedsupervisor.internal.bridge.CarriedContext;
 import io.github.distributedsupervisor.spi.MessageCodec;
 import java.util.Base64;
 import java.util.HashMap;

@@ -1,11 +1,11 @@
 package io.github.distributedsupervisor.internal.calls.content;
 
 import io.github.distributedsupervisor.EntityName;
+import io.github.distributedsupervisor.internal.bridge.DurableListener;
+import io.github.distributedsupervisor.internal.bridge.MessageFailure;
+import io.github.distributedsupervisor.internal.bridge.StoredMessage;
 import io.github.distributedsupervisor.internal.support.FailureText;
 import io.github.distributedsupervisor.internal.support.ValueTree;
-import io.github.distributedsupervisor.internal.turn.transactions.DurableListener;
-import io.github.distributedsupervisor.internal.turn.transactions.MessageFailure;
-import io.github.distributedsupervisor.internal.turn.transactions.StoredMessage;
 import io.github.distributedsupervisor.operations.FailedMessage;
 import io.github.distributedsupervisor.spi.MessageCodec;
 import java.io.ByteArrayInputStream;

@@ -2,7 +2,7 @@ package io.github.distributedsupervisor.internal.calls.content;
 
 import static io.github.distributedsupervisor.internal.calls.content.CallerContexts.HEADER;
 
-import io.github.distributedsupervisor.internal.turn.transactions.CarriedContext;
+import io.github.distributedsupervisor.internal.bridge.CarriedContext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package io.github.distributedsupervisor.internal.calls.content;
 
 import io.github.distributedsupervisor.SupervisedEntity;
-import io.github.distributedsupervisor.internal.turn.transactions.CarriedContext;
-import io.github.distributedsupervisor.internal.turn.transactions.Outsiders;
-import io.github.distributedsupervisor.internal.turn.transactions.Tenancy;
+import io.github.distributedsupervisor.internal.bridge.CarriedContext;
+import io.github.distributedsupervisor.internal.bridge.Outsiders;
+import io.github.distributedsupervisor.internal.bridge.Tenancy;
 import io.github.distributedsupervisor.spi.ChildFactory;
 import io.github.distributedsupervisor.spi.ContextPropagator;
 import io.github.distributedsupervisor.spi.MessageCodec;

@@ -1,9 +1,9 @@
 package io.github.distributedsupervisor.internal.records.rows;
 
+import io.github.distributedsupervisor.internal.bridge.StoredChild;
 import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.RecordFormat;
 import io.github.distributedsupervisor.internal.records.rows.RowTable.Version;
-import io.github.distributedsupervisor.internal.turn.transactions.StoredChild;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;

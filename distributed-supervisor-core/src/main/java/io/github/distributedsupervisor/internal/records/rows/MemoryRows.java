@@ -1,12 +1,12 @@
 package io.github.distributedsupervisor.internal.records.rows;
 
+import io.github.distributedsupervisor.internal.bridge.StoredChild;
+import io.github.distributedsupervisor.internal.bridge.StoredReceipt;
 import io.github.distributedsupervisor.internal.records.Group;
 import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.SleepingChildren;
 import io.github.distributedsupervisor.internal.records.rows.RowTable.Version;
 import io.github.distributedsupervisor.internal.support.NamePart;
-import io.github.distributedsupervisor.internal.turn.transactions.StoredChild;
-import io.github.distributedsupervisor.internal.turn.transactions.StoredReceipt;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -1,12 +1,12 @@
 package io.github.distributedsupervisor.internal.records.rows;
 
+import io.github.distributedsupervisor.internal.bridge.StoredReceipt;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.ReceiptEntries;
 import io.github.distributedsupervisor.internal.records.ReceiptStore;
 import io.github.distributedsupervisor.internal.support.Batches;
 import io.github.distributedsupervisor.internal.support.Portions;
-import io.github.distributedsupervisor.internal.turn.transactions.StoredReceipt;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package io.github.distributedsupervisor.internal.records.rows;
 
-import io.github.distributedsupervisor.internal.turn.transactions.StoredReceipt;
+import io.github.distributedsupervisor.internal.bridge.StoredReceipt;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;

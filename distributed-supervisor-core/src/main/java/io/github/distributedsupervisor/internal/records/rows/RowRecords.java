@@ -1,6 +1,8 @@
 package io.github.distributedsupervisor.internal.records.rows;
 
 import io.github.distributedsupervisor.ChildFailure;
+import io.github.distributedsupervisor.internal.bridge.StoredChild;
+import io.github.distributedsupervisor.internal.bridge.Transactions;
 import io.github.distributedsupervisor.internal.cluster.GroupRecords;
 import io.github.distributedsupervisor.internal.records.BetweenRuns;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
@@ -17,8 +19,6 @@ import io.github.distributedsupervisor.internal.records.SleepingChildren;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.Timer;
 import io.github.distributedsupervisor.internal.turn.transactions.NotCommittedException;
-import io.github.distributedsupervisor.internal.turn.transactions.StoredChild;
-import io.github.distributedsupervisor.internal.turn.transactions.Transactions;
 import io.github.distributedsupervisor.operations.NodeReport;
 import java.util.List;
 import java.util.Objects;

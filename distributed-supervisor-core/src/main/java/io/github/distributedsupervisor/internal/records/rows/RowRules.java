@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.records.rows;
 
+import io.github.distributedsupervisor.internal.bridge.StoredChild;
 import io.github.distributedsupervisor.internal.records.BetweenRuns;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.FastFailover;
@@ -10,7 +11,6 @@ import io.github.distributedsupervisor.internal.records.RecordMerge;
 import io.github.distributedsupervisor.internal.records.Records;
 import io.github.distributedsupervisor.internal.records.ShortTolerance;
 import io.github.distributedsupervisor.internal.records.rows.RowTable.Version;
-import io.github.distributedsupervisor.internal.turn.transactions.StoredChild;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,13 +1,13 @@
 package io.github.distributedsupervisor.internal.records.rows;
 
 import io.github.distributedsupervisor.ChildStatus;
+import io.github.distributedsupervisor.internal.bridge.StoredChild;
+import io.github.distributedsupervisor.internal.bridge.Transactions;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Group;
 import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.RecordFormat;
 import io.github.distributedsupervisor.internal.records.SleepingChildren;
-import io.github.distributedsupervisor.internal.turn.transactions.StoredChild;
-import io.github.distributedsupervisor.internal.turn.transactions.Transactions;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;

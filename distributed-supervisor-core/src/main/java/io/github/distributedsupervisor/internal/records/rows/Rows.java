@@ -1,5 +1,7 @@
 package io.github.distributedsupervisor.internal.records.rows;
 
+import io.github.distributedsupervisor.internal.bridge.StoredChild;
+import io.github.distributedsupervisor.internal.bridge.Transactions;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.RecordStoreException;
@@ -10,8 +12,6 @@ import io.github.distributedsupervisor.internal.support.FailureText;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.Portions;
 import io.github.distributedsupervisor.internal.support.Timer;
-import io.github.distributedsupervisor.internal.turn.transactions.StoredChild;
-import io.github.distributedsupervisor.internal.turn.transactions.Transactions;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.records.rows;
 
+import io.github.distributedsupervisor.internal.bridge.StoredChild;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.RecordFormat;
 import io.github.distributedsupervisor.internal.records.rows.UnsavedRecords.Attempt;
@@ -9,7 +10,6 @@ import io.github.distributedsupervisor.internal.support.BackOff;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.support.Timer;
-import io.github.distributedsupervisor.internal.turn.transactions.StoredChild;
 import io.github.distributedsupervisor.operations.NodeReport;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,4 +1,10 @@
-/** What the core needs from the application's transactions. The starter implements it with Spring, and the test kit in memory. */
+/**
+ * The exceptions with which a transaction or a stop ends a turn. The core, the starter and the test kit throw them.
+ *
+ * <p>Their class names are stored in the failures of children, and are sent to other nodes in replies. A node also
+ * compares a stored failure with the name of {@code NotCommittedException}. So none of them may move or get another
+ * name.
+ */
 @NullMarked
 package io.github.distributedsupervisor.internal.turn.transactions;
 

@@ -2,11 +2,11 @@ package io.github.distributedsupervisor.internal.calls.content;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.distributedsupervisor.internal.bridge.CarriedContext;
+import io.github.distributedsupervisor.internal.bridge.CarriedContext.Role;
+import io.github.distributedsupervisor.internal.bridge.CarriedContext.Travel;
 import io.github.distributedsupervisor.internal.codec.DefaultCodec;
 import io.github.distributedsupervisor.internal.support.SizeLimits;
-import io.github.distributedsupervisor.internal.turn.transactions.CarriedContext;
-import io.github.distributedsupervisor.internal.turn.transactions.CarriedContext.Role;
-import io.github.distributedsupervisor.internal.turn.transactions.CarriedContext.Travel;
 import io.github.distributedsupervisor.spi.ContextPropagator;
 import io.github.distributedsupervisor.spi.MessageCodec;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package io.github.distributedsupervisor.internal.calls.content;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.distributedsupervisor.internal.turn.transactions.NameRules;
+import io.github.distributedsupervisor.internal.bridge.NameRules;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

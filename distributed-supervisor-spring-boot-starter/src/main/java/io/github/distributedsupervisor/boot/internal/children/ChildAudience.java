@@ -2,8 +2,8 @@ package io.github.distributedsupervisor.boot.internal.children;
 
 import io.github.distributedsupervisor.boot.internal.jdbc.transactions.AfterTransaction;
 import io.github.distributedsupervisor.exception.ChildUnavailableException;
+import io.github.distributedsupervisor.internal.bridge.ChildMailbox;
 import io.github.distributedsupervisor.internal.support.LogText;
-import io.github.distributedsupervisor.internal.turn.transactions.ChildMailbox;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;

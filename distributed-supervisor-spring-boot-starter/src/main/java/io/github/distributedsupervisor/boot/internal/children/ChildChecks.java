@@ -6,10 +6,10 @@ import io.github.distributedsupervisor.boot.internal.jdbc.transactions.MethodAnn
 import io.github.distributedsupervisor.boot.internal.setup.InvalidSupervisorSetupException;
 import io.github.distributedsupervisor.boot.internal.setup.ProcessRole;
 import io.github.distributedsupervisor.boot.internal.setup.SupervisorProperties;
+import io.github.distributedsupervisor.internal.bridge.SupervisorOfTest;
 import io.github.distributedsupervisor.internal.turn.classes.ChildClass;
 import io.github.distributedsupervisor.internal.turn.classes.ChildRule.Slip;
 import io.github.distributedsupervisor.internal.turn.classes.ChildRules;
-import io.github.distributedsupervisor.internal.turn.transactions.SupervisorOfTest;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,7 +1,7 @@
 package io.github.distributedsupervisor.boot.internal.children;
 
 import io.github.distributedsupervisor.Child;
-import io.github.distributedsupervisor.internal.turn.transactions.ChildMailbox;
+import io.github.distributedsupervisor.internal.bridge.ChildMailbox;
 import org.jspecify.annotations.Nullable;
 
 /** A feature of Spring that calls the methods of children, and so must go through their mailboxes. */

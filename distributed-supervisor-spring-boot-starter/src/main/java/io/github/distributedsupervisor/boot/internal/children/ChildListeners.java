@@ -1,7 +1,7 @@
 package io.github.distributedsupervisor.boot.internal.children;
 
 import io.github.distributedsupervisor.Child;
-import io.github.distributedsupervisor.internal.turn.transactions.ChildMailbox;
+import io.github.distributedsupervisor.internal.bridge.ChildMailbox;
 import java.lang.reflect.Method;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

@@ -2,7 +2,7 @@ package io.github.distributedsupervisor.boot.internal.children;
 
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.boot.internal.setup.Placeholders;
-import io.github.distributedsupervisor.internal.turn.transactions.ChildMailbox;
+import io.github.distributedsupervisor.internal.bridge.ChildMailbox;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;

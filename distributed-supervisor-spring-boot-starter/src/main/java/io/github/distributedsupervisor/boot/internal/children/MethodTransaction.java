@@ -1,7 +1,7 @@
 package io.github.distributedsupervisor.boot.internal.children;
 
-import io.github.distributedsupervisor.internal.turn.transactions.ChildTransaction;
-import io.github.distributedsupervisor.internal.turn.transactions.CurrentRun;
+import io.github.distributedsupervisor.internal.bridge.ChildTransaction;
+import io.github.distributedsupervisor.internal.bridge.CurrentRun;
 import java.util.Objects;
 import java.util.function.Supplier;
 import org.aopalliance.intercept.MethodInvocation;

@@ -1,7 +1,7 @@
 package io.github.distributedsupervisor.boot.internal.context;
 
-import io.github.distributedsupervisor.internal.turn.transactions.CarriedContext;
-import io.github.distributedsupervisor.internal.turn.transactions.Outsiders;
+import io.github.distributedsupervisor.internal.bridge.CarriedContext;
+import io.github.distributedsupervisor.internal.bridge.Outsiders;
 import io.github.distributedsupervisor.spi.ContextPropagator;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.ClassUtils;

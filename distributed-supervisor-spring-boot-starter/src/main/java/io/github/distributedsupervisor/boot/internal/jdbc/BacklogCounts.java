@@ -3,12 +3,12 @@ package io.github.distributedsupervisor.boot.internal.jdbc;
 import static io.github.distributedsupervisor.boot.internal.jdbc.DueMessages.DUE;
 import static io.github.distributedsupervisor.boot.internal.jdbc.DueMessages.TYPE;
 
-import io.github.distributedsupervisor.internal.turn.transactions.MessageFailure;
-import io.github.distributedsupervisor.internal.turn.transactions.MessageTable;
-import io.github.distributedsupervisor.internal.turn.transactions.MessageTable.Head;
-import io.github.distributedsupervisor.internal.turn.transactions.MessageTable.Types;
-import io.github.distributedsupervisor.internal.turn.transactions.RetryRules;
-import io.github.distributedsupervisor.internal.turn.transactions.StoredMessage;
+import io.github.distributedsupervisor.internal.bridge.MessageFailure;
+import io.github.distributedsupervisor.internal.bridge.MessageTable;
+import io.github.distributedsupervisor.internal.bridge.MessageTable.Head;
+import io.github.distributedsupervisor.internal.bridge.MessageTable.Types;
+import io.github.distributedsupervisor.internal.bridge.RetryRules;
+import io.github.distributedsupervisor.internal.bridge.StoredMessage;
 import io.github.distributedsupervisor.operations.MessageBacklog;
 import java.time.Duration;
 import java.util.ArrayList;

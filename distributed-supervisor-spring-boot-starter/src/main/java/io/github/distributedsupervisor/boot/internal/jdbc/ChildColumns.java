@@ -1,7 +1,7 @@
 package io.github.distributedsupervisor.boot.internal.jdbc;
 
 import io.github.distributedsupervisor.boot.internal.jdbc.Sql.ArrayOf;
-import io.github.distributedsupervisor.internal.turn.transactions.StoredChild;
+import io.github.distributedsupervisor.internal.bridge.StoredChild;
 import java.sql.Timestamp;
 import java.time.Instant;
 import java.util.List;

@@ -2,10 +2,10 @@ package io.github.distributedsupervisor.boot.internal.jdbc;
 
 import io.github.distributedsupervisor.boot.internal.DaemonThread;
 import io.github.distributedsupervisor.boot.internal.setup.InvalidSupervisorSetupException;
+import io.github.distributedsupervisor.internal.bridge.StoredChild;
 import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.rows.StoreBusyException;
 import io.github.distributedsupervisor.internal.support.LogText;
-import io.github.distributedsupervisor.internal.turn.transactions.StoredChild;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;

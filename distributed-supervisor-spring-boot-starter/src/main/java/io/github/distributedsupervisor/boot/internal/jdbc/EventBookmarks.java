@@ -1,7 +1,7 @@
 package io.github.distributedsupervisor.boot.internal.jdbc;
 
-import io.github.distributedsupervisor.internal.turn.transactions.MessageTable.Head;
-import io.github.distributedsupervisor.internal.turn.transactions.StoredMessage;
+import io.github.distributedsupervisor.internal.bridge.MessageTable.Head;
+import io.github.distributedsupervisor.internal.bridge.StoredMessage;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

@@ -1,6 +1,6 @@
 package io.github.distributedsupervisor.boot.internal.jdbc;
 
-import io.github.distributedsupervisor.internal.turn.transactions.MessageTable;
+import io.github.distributedsupervisor.internal.bridge.MessageTable;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,11 +1,11 @@
 package io.github.distributedsupervisor.boot.internal.jdbc;
 
+import io.github.distributedsupervisor.internal.bridge.MessageTable;
+import io.github.distributedsupervisor.internal.bridge.RequestThreads;
+import io.github.distributedsupervisor.internal.bridge.Transactions;
 import io.github.distributedsupervisor.internal.records.GroupStore;
 import io.github.distributedsupervisor.internal.records.rows.ClusterDatabase;
 import io.github.distributedsupervisor.internal.records.rows.RowTable;
-import io.github.distributedsupervisor.internal.turn.transactions.MessageTable;
-import io.github.distributedsupervisor.internal.turn.transactions.RequestThreads;
-import io.github.distributedsupervisor.internal.turn.transactions.Transactions;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,7 +1,7 @@
 package io.github.distributedsupervisor.boot.internal.jdbc;
 
+import io.github.distributedsupervisor.internal.bridge.StoredReceipt;
 import io.github.distributedsupervisor.internal.records.rows.ReceiptTable;
-import io.github.distributedsupervisor.internal.turn.transactions.StoredReceipt;
 import java.nio.ByteBuffer;
 import java.sql.ResultSet;
 import java.sql.SQLException;

@@ -1,13 +1,13 @@
 package io.github.distributedsupervisor.boot.internal.jdbc;
 
 import io.github.distributedsupervisor.ChildStatus;
+import io.github.distributedsupervisor.internal.bridge.Transactions;
 import io.github.distributedsupervisor.internal.records.Group;
 import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.SleepingChildren;
 import io.github.distributedsupervisor.internal.records.rows.ReceiptTable;
 import io.github.distributedsupervisor.internal.records.rows.RowTable;
 import io.github.distributedsupervisor.internal.records.rows.RowTable.Take;
-import io.github.distributedsupervisor.internal.turn.transactions.Transactions;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;

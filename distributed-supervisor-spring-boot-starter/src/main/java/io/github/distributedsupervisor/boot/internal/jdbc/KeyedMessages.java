@@ -2,9 +2,9 @@ package io.github.distributedsupervisor.boot.internal.jdbc;
 
 import static io.github.distributedsupervisor.boot.internal.jdbc.DueMessages.DUE;
 
-import io.github.distributedsupervisor.internal.turn.transactions.KeyRows;
-import io.github.distributedsupervisor.internal.turn.transactions.MessageFailure;
-import io.github.distributedsupervisor.internal.turn.transactions.StoredMessage;
+import io.github.distributedsupervisor.internal.bridge.KeyRows;
+import io.github.distributedsupervisor.internal.bridge.MessageFailure;
+import io.github.distributedsupervisor.internal.bridge.StoredMessage;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

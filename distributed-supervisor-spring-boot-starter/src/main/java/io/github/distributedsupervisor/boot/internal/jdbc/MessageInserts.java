@@ -1,10 +1,10 @@
 package io.github.distributedsupervisor.boot.internal.jdbc;
 
 import io.github.distributedsupervisor.exception.SupervisorException;
+import io.github.distributedsupervisor.internal.bridge.KeyRows;
+import io.github.distributedsupervisor.internal.bridge.MessageTable;
+import io.github.distributedsupervisor.internal.bridge.MessageTable.NewMessage;
 import io.github.distributedsupervisor.internal.records.rows.StoreBusyException;
-import io.github.distributedsupervisor.internal.turn.transactions.KeyRows;
-import io.github.distributedsupervisor.internal.turn.transactions.MessageTable;
-import io.github.distributedsupervisor.internal.turn.transactions.MessageTable.NewMessage;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.stream.Collectors;

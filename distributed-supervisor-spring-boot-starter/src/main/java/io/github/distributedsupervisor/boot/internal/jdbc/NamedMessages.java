@@ -1,8 +1,8 @@
 package io.github.distributedsupervisor.boot.internal.jdbc;
 
 import io.github.distributedsupervisor.exception.SupervisorException;
-import io.github.distributedsupervisor.internal.turn.transactions.NameRules;
-import io.github.distributedsupervisor.internal.turn.transactions.StoredMessage;
+import io.github.distributedsupervisor.internal.bridge.NameRules;
+import io.github.distributedsupervisor.internal.bridge.StoredMessage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

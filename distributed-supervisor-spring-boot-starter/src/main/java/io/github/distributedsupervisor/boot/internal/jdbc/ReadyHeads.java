@@ -1,8 +1,8 @@
 package io.github.distributedsupervisor.boot.internal.jdbc;
 
-import io.github.distributedsupervisor.internal.turn.transactions.DurableListener;
-import io.github.distributedsupervisor.internal.turn.transactions.MessageTable.Head;
-import io.github.distributedsupervisor.internal.turn.transactions.MessageTable.Types;
+import io.github.distributedsupervisor.internal.bridge.DurableListener;
+import io.github.distributedsupervisor.internal.bridge.MessageTable.Head;
+import io.github.distributedsupervisor.internal.bridge.MessageTable.Types;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,8 +1,8 @@
 package io.github.distributedsupervisor.boot.internal.jdbc;
 
 import io.github.distributedsupervisor.boot.internal.jdbc.Sql.ArrayOf;
-import io.github.distributedsupervisor.internal.turn.transactions.StoredChild;
-import io.github.distributedsupervisor.internal.turn.transactions.StoredReceipt;
+import io.github.distributedsupervisor.internal.bridge.StoredChild;
+import io.github.distributedsupervisor.internal.bridge.StoredReceipt;
 import java.nio.ByteBuffer;
 import java.util.Collections;
 import java.util.Comparator;

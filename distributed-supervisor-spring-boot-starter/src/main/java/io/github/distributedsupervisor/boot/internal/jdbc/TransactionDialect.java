@@ -1,6 +1,6 @@
 package io.github.distributedsupervisor.boot.internal.jdbc;
 
-import io.github.distributedsupervisor.internal.turn.transactions.StoredMessage;
+import io.github.distributedsupervisor.internal.bridge.StoredMessage;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Collection;

@@ -1,8 +1,8 @@
 package io.github.distributedsupervisor.boot.internal.jdbc;
 
+import io.github.distributedsupervisor.internal.bridge.StoredChild;
+import io.github.distributedsupervisor.internal.bridge.StoredMessage;
 import io.github.distributedsupervisor.internal.turn.transactions.NotCommittedException;
-import io.github.distributedsupervisor.internal.turn.transactions.StoredChild;
-import io.github.distributedsupervisor.internal.turn.transactions.StoredMessage;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;

@@ -1,8 +1,8 @@
 package io.github.distributedsupervisor.test.internal.caller;
 
+import io.github.distributedsupervisor.internal.bridge.TransactionOfTest;
 import io.github.distributedsupervisor.internal.support.CurrentChild;
 import io.github.distributedsupervisor.internal.support.LogText;
-import io.github.distributedsupervisor.internal.turn.transactions.TransactionOfTest;
 import java.lang.reflect.Modifier;
 import java.util.List;
 import java.util.Map;

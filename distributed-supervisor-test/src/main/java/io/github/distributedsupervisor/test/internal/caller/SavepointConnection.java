@@ -1,6 +1,6 @@
 package io.github.distributedsupervisor.test.internal.caller;
 
-import io.github.distributedsupervisor.internal.turn.transactions.SupervisorOfTest;
+import io.github.distributedsupervisor.internal.bridge.SupervisorOfTest;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;

@@ -1,9 +1,9 @@
 package io.github.distributedsupervisor.test.internal.database;
 
 import io.github.distributedsupervisor.DistributedSupervisorBuilder;
+import io.github.distributedsupervisor.internal.bridge.MessagePolicies;
+import io.github.distributedsupervisor.internal.bridge.Transactions;
 import io.github.distributedsupervisor.internal.records.rows.DatabaseOfBuilder;
-import io.github.distributedsupervisor.internal.turn.transactions.MessagePolicies;
-import io.github.distributedsupervisor.internal.turn.transactions.Transactions;
 import io.github.distributedsupervisor.test.internal.transactions.TransactionsWithoutSql;
 import java.nio.file.Path;
 import java.util.function.Supplier;

@@ -1,9 +1,9 @@
 package io.github.distributedsupervisor.test.internal.database;
 
+import io.github.distributedsupervisor.internal.bridge.StoredChild;
+import io.github.distributedsupervisor.internal.bridge.Transactions;
 import io.github.distributedsupervisor.internal.records.rows.MemoryRows;
 import io.github.distributedsupervisor.internal.turn.transactions.NotCommittedException;
-import io.github.distributedsupervisor.internal.turn.transactions.StoredChild;
-import io.github.distributedsupervisor.internal.turn.transactions.Transactions;
 import io.github.distributedsupervisor.test.internal.transactions.MemoryTransactions;
 import java.util.List;
 import java.util.function.Supplier;

@@ -1,7 +1,7 @@
 package io.github.distributedsupervisor.test.internal.database;
 
+import io.github.distributedsupervisor.internal.bridge.StoredChild;
 import io.github.distributedsupervisor.internal.records.rows.MemoryRows;
-import io.github.distributedsupervisor.internal.turn.transactions.StoredChild;
 import io.github.distributedsupervisor.test.internal.transactions.MessageRows;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,9 +1,9 @@
 package io.github.distributedsupervisor.test.internal.node;
 
 import io.github.distributedsupervisor.DistributedSupervisorBuilder;
-import io.github.distributedsupervisor.internal.turn.transactions.DatabaseOfTest;
-import io.github.distributedsupervisor.internal.turn.transactions.MessagePolicies;
-import io.github.distributedsupervisor.internal.turn.transactions.Transactions;
+import io.github.distributedsupervisor.internal.bridge.DatabaseOfTest;
+import io.github.distributedsupervisor.internal.bridge.MessagePolicies;
+import io.github.distributedsupervisor.internal.bridge.Transactions;
 import java.time.Duration;
 import java.util.function.Supplier;
 

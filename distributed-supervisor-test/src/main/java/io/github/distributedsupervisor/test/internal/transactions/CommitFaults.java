@@ -1,7 +1,7 @@
 package io.github.distributedsupervisor.test.internal.transactions;
 
 import io.github.distributedsupervisor.ChildSpec;
-import io.github.distributedsupervisor.internal.turn.transactions.Transaction;
+import io.github.distributedsupervisor.internal.bridge.Transaction;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;

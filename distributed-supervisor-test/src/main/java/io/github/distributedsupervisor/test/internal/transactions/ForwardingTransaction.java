@@ -1,9 +1,9 @@
 package io.github.distributedsupervisor.test.internal.transactions;
 
-import io.github.distributedsupervisor.internal.turn.transactions.Obstacle;
-import io.github.distributedsupervisor.internal.turn.transactions.StoredChild;
-import io.github.distributedsupervisor.internal.turn.transactions.StoredMessage;
-import io.github.distributedsupervisor.internal.turn.transactions.Transaction;
+import io.github.distributedsupervisor.internal.bridge.Obstacle;
+import io.github.distributedsupervisor.internal.bridge.StoredChild;
+import io.github.distributedsupervisor.internal.bridge.StoredMessage;
+import io.github.distributedsupervisor.internal.bridge.Transaction;
 import org.jspecify.annotations.Nullable;
 
 /** Passes all calls to another transaction. */

@@ -1,7 +1,7 @@
 package io.github.distributedsupervisor.test.internal.transactions;
 
-import io.github.distributedsupervisor.internal.turn.transactions.KeyRows;
-import io.github.distributedsupervisor.internal.turn.transactions.StoredMessage;
+import io.github.distributedsupervisor.internal.bridge.KeyRows;
+import io.github.distributedsupervisor.internal.bridge.StoredMessage;
 import java.util.List;
 import java.util.function.Supplier;
 

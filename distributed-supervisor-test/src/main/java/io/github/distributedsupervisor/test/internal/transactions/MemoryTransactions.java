@@ -1,14 +1,14 @@
 package io.github.distributedsupervisor.test.internal.transactions;
 
 import io.github.distributedsupervisor.Child;
-import io.github.distributedsupervisor.internal.turn.transactions.Gate;
+import io.github.distributedsupervisor.internal.bridge.Gate;
+import io.github.distributedsupervisor.internal.bridge.PoolGate;
+import io.github.distributedsupervisor.internal.bridge.StoredChild;
+import io.github.distributedsupervisor.internal.bridge.StoredMessage;
+import io.github.distributedsupervisor.internal.bridge.Transaction;
+import io.github.distributedsupervisor.internal.bridge.Transactions;
 import io.github.distributedsupervisor.internal.turn.transactions.NotCommittedException;
-import io.github.distributedsupervisor.internal.turn.transactions.PoolGate;
 import io.github.distributedsupervisor.internal.turn.transactions.SeparateSqlException;
-import io.github.distributedsupervisor.internal.turn.transactions.StoredChild;
-import io.github.distributedsupervisor.internal.turn.transactions.StoredMessage;
-import io.github.distributedsupervisor.internal.turn.transactions.Transaction;
-import io.github.distributedsupervisor.internal.turn.transactions.Transactions;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,13 +1,13 @@
 package io.github.distributedsupervisor.test.internal.transactions;
 
+import io.github.distributedsupervisor.internal.bridge.KeyRows;
+import io.github.distributedsupervisor.internal.bridge.MessageFailure;
+import io.github.distributedsupervisor.internal.bridge.MessageTable;
+import io.github.distributedsupervisor.internal.bridge.MessageTable.Head;
+import io.github.distributedsupervisor.internal.bridge.MessageTable.NewMessage;
+import io.github.distributedsupervisor.internal.bridge.NameRules;
+import io.github.distributedsupervisor.internal.bridge.StoredMessage;
 import io.github.distributedsupervisor.internal.calls.content.MessageContent;
-import io.github.distributedsupervisor.internal.turn.transactions.KeyRows;
-import io.github.distributedsupervisor.internal.turn.transactions.MessageFailure;
-import io.github.distributedsupervisor.internal.turn.transactions.MessageTable;
-import io.github.distributedsupervisor.internal.turn.transactions.MessageTable.Head;
-import io.github.distributedsupervisor.internal.turn.transactions.MessageTable.NewMessage;
-import io.github.distributedsupervisor.internal.turn.transactions.NameRules;
-import io.github.distributedsupervisor.internal.turn.transactions.StoredMessage;
 import io.github.distributedsupervisor.operations.MessageBacklog;
 import io.github.distributedsupervisor.test.internal.index.Index;
 import io.github.distributedsupervisor.test.internal.transactions.MessageRow.State;

@@ -2,12 +2,12 @@ package io.github.distributedsupervisor.test.internal.transactions;
 
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.Stateful;
+import io.github.distributedsupervisor.internal.bridge.Gate;
+import io.github.distributedsupervisor.internal.bridge.Shares;
+import io.github.distributedsupervisor.internal.bridge.StoredChild;
+import io.github.distributedsupervisor.internal.bridge.Transaction;
+import io.github.distributedsupervisor.internal.bridge.Transactions;
 import io.github.distributedsupervisor.internal.turn.classes.TransactionAnnotation;
-import io.github.distributedsupervisor.internal.turn.transactions.Gate;
-import io.github.distributedsupervisor.internal.turn.transactions.Shares;
-import io.github.distributedsupervisor.internal.turn.transactions.StoredChild;
-import io.github.distributedsupervisor.internal.turn.transactions.Transaction;
-import io.github.distributedsupervisor.internal.turn.transactions.Transactions;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.sql.SQLException;

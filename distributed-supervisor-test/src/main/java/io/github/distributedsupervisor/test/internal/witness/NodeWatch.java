@@ -1,11 +1,11 @@
 package io.github.distributedsupervisor.test.internal.witness;
 
 import io.github.distributedsupervisor.Child;
+import io.github.distributedsupervisor.internal.bridge.Transaction;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.turn.ChildWatch;
 import io.github.distributedsupervisor.internal.turn.InstanceMaker;
 import io.github.distributedsupervisor.internal.turn.classes.ChildClass;
-import io.github.distributedsupervisor.internal.turn.transactions.Transaction;
 import io.github.distributedsupervisor.spi.ChildFactory;
 import io.github.distributedsupervisor.test.internal.transactions.CommitFaults;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package io.github.distributedsupervisor.test.internal.database;
 
 import io.github.distributedsupervisor.MessageTableContract;
-import io.github.distributedsupervisor.internal.turn.transactions.MessageTable;
-import io.github.distributedsupervisor.internal.turn.transactions.StoredChild;
+import io.github.distributedsupervisor.internal.bridge.MessageTable;
+import io.github.distributedsupervisor.internal.bridge.StoredChild;
 import org.junit.jupiter.api.AfterEach;
 
 class MemoryMessageTableTest extends MessageTableContract {

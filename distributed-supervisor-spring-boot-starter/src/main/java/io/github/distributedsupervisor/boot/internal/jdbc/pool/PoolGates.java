@@ -1,7 +1,7 @@
 package io.github.distributedsupervisor.boot.internal.jdbc.pool;
 
 import io.github.distributedsupervisor.boot.internal.jdbc.Hikari;
-import io.github.distributedsupervisor.internal.turn.transactions.PoolGate;
+import io.github.distributedsupervisor.internal.bridge.PoolGate;
 import java.lang.ref.WeakReference;
 import java.util.Map;
 import java.util.Objects;

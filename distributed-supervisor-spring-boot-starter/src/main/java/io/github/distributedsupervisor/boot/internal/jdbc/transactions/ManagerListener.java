@@ -2,7 +2,7 @@ package io.github.distributedsupervisor.boot.internal.jdbc.transactions;
 
 import io.github.distributedsupervisor.boot.internal.context.Routers;
 import io.github.distributedsupervisor.boot.internal.jdbc.pool.SilentConnections;
-import io.github.distributedsupervisor.internal.turn.transactions.CurrentEvent;
+import io.github.distributedsupervisor.internal.bridge.CurrentEvent;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;

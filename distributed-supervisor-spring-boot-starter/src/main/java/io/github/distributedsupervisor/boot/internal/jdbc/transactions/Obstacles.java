@@ -1,8 +1,8 @@
 package io.github.distributedsupervisor.boot.internal.jdbc.transactions;
 
 import io.github.distributedsupervisor.boot.internal.jdbc.SqlFailure;
+import io.github.distributedsupervisor.internal.bridge.Obstacle;
 import io.github.distributedsupervisor.internal.turn.transactions.NotCommittedException;
-import io.github.distributedsupervisor.internal.turn.transactions.Obstacle;
 import io.github.distributedsupervisor.internal.turn.transactions.UnknownCommitException;
 import java.util.List;
 

@@ -1,11 +1,11 @@
 package io.github.distributedsupervisor.boot.internal.jdbc.transactions;
 
 import io.github.distributedsupervisor.boot.internal.jdbc.WriteProbe;
+import io.github.distributedsupervisor.internal.bridge.CurrentEvent;
+import io.github.distributedsupervisor.internal.bridge.SupervisorOfTest;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.turn.classes.ChildClass;
-import io.github.distributedsupervisor.internal.turn.transactions.CurrentEvent;
 import io.github.distributedsupervisor.internal.turn.transactions.SeparateSqlException;
-import io.github.distributedsupervisor.internal.turn.transactions.SupervisorOfTest;
 import java.lang.reflect.Method;
 import java.sql.Connection;
 import java.sql.SQLException;

@@ -2,7 +2,7 @@ package io.github.distributedsupervisor.boot.internal.jdbc.transactions;
 
 import io.github.distributedsupervisor.boot.internal.jdbc.JdbcMessageTable;
 import io.github.distributedsupervisor.boot.internal.jdbc.MessageInserts;
-import io.github.distributedsupervisor.internal.turn.transactions.MessageTable;
+import io.github.distributedsupervisor.internal.bridge.MessageTable;
 import java.sql.Connection;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.github.distributedsupervisor.boot.internal.jdbc.transactions;
 
 import io.github.distributedsupervisor.boot.internal.jdbc.MessageInserts;
-import io.github.distributedsupervisor.internal.turn.transactions.MessageTable;
+import io.github.distributedsupervisor.internal.bridge.MessageTable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -2,8 +2,8 @@ package io.github.distributedsupervisor.boot.internal.jdbc.transactions;
 
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.boot.internal.jdbc.TurnStatements;
+import io.github.distributedsupervisor.internal.bridge.DurableListener;
 import io.github.distributedsupervisor.internal.support.LogText;
-import io.github.distributedsupervisor.internal.turn.transactions.DurableListener;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.concurrent.TimeUnit;

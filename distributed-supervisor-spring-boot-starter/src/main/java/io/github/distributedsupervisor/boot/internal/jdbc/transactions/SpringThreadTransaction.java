@@ -1,6 +1,6 @@
 package io.github.distributedsupervisor.boot.internal.jdbc.transactions;
 
-import io.github.distributedsupervisor.internal.turn.transactions.ThreadTransaction;
+import io.github.distributedsupervisor.internal.bridge.ThreadTransaction;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

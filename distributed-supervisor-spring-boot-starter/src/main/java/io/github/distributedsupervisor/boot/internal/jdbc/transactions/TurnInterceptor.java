@@ -1,7 +1,7 @@
 package io.github.distributedsupervisor.boot.internal.jdbc.transactions;
 
 import io.github.distributedsupervisor.Child;
-import io.github.distributedsupervisor.internal.turn.transactions.Transactions;
+import io.github.distributedsupervisor.internal.bridge.Transactions;
 import java.lang.reflect.Method;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;

@@ -3,7 +3,7 @@ package io.github.distributedsupervisor.boot.internal.jdbc.pool;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
-import io.github.distributedsupervisor.internal.turn.transactions.PoolGate;
+import io.github.distributedsupervisor.internal.bridge.PoolGate;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.springframework.aop.framework.ProxyFactory;

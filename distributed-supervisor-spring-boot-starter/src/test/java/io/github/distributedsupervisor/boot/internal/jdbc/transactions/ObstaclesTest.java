@@ -2,8 +2,8 @@ package io.github.distributedsupervisor.boot.internal.jdbc.transactions;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.distributedsupervisor.internal.bridge.Obstacle;
 import io.github.distributedsupervisor.internal.turn.transactions.NotCommittedException;
-import io.github.distributedsupervisor.internal.turn.transactions.Obstacle;
 import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
 import java.util.concurrent.TimeUnit;

@@ -1,0 +1,81 @@
+package io.github.distributedsupervisor.internal.bridge;
+
+import io.github.distributedsupervisor.spi.ContextPropagator;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** A propagator with the rules that the starter has chosen for it. */
+public record CarriedContext(ContextPropagator carrier, Travel travel, Role role) implements ContextPropagator {
+
+    private static final Pattern TENANT = Pattern.compile(
+            "(.*[.$])?(current|x)?[-_]?tenant[-_.]?(id|identifier|key|code|context)?(holder)?((threadlocal)?accessor)?",
+            Pattern.CASE_INSENSITIVE);
+
+    /** When a value travels with a message. */
+    public enum Travel {
+        /** A message is refused if its value cannot be sent or restored. */
+        ALWAYS,
+        /** The application has not asked for it, so a value that cannot be sent or is large stays behind. */
+        IF_POSSIBLE,
+        /**
+         * The propagator compares what the others have restored with what the sender had. So it comes after them, and gets no value
+         * if a child has other values than the sender on purpose.
+         */
+        AS_CHECK,
+        /** The propagator only removes the values that children leave on their threads. */
+        NEVER
+    }
+
+    /** What a value says about the caller. */
+    public enum Role {
+        NONE,
+        /** The retry of a request key must have the same value. */
+        CALLER,
+        /** Like {@link #CALLER}, and it names the tenant. */
+        TENANT
+    }
+
+    /** The rules for a propagator of the application. */
+    public static CarriedContext of(ContextPropagator propagator) {
+        return propagator instanceof CarriedContext carried
+                ? carried
+                : new CarriedContext(
+                        propagator, Travel.ALWAYS, propagator.name().equals("tenant") ? Role.TENANT : Role.CALLER);
+    }
+
+    /** The name that is most like tenant, tenantId, TENANT_ID or com.example.TenantContext; null if none is. */
+    public static @Nullable String tenantAmong(Collection<String> names) {
+        return names.stream()
+                .filter(TENANT.asMatchPredicate())
+                .min(Comparator.comparing(String::length).thenComparing(Comparator.naturalOrder()))
+                .orElse(null);
+    }
+
+    /** Whether an entry of the MDC may hold the tenant. A wrong guess only makes batches smaller, so it is generous. */
+    public static boolean mayNameTenant(String key) {
+        return key.toLowerCase(Locale.ROOT).contains("tenant");
+    }
+
+    @Override
+    public String name() {
+        return carrier.name();
+    }
+
+    @Override
+    public @Nullable Object capture() {
+        return travel == Travel.NEVER ? null : carrier.capture();
+    }
+
+    @Override
+    public Runnable restore(@Nullable Object value) {
+        return carrier.restore(value);
+    }
+
+    @Override
+    public @Nullable Object identityOf(Object value) {
+        return carrier.identityOf(value);
+    }
+}

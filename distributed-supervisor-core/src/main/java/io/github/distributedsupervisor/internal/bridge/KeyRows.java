@@ -1,0 +1,76 @@
+package io.github.distributedsupervisor.internal.bridge;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.UUID;
+
+/** The events of a listener that has a key, as its table gives them out. Any thread; the methods block. */
+public interface KeyRows {
+
+    /** Stands for the key of a message that has none. All keys are above it. */
+    long NONE = 0;
+
+    long HIGHEST = Long.MAX_VALUE;
+
+    /**
+     * Whose events are meant.
+     *
+     * @param formerReceivers the earlier names of the listener, under which events of the same keys may wait
+     * @param perKey how many events of one key may run at once; 1 gives them an order
+     */
+    record Scope(String receiver, List<String> formerReceivers, int perKey) {
+
+        public static Scope of(DurableListener listener) {
+            List<String> receivers = listener.names().stream()
+                    .map(name -> name + ":" + DurableListener.ID)
+                    .toList();
+            return new Scope(receivers.get(0), receivers.subList(1, receivers.size()), listener.concurrencyPerKey());
+        }
+
+        public boolean isOrdered() {
+            return perKey == 1;
+        }
+    }
+
+    /**
+     * One of the first due events of a key.
+     *
+     * @param follows whether an earlier event of its key waits for a retry. In an order, a dead letter and an event
+     *     under a former name count too. It must be of the same snapshot as the row
+     */
+    record First(long key, long id, boolean hasFailed, boolean follows) {}
+
+    /**
+     * The first events of neighbouring keys, by key and id.
+     *
+     * @param last no key up to this one is left out; {@link #HIGHEST} at the end
+     */
+    record Page(List<First> rows, long last) {}
+
+    /**
+     * Returns what the table has in place of a key. So each key fits an index, and no collation makes two of them equal.
+     * Two keys with the same hash only share their order and their limit. Waiting events have it, so it must not change.
+     */
+    static long hashOf(String key) {
+        UUID digest = UUID.nameUUIDFromBytes(key.getBytes(StandardCharsets.UTF_8));
+        return Math.max(NONE + 1, (digest.getMostSignificantBits() ^ digest.getLeastSignificantBits()) >>> 1);
+    }
+
+    /** Has up to {@link Scope#perKey} rows for each of the next keys. It may have fewer keys than asked for. */
+    Page after(Scope scope, long key, int keys);
+
+    /** The same rows for some keys. */
+    List<First> of(Scope scope, List<Long> keys);
+
+    /** The keys of the due events with the highest ids, of which it reads no more than the limit. A key may come twice. */
+    List<Long> newest(String receiver, int limit);
+
+    /** The beginnings of those of these events that are due; none while the listener is paused. */
+    List<StoredMessage> withIds(String receiver, List<Long> ids);
+
+    /** Gives some due events without a key their ids as keys, so that they wait for no other. Returns whether there was one. */
+    boolean adopt(String receiver);
+
+    /** Counts the due events that follow an event in its key, up to a limit. */
+    int behind(String receiver, long id, int limit);
+}
