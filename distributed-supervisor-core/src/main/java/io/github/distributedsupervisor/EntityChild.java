@@ -1,7 +1,7 @@
 package io.github.distributedsupervisor;
 
 import io.github.distributedsupervisor.internal.support.CurrentChild;
-import io.github.distributedsupervisor.internal.turn.EntityState;
+import io.github.distributedsupervisor.internal.turn.state.EntityState;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 

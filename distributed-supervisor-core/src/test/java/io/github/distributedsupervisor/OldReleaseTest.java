@@ -17,7 +17,7 @@ import io.github.distributedsupervisor.internal.transport.NodeRequest;
 import io.github.distributedsupervisor.internal.transport.NodeRequest.MembershipRequest;
 import io.github.distributedsupervisor.internal.transport.Receiver;
 import io.github.distributedsupervisor.internal.transport.Transport;
-import io.github.distributedsupervisor.internal.turn.PlainCodec;
+import io.github.distributedsupervisor.internal.turn.hosting.PlainCodec;
 import java.util.Objects;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;

@@ -14,7 +14,7 @@ import io.github.distributedsupervisor.internal.transport.HazelcastTransport;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
 import io.github.distributedsupervisor.internal.transport.NodeRequest;
 import io.github.distributedsupervisor.internal.transport.NodeRequest.ChildRequest;
-import io.github.distributedsupervisor.internal.turn.PlainCodec;
+import io.github.distributedsupervisor.internal.turn.hosting.PlainCodec;
 import io.github.distributedsupervisor.operations.SupervisorOperations;
 import java.time.Duration;
 import java.util.List;

@@ -17,7 +17,7 @@ import io.github.distributedsupervisor.internal.records.MapAccess;
 import io.github.distributedsupervisor.internal.records.PoisonSuspicion;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.transport.MapOperations;
-import io.github.distributedsupervisor.internal.turn.ChildWatch;
+import io.github.distributedsupervisor.internal.turn.hosting.ChildWatch;
 import io.github.distributedsupervisor.operations.NodeReport;
 import java.nio.file.Path;
 import java.time.Duration;

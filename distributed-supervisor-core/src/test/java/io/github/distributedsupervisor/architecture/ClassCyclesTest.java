@@ -11,8 +11,8 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import io.github.distributedsupervisor.internal.host.HostedChild;
-import io.github.distributedsupervisor.internal.turn.ProcessOwner;
-import io.github.distributedsupervisor.internal.turn.RunningChild;
+import io.github.distributedsupervisor.internal.turn.hosting.ProcessOwner;
+import io.github.distributedsupervisor.internal.turn.hosting.RunningChild;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -52,12 +52,13 @@ class ClassCyclesTest {
                 .importPackages(INTERNAL + internalPackage);
     }
 
-    /** One slice for each top-level class of a package, with its nested classes. */
+    /** One slice for each top-level class of a package and its parts, with its nested classes. */
     private record TopLevelClasses(String packageName) implements SliceAssignment {
 
         @Override
         public SliceIdentifier getIdentifierOf(JavaClass type) {
-            return type.getPackageName().equals(packageName)
+            return (type.getPackageName() + ".").startsWith(packageName + ".")
+                            && !type.getPackageName().equals(INTERNAL + "turn.classes")
                     ? SliceIdentifier.of(type.getName().replaceFirst("\\$.*", ""))
                     : SliceIdentifier.ignore();
         }

@@ -5,7 +5,7 @@ import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.ChildStatus;
 import io.github.distributedsupervisor.StopReason;
 import io.github.distributedsupervisor.internal.calls.content.Envelope.Kind;
-import io.github.distributedsupervisor.internal.turn.ReflectiveChildFactory;
+import io.github.distributedsupervisor.internal.turn.hosting.ReflectiveChildFactory;
 import io.github.distributedsupervisor.spi.ChildFactory;
 import io.github.distributedsupervisor.test.internal.transactions.CommitFaults.Fault;
 import java.time.Duration;

@@ -4,7 +4,7 @@ import io.github.distributedsupervisor.EntityName;
 import io.github.distributedsupervisor.internal.bridge.MessageTable;
 import io.github.distributedsupervisor.internal.calls.content.MessageContent;
 import io.github.distributedsupervisor.internal.delivery.SendingNode;
-import io.github.distributedsupervisor.internal.turn.Observing;
+import io.github.distributedsupervisor.internal.turn.hosting.Observing;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;

@@ -4,7 +4,7 @@ import io.github.distributedsupervisor.internal.calls.content.CallNumber;
 import io.github.distributedsupervisor.internal.calls.content.Envelope;
 import io.github.distributedsupervisor.internal.calls.content.OnceMethod;
 import io.github.distributedsupervisor.internal.calls.content.Reply;
-import io.github.distributedsupervisor.internal.turn.OnceCall;
+import io.github.distributedsupervisor.internal.turn.state.OnceCall;
 import java.util.ArrayDeque;
 import java.util.Map;
 import java.util.NavigableSet;

@@ -8,7 +8,7 @@ import io.github.distributedsupervisor.internal.calls.content.OnceMethod;
 import io.github.distributedsupervisor.internal.calls.content.Payload;
 import io.github.distributedsupervisor.internal.calls.content.Rejection;
 import io.github.distributedsupervisor.internal.calls.content.Reply;
-import io.github.distributedsupervisor.internal.turn.OnceCall;
+import io.github.distributedsupervisor.internal.turn.state.OnceCall;
 import io.github.distributedsupervisor.spi.MessageCodec;
 import java.util.Collections;
 import java.util.Map;

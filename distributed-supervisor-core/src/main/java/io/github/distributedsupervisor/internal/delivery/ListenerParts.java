@@ -11,8 +11,8 @@ import io.github.distributedsupervisor.internal.support.CurrentChild;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.support.Timer;
 import io.github.distributedsupervisor.internal.turn.Attempt;
-import io.github.distributedsupervisor.internal.turn.ProcessOwner;
-import io.github.distributedsupervisor.internal.turn.ProcessServices;
+import io.github.distributedsupervisor.internal.turn.hosting.ProcessOwner;
+import io.github.distributedsupervisor.internal.turn.hosting.ProcessServices;
 import java.util.Collections;
 import java.util.List;
 

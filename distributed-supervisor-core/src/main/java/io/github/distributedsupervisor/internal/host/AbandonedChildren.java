@@ -2,7 +2,7 @@ package io.github.distributedsupervisor.internal.host;
 
 import io.github.distributedsupervisor.internal.support.CurrentChild;
 import io.github.distributedsupervisor.internal.support.LogText;
-import io.github.distributedsupervisor.internal.turn.RunningChild.Stopped;
+import io.github.distributedsupervisor.internal.turn.hosting.RunningChild.Stopped;
 import java.util.concurrent.atomic.LongAdder;
 import org.slf4j.Logger;
 

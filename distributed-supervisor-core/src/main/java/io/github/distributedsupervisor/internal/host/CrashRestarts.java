@@ -13,8 +13,8 @@ import io.github.distributedsupervisor.internal.records.SpecNotes;
 import io.github.distributedsupervisor.internal.support.BackOff;
 import io.github.distributedsupervisor.internal.support.FatalError;
 import io.github.distributedsupervisor.internal.support.Time;
-import io.github.distributedsupervisor.internal.turn.InstanceEnd;
-import io.github.distributedsupervisor.internal.turn.RestartDelay;
+import io.github.distributedsupervisor.internal.turn.rules.InstanceEnd;
+import io.github.distributedsupervisor.internal.turn.rules.RestartDelay;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -12,7 +12,7 @@ import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.support.Time;
-import io.github.distributedsupervisor.internal.turn.RestartDelay;
+import io.github.distributedsupervisor.internal.turn.rules.RestartDelay;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.function.UnaryOperator;

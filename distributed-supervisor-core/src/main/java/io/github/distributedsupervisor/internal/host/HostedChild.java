@@ -8,9 +8,9 @@ import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.SpecNotes;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
-import io.github.distributedsupervisor.internal.turn.InstanceEnd;
-import io.github.distributedsupervisor.internal.turn.Mailbox;
-import io.github.distributedsupervisor.internal.turn.RunningChild;
+import io.github.distributedsupervisor.internal.turn.hosting.RunningChild;
+import io.github.distributedsupervisor.internal.turn.mailbox.Mailbox;
+import io.github.distributedsupervisor.internal.turn.rules.InstanceEnd;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -73,7 +73,7 @@ public final class HostedChild {
     /** When it began to handle messages; {@link #NOT_OPEN} when it does not. */
     private long openedAtMillis = NOT_OPEN;
 
-    /** See {@link io.github.distributedsupervisor.internal.turn.Reception#failedOverAt}. */
+    /** See {@link io.github.distributedsupervisor.internal.turn.hosting.Reception#failedOverAt}. */
     volatile long failedOverAt;
 
     /** The alarm for its next run. */

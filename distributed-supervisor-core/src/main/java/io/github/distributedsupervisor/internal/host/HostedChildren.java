@@ -1,7 +1,7 @@
 package io.github.distributedsupervisor.internal.host;
 
 import io.github.distributedsupervisor.internal.records.ChildRecord;
-import io.github.distributedsupervisor.internal.turn.RunningChild;
+import io.github.distributedsupervisor.internal.turn.hosting.RunningChild;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;

@@ -4,7 +4,7 @@ import io.github.distributedsupervisor.Shutdown;
 import io.github.distributedsupervisor.StopReason;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.support.LogText;
-import io.github.distributedsupervisor.internal.turn.RunningChild;
+import io.github.distributedsupervisor.internal.turn.hosting.RunningChild;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 

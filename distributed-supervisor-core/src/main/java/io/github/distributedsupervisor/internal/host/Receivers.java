@@ -6,7 +6,7 @@ import io.github.distributedsupervisor.internal.bridge.MessagePolicies;
 import io.github.distributedsupervisor.internal.bridge.MessageTable;
 import io.github.distributedsupervisor.internal.bridge.Shares;
 import io.github.distributedsupervisor.internal.bridge.Shares.Group;
-import io.github.distributedsupervisor.internal.turn.Reception;
+import io.github.distributedsupervisor.internal.turn.hosting.Reception;
 import java.time.Duration;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;

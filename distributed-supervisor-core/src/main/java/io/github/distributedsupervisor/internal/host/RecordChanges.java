@@ -6,7 +6,7 @@ import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.time.RunPlanner;
-import io.github.distributedsupervisor.internal.turn.ChildChange;
+import io.github.distributedsupervisor.internal.turn.hosting.ChildChange;
 
 /** Calculates what a {@link ChildWriter} writes, and what it means when the writer finds another record than its own. */
 final class RecordChanges {

@@ -1,7 +1,7 @@
 package io.github.distributedsupervisor.internal.host;
 
 import io.github.distributedsupervisor.internal.support.LogText;
-import io.github.distributedsupervisor.internal.turn.RunningChild;
+import io.github.distributedsupervisor.internal.turn.hosting.RunningChild;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;

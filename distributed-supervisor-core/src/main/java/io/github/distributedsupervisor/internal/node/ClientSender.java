@@ -10,7 +10,7 @@ import io.github.distributedsupervisor.internal.host.ChildTypes;
 import io.github.distributedsupervisor.internal.host.HostedChild;
 import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.support.Time;
-import io.github.distributedsupervisor.internal.turn.Observing;
+import io.github.distributedsupervisor.internal.turn.hosting.Observing;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;

@@ -12,7 +12,7 @@ import io.github.distributedsupervisor.internal.records.rows.StoreClock;
 import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.time.ClusterTime;
-import io.github.distributedsupervisor.internal.turn.Observing;
+import io.github.distributedsupervisor.internal.turn.hosting.Observing;
 import io.github.distributedsupervisor.spi.ChildFactory;
 import io.github.distributedsupervisor.spi.MessageCodec;
 import io.github.distributedsupervisor.spi.MessageObserver;

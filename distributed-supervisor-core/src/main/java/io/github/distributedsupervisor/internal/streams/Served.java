@@ -1,7 +1,7 @@
 package io.github.distributedsupervisor.internal.streams;
 
 import io.github.distributedsupervisor.exception.ChildReplyException;
-import io.github.distributedsupervisor.internal.turn.Invoker;
+import io.github.distributedsupervisor.internal.turn.work.Invoker;
 
 /** A stream or a call that can be cancelled, on the node of its child. It exists from the arrival of its message. */
 sealed interface Served extends Invoker permits ServedCall, ServedStream {

@@ -7,7 +7,7 @@ import io.github.distributedsupervisor.internal.calls.content.Envelope;
 import io.github.distributedsupervisor.internal.calls.content.Reply;
 import io.github.distributedsupervisor.internal.calls.content.UncallableException;
 import io.github.distributedsupervisor.internal.support.FailureText;
-import io.github.distributedsupervisor.internal.turn.BackgroundWork;
+import io.github.distributedsupervisor.internal.turn.work.BackgroundWork;
 import java.util.Objects;
 import java.util.concurrent.Flow;
 import java.util.function.Consumer;

@@ -7,7 +7,7 @@ import io.github.distributedsupervisor.internal.support.FatalError;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.SharedSpace;
 import io.github.distributedsupervisor.internal.support.Time;
-import io.github.distributedsupervisor.internal.turn.Invoker;
+import io.github.distributedsupervisor.internal.turn.work.Invoker;
 import io.github.distributedsupervisor.operations.OpenStreams;
 import io.github.distributedsupervisor.spi.MessageCodec;
 import java.util.Map;

@@ -14,9 +14,13 @@ import io.github.distributedsupervisor.internal.calls.content.MessageContent;
 import io.github.distributedsupervisor.internal.calls.content.UncallableException;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.NodeKillers;
-import io.github.distributedsupervisor.internal.turn.TurnRules.ChildKind;
-import io.github.distributedsupervisor.internal.turn.TurnRules.End;
-import io.github.distributedsupervisor.internal.turn.TurnRules.WorkKind;
+import io.github.distributedsupervisor.internal.turn.hosting.Observing;
+import io.github.distributedsupervisor.internal.turn.hosting.ProcessServices;
+import io.github.distributedsupervisor.internal.turn.hosting.Reception;
+import io.github.distributedsupervisor.internal.turn.rules.TurnRules;
+import io.github.distributedsupervisor.internal.turn.rules.TurnRules.ChildKind;
+import io.github.distributedsupervisor.internal.turn.rules.TurnRules.End;
+import io.github.distributedsupervisor.internal.turn.rules.TurnRules.WorkKind;
 import io.github.distributedsupervisor.internal.turn.transactions.NotCommittedException;
 import io.github.distributedsupervisor.operations.FailedMessage;
 import io.github.distributedsupervisor.spi.MessageObserver;
@@ -30,7 +34,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One attempt at a durable message or event. A reader chooses the row, and {@link MessageTurn} or {@code ListenerCall}
+ * One attempt at a durable message or event. A reader chooses the row, and {@code MessageTurn} or {@code ListenerCall}
  * runs the method. All else is here, in the order of its steps. Used by one thread at a time.
  */
 public final class Attempt implements Numbered {

@@ -1,6 +1,12 @@
 package io.github.distributedsupervisor.internal.turn;
 
 import io.github.distributedsupervisor.ChildContext.Checkpoint;
+import io.github.distributedsupervisor.internal.turn.hosting.ChildChange;
+import io.github.distributedsupervisor.internal.turn.hosting.Confirmation;
+import io.github.distributedsupervisor.internal.turn.hosting.ProcessServices;
+import io.github.distributedsupervisor.internal.turn.instance.Ending;
+import io.github.distributedsupervisor.internal.turn.instance.InstanceParts;
+import io.github.distributedsupervisor.internal.turn.mailbox.HeldAnswers;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 

@@ -1,5 +1,7 @@
 package io.github.distributedsupervisor.internal.turn;
 
+import io.github.distributedsupervisor.internal.turn.instance.InstanceParts;
+import io.github.distributedsupervisor.internal.turn.rules.TurnRules;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.IdentityHashMap;

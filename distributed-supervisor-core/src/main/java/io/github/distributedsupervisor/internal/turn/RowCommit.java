@@ -2,6 +2,10 @@ package io.github.distributedsupervisor.internal.turn;
 
 import io.github.distributedsupervisor.internal.bridge.Transaction;
 import io.github.distributedsupervisor.internal.support.LogText;
+import io.github.distributedsupervisor.internal.turn.hosting.ChildChange;
+import io.github.distributedsupervisor.internal.turn.hosting.HeldRecord;
+import io.github.distributedsupervisor.internal.turn.instance.InstanceParts;
+import io.github.distributedsupervisor.internal.turn.rules.TransactionOutcome;
 import io.github.distributedsupervisor.internal.turn.transactions.NotCommittedException;
 import io.github.distributedsupervisor.internal.turn.transactions.UnknownCommitException;
 import java.util.List;

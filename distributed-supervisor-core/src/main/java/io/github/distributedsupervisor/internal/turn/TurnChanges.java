@@ -2,6 +2,11 @@ package io.github.distributedsupervisor.internal.turn;
 
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.internal.turn.classes.ChildClass;
+import io.github.distributedsupervisor.internal.turn.hosting.ChildChange;
+import io.github.distributedsupervisor.internal.turn.instance.InstanceParts;
+import io.github.distributedsupervisor.internal.turn.rules.TurnRules;
+import io.github.distributedsupervisor.internal.turn.state.InstanceState;
+import io.github.distributedsupervisor.internal.turn.state.Reminders;
 import java.lang.reflect.Modifier;
 import java.util.Arrays;
 import java.util.Objects;

@@ -2,7 +2,11 @@ package io.github.distributedsupervisor.internal.turn;
 
 import io.github.distributedsupervisor.internal.bridge.Job;
 import io.github.distributedsupervisor.internal.bridge.Obstacle;
-import io.github.distributedsupervisor.internal.turn.TurnRules.WorkKind;
+import io.github.distributedsupervisor.internal.turn.mailbox.Delivery;
+import io.github.distributedsupervisor.internal.turn.mailbox.HeldAnswers;
+import io.github.distributedsupervisor.internal.turn.rules.EndOfTurn;
+import io.github.distributedsupervisor.internal.turn.rules.TurnRules;
+import io.github.distributedsupervisor.internal.turn.rules.TurnRules.WorkKind;
 import java.lang.reflect.Method;
 import org.jspecify.annotations.Nullable;
 

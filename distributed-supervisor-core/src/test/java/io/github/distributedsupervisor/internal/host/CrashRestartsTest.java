@@ -16,7 +16,7 @@ import io.github.distributedsupervisor.internal.records.PoisonSuspicion;
 import io.github.distributedsupervisor.internal.records.RestartHistory;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.support.Time;
-import io.github.distributedsupervisor.internal.turn.InstanceEnd;
+import io.github.distributedsupervisor.internal.turn.rules.InstanceEnd;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.UUID;

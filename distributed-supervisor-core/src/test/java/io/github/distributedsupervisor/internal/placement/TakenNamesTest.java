@@ -6,7 +6,7 @@ import io.github.distributedsupervisor.Restart;
 import io.github.distributedsupervisor.Shutdown;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
-import io.github.distributedsupervisor.internal.turn.Receipts;
+import io.github.distributedsupervisor.internal.turn.state.Receipts;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;

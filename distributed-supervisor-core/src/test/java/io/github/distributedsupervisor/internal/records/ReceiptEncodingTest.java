@@ -2,7 +2,7 @@ package io.github.distributedsupervisor.internal.records;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.distributedsupervisor.internal.turn.Receipts;
+import io.github.distributedsupervisor.internal.turn.state.Receipts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;

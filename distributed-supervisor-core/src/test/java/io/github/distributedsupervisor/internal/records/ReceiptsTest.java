@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.distributedsupervisor.internal.codec.SimpleValues;
 import io.github.distributedsupervisor.internal.support.Settings;
-import io.github.distributedsupervisor.internal.turn.Receipts;
+import io.github.distributedsupervisor.internal.turn.state.Receipts;
 import java.io.IOException;
 import java.util.HexFormat;
 import java.util.UUID;

@@ -13,7 +13,7 @@ import io.github.distributedsupervisor.internal.host.ChildTypes;
 import io.github.distributedsupervisor.internal.support.SizeLimits;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
 import io.github.distributedsupervisor.internal.transport.NodeRequest.ChildRequest;
-import io.github.distributedsupervisor.internal.turn.OnceCall;
+import io.github.distributedsupervisor.internal.turn.state.OnceCall;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

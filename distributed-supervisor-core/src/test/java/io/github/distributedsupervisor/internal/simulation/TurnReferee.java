@@ -5,7 +5,7 @@ import io.github.distributedsupervisor.internal.calls.content.ValueHash;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.rows.ReceiptTable;
 import io.github.distributedsupervisor.internal.time.RunPlanner;
-import io.github.distributedsupervisor.internal.turn.Receipts;
+import io.github.distributedsupervisor.internal.turn.state.Receipts;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;

@@ -25,7 +25,7 @@ import io.github.distributedsupervisor.internal.placement.decisions.NodeState;
 import io.github.distributedsupervisor.internal.records.Group;
 import io.github.distributedsupervisor.internal.records.RegistrySerialization;
 import io.github.distributedsupervisor.internal.support.SizeLimits;
-import io.github.distributedsupervisor.internal.turn.PlainCodec;
+import io.github.distributedsupervisor.internal.turn.hosting.PlainCodec;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.sql.SQLException;

@@ -13,7 +13,7 @@ import io.github.distributedsupervisor.TestTransports;
 import io.github.distributedsupervisor.internal.calls.content.Envelope;
 import io.github.distributedsupervisor.internal.calls.content.Reply;
 import io.github.distributedsupervisor.internal.support.SizeLimits;
-import io.github.distributedsupervisor.internal.turn.PlainCodec;
+import io.github.distributedsupervisor.internal.turn.hosting.PlainCodec;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -5,7 +5,7 @@ import com.hazelcast.jet.impl.util.Util;
 import io.github.distributedsupervisor.internal.calls.content.Envelope;
 import io.github.distributedsupervisor.internal.calls.content.Reply;
 import io.github.distributedsupervisor.internal.support.SizeLimits;
-import io.github.distributedsupervisor.internal.turn.PlainCodec;
+import io.github.distributedsupervisor.internal.turn.hosting.PlainCodec;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 

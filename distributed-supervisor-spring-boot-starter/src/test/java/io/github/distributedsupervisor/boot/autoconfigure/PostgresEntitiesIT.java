@@ -14,7 +14,7 @@ import io.github.distributedsupervisor.SupervisedChild;
 import io.github.distributedsupervisor.boot.applications.Applications;
 import io.github.distributedsupervisor.exception.ChildNotFoundException;
 import io.github.distributedsupervisor.internal.support.Time;
-import io.github.distributedsupervisor.internal.turn.ChildWatch;
+import io.github.distributedsupervisor.internal.turn.hosting.ChildWatch;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;

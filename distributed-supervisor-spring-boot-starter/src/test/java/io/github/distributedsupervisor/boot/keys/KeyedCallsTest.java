@@ -17,7 +17,7 @@ import io.github.distributedsupervisor.boot.DistributedSupervisorCustomizer;
 import io.github.distributedsupervisor.boot.applications.Applications;
 import io.github.distributedsupervisor.exception.RequestKeyException;
 import io.github.distributedsupervisor.internal.support.Time;
-import io.github.distributedsupervisor.internal.turn.ChildWatch;
+import io.github.distributedsupervisor.internal.turn.hosting.ChildWatch;
 import io.micrometer.context.ContextRegistry;
 import java.time.Duration;
 import java.time.Instant;

@@ -9,7 +9,7 @@ import io.github.distributedsupervisor.RequestKey;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.SupervisedChild;
 import io.github.distributedsupervisor.boot.DistributedSupervisorCustomizer;
-import io.github.distributedsupervisor.internal.turn.ChildWatch;
+import io.github.distributedsupervisor.internal.turn.hosting.ChildWatch;
 import io.github.distributedsupervisor.test.SupervisorCluster;
 import io.github.distributedsupervisor.test.internal.witness.NodeWatch;
 import java.lang.reflect.InvocationTargetException;

@@ -11,7 +11,7 @@ import static org.mockito.Mockito.when;
 
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.internal.calls.content.Envelope;
-import io.github.distributedsupervisor.internal.turn.BackgroundWork;
+import io.github.distributedsupervisor.internal.turn.work.BackgroundWork;
 import java.util.concurrent.Flow;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.BeforeEach;

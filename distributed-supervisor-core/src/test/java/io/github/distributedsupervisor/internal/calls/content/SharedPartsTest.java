@@ -6,7 +6,7 @@ import io.github.distributedsupervisor.internal.codec.DefaultCodec;
 import io.github.distributedsupervisor.internal.codec.Versions;
 import io.github.distributedsupervisor.internal.placement.SameArguments;
 import io.github.distributedsupervisor.internal.support.ValueTree;
-import io.github.distributedsupervisor.internal.turn.EntityState;
+import io.github.distributedsupervisor.internal.turn.state.EntityState;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

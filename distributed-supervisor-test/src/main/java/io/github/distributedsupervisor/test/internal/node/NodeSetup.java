@@ -6,7 +6,7 @@ import com.hazelcast.config.NetworkConfig;
 import com.hazelcast.config.TcpIpConfig;
 import io.github.distributedsupervisor.RecommendedHazelcastSettings;
 import io.github.distributedsupervisor.internal.cluster.database.FailoverTime;
-import io.github.distributedsupervisor.internal.turn.ChildWatch;
+import io.github.distributedsupervisor.internal.turn.hosting.ChildWatch;
 import io.github.distributedsupervisor.test.ClusterConfigurer;
 import io.github.distributedsupervisor.test.internal.database.DatabaseAccess;
 import io.github.distributedsupervisor.test.internal.network.LoopbackNetwork;
