@@ -4,6 +4,7 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPac
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.base.DescribedPredicate;
@@ -111,6 +112,16 @@ class ArchitectureTest {
                                 type -> Stream.of(STORE_TYPES, MEMBERSHIP_TYPES)
                                         .noneMatch(names ->
                                                 names.contains(outermost(type).getSimpleName())))))
+                .check(STARTER);
+    }
+
+    @Test
+    void packagesOfTheStoreFormNoCycle() {
+        slices().matching(ROOT + ".boot.internal.(**)")
+                .that(DescribedPredicate.describe(
+                        "are of the store", slice -> slice.getNamePart(1).startsWith("jdbc")))
+                .should()
+                .beFreeOfCycles()
                 .check(STARTER);
     }
 

@@ -1,7 +1,7 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
-import io.github.distributedsupervisor.boot.internal.jdbc.OnlyProcess;
-import io.github.distributedsupervisor.boot.internal.jdbc.VolatileDatabase;
+import io.github.distributedsupervisor.boot.internal.jdbc.checks.OnlyProcess;
+import io.github.distributedsupervisor.boot.internal.jdbc.checks.VolatileDatabase;
 import io.github.distributedsupervisor.boot.internal.setup.InvalidSupervisorSetupException;
 import io.github.distributedsupervisor.boot.internal.setup.SupervisorProperties;
 import io.github.distributedsupervisor.boot.internal.setup.member.HazelcastConfigs;

@@ -2,7 +2,7 @@ package io.github.distributedsupervisor.boot.autoconfigure;
 
 import io.github.distributedsupervisor.DistributedSupervisorBuilder;
 import io.github.distributedsupervisor.boot.DistributedSupervisorCustomizer;
-import io.github.distributedsupervisor.boot.internal.jdbc.Hikari;
+import io.github.distributedsupervisor.boot.internal.jdbc.connections.Hikari;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
 import io.github.distributedsupervisor.boot.internal.DaemonThread;
-import io.github.distributedsupervisor.boot.internal.jdbc.ListenerClasses;
+import io.github.distributedsupervisor.boot.internal.jdbc.members.ListenerClasses;
 import io.github.distributedsupervisor.boot.internal.listeners.DurableListeners;
 import io.github.distributedsupervisor.internal.support.LogText;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
-import io.github.distributedsupervisor.boot.internal.jdbc.Pools;
+import io.github.distributedsupervisor.boot.internal.jdbc.connections.Pools;
 import io.github.distributedsupervisor.boot.internal.setup.GivenProperties;
 import io.github.distributedsupervisor.boot.internal.setup.PropertyNames;
 import io.github.distributedsupervisor.boot.internal.setup.SetUpRules;

@@ -1,8 +1,8 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
 import com.hazelcast.core.HazelcastInstance;
-import io.github.distributedsupervisor.boot.internal.jdbc.StoredChildren;
-import io.github.distributedsupervisor.boot.internal.jdbc.Tables;
+import io.github.distributedsupervisor.boot.internal.jdbc.checks.StoredChildren;
+import io.github.distributedsupervisor.boot.internal.jdbc.sql.Tables;
 import io.github.distributedsupervisor.boot.internal.listeners.DurableListeners;
 import io.github.distributedsupervisor.boot.internal.setup.SetUp;
 import io.github.distributedsupervisor.boot.internal.setup.SupervisorProperties;

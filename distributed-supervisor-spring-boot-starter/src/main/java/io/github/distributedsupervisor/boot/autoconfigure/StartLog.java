@@ -3,7 +3,7 @@ package io.github.distributedsupervisor.boot.autoconfigure;
 import com.hazelcast.core.HazelcastInstance;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.SupervisorNode;
-import io.github.distributedsupervisor.boot.internal.jdbc.DatabaseKind;
+import io.github.distributedsupervisor.boot.internal.jdbc.checks.DatabaseKind;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.operations.NodeRole;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
-import io.github.distributedsupervisor.boot.internal.jdbc.DatabaseKind;
+import io.github.distributedsupervisor.boot.internal.jdbc.checks.DatabaseKind;
 import io.github.distributedsupervisor.boot.internal.setup.SupervisorProperties;
 import io.github.distributedsupervisor.internal.support.LogText;
 import java.util.ArrayList;

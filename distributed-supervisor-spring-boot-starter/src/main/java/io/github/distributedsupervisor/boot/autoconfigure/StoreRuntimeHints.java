@@ -1,6 +1,6 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
-import io.github.distributedsupervisor.boot.internal.jdbc.SchemaScript;
+import io.github.distributedsupervisor.boot.internal.jdbc.schema.SchemaScript;
 import java.sql.Connection;
 import java.sql.Statement;
 import java.util.List;

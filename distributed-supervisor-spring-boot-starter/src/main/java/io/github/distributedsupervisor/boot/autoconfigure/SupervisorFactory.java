@@ -8,7 +8,7 @@ import io.github.distributedsupervisor.boot.DistributedSupervisorCustomizer;
 import io.github.distributedsupervisor.boot.StoreWentBackEvent;
 import io.github.distributedsupervisor.boot.internal.children.ChildTypes;
 import io.github.distributedsupervisor.boot.internal.jdbc.JdbcClusterDatabase;
-import io.github.distributedsupervisor.boot.internal.jdbc.LockDirectory;
+import io.github.distributedsupervisor.boot.internal.jdbc.members.LockDirectory;
 import io.github.distributedsupervisor.boot.internal.listeners.DurableListeners;
 import io.github.distributedsupervisor.boot.internal.setup.GivenProperties;
 import io.github.distributedsupervisor.boot.internal.setup.InvalidSupervisorSetupException;

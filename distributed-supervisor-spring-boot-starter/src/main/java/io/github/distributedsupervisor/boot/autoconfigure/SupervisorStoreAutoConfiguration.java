@@ -2,13 +2,13 @@ package io.github.distributedsupervisor.boot.autoconfigure;
 
 import com.hazelcast.core.HazelcastInstance;
 import io.github.distributedsupervisor.DistributedSupervisor;
-import io.github.distributedsupervisor.boot.internal.jdbc.ListenerClasses;
-import io.github.distributedsupervisor.boot.internal.jdbc.Owner;
-import io.github.distributedsupervisor.boot.internal.jdbc.Pools;
-import io.github.distributedsupervisor.boot.internal.jdbc.Sessions;
 import io.github.distributedsupervisor.boot.internal.jdbc.StoreDatabase;
+import io.github.distributedsupervisor.boot.internal.jdbc.connections.Pools;
+import io.github.distributedsupervisor.boot.internal.jdbc.connections.Sessions;
+import io.github.distributedsupervisor.boot.internal.jdbc.members.ListenerClasses;
 import io.github.distributedsupervisor.boot.internal.jdbc.pool.PoolProblem;
 import io.github.distributedsupervisor.boot.internal.jdbc.pool.SilentConnections;
+import io.github.distributedsupervisor.boot.internal.jdbc.sql.Owner;
 import io.github.distributedsupervisor.boot.internal.jdbc.transactions.TransactionManagers;
 import io.github.distributedsupervisor.boot.internal.jdbc.transactions.TransactionalMethods;
 import io.github.distributedsupervisor.boot.internal.listeners.DurableListeners;

@@ -2,12 +2,12 @@ package io.github.distributedsupervisor.boot.autoconfigure;
 
 import io.github.distributedsupervisor.boot.internal.OncePerClusterChildren;
 import io.github.distributedsupervisor.boot.internal.children.ChildTypes;
-import io.github.distributedsupervisor.boot.internal.jdbc.Pools;
-import io.github.distributedsupervisor.boot.internal.jdbc.TurnStatements;
+import io.github.distributedsupervisor.boot.internal.jdbc.connections.Pools;
 import io.github.distributedsupervisor.boot.internal.jdbc.transactions.ManagerListener;
 import io.github.distributedsupervisor.boot.internal.jdbc.transactions.SpringTransactions;
 import io.github.distributedsupervisor.boot.internal.jdbc.transactions.TransactionManagers;
 import io.github.distributedsupervisor.boot.internal.jdbc.transactions.TransactionalMethods;
+import io.github.distributedsupervisor.boot.internal.jdbc.transactions.TurnStatements;
 import io.github.distributedsupervisor.boot.internal.listeners.DurableListeners;
 import io.github.distributedsupervisor.boot.internal.setup.InvalidSupervisorSetupException;
 import io.github.distributedsupervisor.boot.internal.setup.SetUp;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.DistributedSupervisor;
-import io.github.distributedsupervisor.boot.internal.jdbc.StoreSchema;
-import io.github.distributedsupervisor.boot.internal.jdbc.Tables;
+import io.github.distributedsupervisor.boot.internal.jdbc.schema.StoreSchema;
+import io.github.distributedsupervisor.boot.internal.jdbc.sql.Tables;
 import io.github.distributedsupervisor.boot.internal.setup.SupervisorProperties;
 import io.github.distributedsupervisor.internal.bridge.StoredChild;
 import java.sql.Connection;

@@ -14,7 +14,7 @@ import io.github.distributedsupervisor.Durable;
 import io.github.distributedsupervisor.Restart;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.SupervisedChild;
-import io.github.distributedsupervisor.boot.internal.jdbc.Pools;
+import io.github.distributedsupervisor.boot.internal.jdbc.connections.Pools;
 import io.github.distributedsupervisor.exception.ChildStartException;
 import io.github.distributedsupervisor.internal.bridge.StoredChild;
 import io.github.distributedsupervisor.internal.records.rows.ClusterDatabase;

@@ -48,7 +48,7 @@ class MariaDbIndexesIT {
     @CsvSource({"RENAME INDEX # TO `new #`, false", "DROP INDEX #, true", "ALTER INDEX # INVISIBLE, true"})
     void eachQueryGoesOn(String change, boolean warns, CapturedOutput output) {
         LoggingSystem.get(getClass().getClassLoader())
-                .setLogLevel("io.github.distributedsupervisor.boot.internal.jdbc.IndexHints", LogLevel.WARN);
+                .setLogLevel("io.github.distributedsupervisor.boot.internal.jdbc.schema.IndexHints", LogLevel.WARN);
         start().insert(new MessageTable.NewMessage("a:1", 1, false, new byte[1]));
         List<Runnable> running = new ArrayList<>();
         for (Consumer<MessageTable> query : QUERIES) {

@@ -2,9 +2,9 @@ package io.github.distributedsupervisor.boot.autoconfigure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.distributedsupervisor.boot.internal.jdbc.Dialect;
-import io.github.distributedsupervisor.boot.internal.jdbc.LockDirectory;
-import io.github.distributedsupervisor.boot.internal.jdbc.SchemaScript;
+import io.github.distributedsupervisor.boot.internal.jdbc.members.LockDirectory;
+import io.github.distributedsupervisor.boot.internal.jdbc.schema.SchemaScript;
+import io.github.distributedsupervisor.boot.internal.jdbc.sql.Dialect;
 import io.github.distributedsupervisor.boot.internal.setup.InvalidSupervisorSetupException;
 import io.github.distributedsupervisor.internal.records.Group;
 import io.github.distributedsupervisor.internal.records.GroupStore;

@@ -2,7 +2,7 @@ package io.github.distributedsupervisor.boot.autoconfigure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.distributedsupervisor.boot.internal.jdbc.DatabaseKind;
+import io.github.distributedsupervisor.boot.internal.jdbc.checks.DatabaseKind;
 import io.github.distributedsupervisor.boot.internal.setup.InvalidSupervisorSetupException;
 import io.github.distributedsupervisor.boot.internal.setup.SupervisorProperties;
 import java.nio.file.Path;

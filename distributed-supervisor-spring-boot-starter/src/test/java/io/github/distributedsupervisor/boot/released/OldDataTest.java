@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import io.github.distributedsupervisor.boot.internal.jdbc.HiddenChildren;
-import io.github.distributedsupervisor.boot.internal.jdbc.OldData;
-import io.github.distributedsupervisor.boot.internal.jdbc.Owner;
 import io.github.distributedsupervisor.boot.internal.jdbc.StoreDatabase;
-import io.github.distributedsupervisor.boot.internal.jdbc.Tables;
+import io.github.distributedsupervisor.boot.internal.jdbc.checks.HiddenChildren;
+import io.github.distributedsupervisor.boot.internal.jdbc.members.OldData;
+import io.github.distributedsupervisor.boot.internal.jdbc.sql.Owner;
+import io.github.distributedsupervisor.boot.internal.jdbc.sql.Tables;
 import io.github.distributedsupervisor.boot.internal.setup.InvalidSupervisorSetupException;
 import io.github.distributedsupervisor.boot.internal.setup.SupervisorProperties;
 import io.github.distributedsupervisor.internal.cluster.database.Successors;

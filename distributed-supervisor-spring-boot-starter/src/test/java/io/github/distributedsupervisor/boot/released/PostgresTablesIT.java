@@ -3,9 +3,9 @@ package io.github.distributedsupervisor.boot.released;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.github.distributedsupervisor.boot.internal.jdbc.SchemaScript;
 import io.github.distributedsupervisor.boot.internal.jdbc.StoreDatabase;
-import io.github.distributedsupervisor.boot.internal.jdbc.StoreSchema;
+import io.github.distributedsupervisor.boot.internal.jdbc.schema.SchemaScript;
+import io.github.distributedsupervisor.boot.internal.jdbc.schema.StoreSchema;
 import io.github.distributedsupervisor.boot.internal.setup.SupervisorProperties.Store;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;

@@ -12,7 +12,7 @@ import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.NodePin;
 import io.github.distributedsupervisor.Restart;
 import io.github.distributedsupervisor.RestartIntensity;
-import io.github.distributedsupervisor.boot.internal.jdbc.SchemaScript;
+import io.github.distributedsupervisor.boot.internal.jdbc.schema.SchemaScript;
 import io.github.distributedsupervisor.boot.released.RowsFixtureWriter.Wallet;
 import io.github.distributedsupervisor.exception.ChildNotFoundException;
 import io.github.distributedsupervisor.exception.RequestKeyException;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import io.github.distributedsupervisor.boot.internal.jdbc.SchemaScript;
 import io.github.distributedsupervisor.boot.internal.jdbc.StoreDatabase;
-import io.github.distributedsupervisor.boot.internal.jdbc.StoreSchema;
-import io.github.distributedsupervisor.boot.internal.jdbc.Tables;
+import io.github.distributedsupervisor.boot.internal.jdbc.schema.SchemaScript;
+import io.github.distributedsupervisor.boot.internal.jdbc.schema.StoreSchema;
+import io.github.distributedsupervisor.boot.internal.jdbc.sql.Tables;
 import io.github.distributedsupervisor.boot.internal.setup.InvalidSupervisorSetupException;
 import io.github.distributedsupervisor.boot.internal.setup.SupervisorProperties.InitializeSchema;
 import io.github.distributedsupervisor.boot.internal.setup.SupervisorProperties.Store;

@@ -1,6 +1,6 @@
 package io.github.distributedsupervisor.boot.internal.context;
 
-import io.github.distributedsupervisor.boot.internal.jdbc.Pools;
+import io.github.distributedsupervisor.boot.internal.jdbc.connections.Pools;
 import javax.sql.DataSource;
 import org.hibernate.boot.SessionFactoryBuilder;
 import org.hibernate.boot.spi.SessionFactoryOptions;

@@ -1,6 +1,6 @@
 package io.github.distributedsupervisor.boot.internal.context;
 
-import io.github.distributedsupervisor.boot.internal.jdbc.Pools;
+import io.github.distributedsupervisor.boot.internal.jdbc.connections.Pools;
 import java.lang.reflect.Method;
 import java.util.Comparator;
 import java.util.HashMap;

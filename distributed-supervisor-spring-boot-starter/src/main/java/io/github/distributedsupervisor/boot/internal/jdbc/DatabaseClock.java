@@ -1,5 +1,8 @@
 package io.github.distributedsupervisor.boot.internal.jdbc;
 
+import io.github.distributedsupervisor.boot.internal.jdbc.connections.Purpose;
+import io.github.distributedsupervisor.boot.internal.jdbc.connections.Statements;
+import io.github.distributedsupervisor.boot.internal.jdbc.sql.Dialect;
 import java.time.Instant;
 
 /** Reads the clock of the database as a number, so that no time zone of a session or driver affects it. */

@@ -1,5 +1,14 @@
 package io.github.distributedsupervisor.boot.internal.jdbc;
 
+import io.github.distributedsupervisor.boot.internal.jdbc.connections.Purpose;
+import io.github.distributedsupervisor.boot.internal.jdbc.connections.Statements;
+import io.github.distributedsupervisor.boot.internal.jdbc.connections.TablePlace;
+import io.github.distributedsupervisor.boot.internal.jdbc.members.JdbcGroupStore;
+import io.github.distributedsupervisor.boot.internal.jdbc.rows.JdbcRowTable;
+import io.github.distributedsupervisor.boot.internal.jdbc.rows.OwnedRowWrites;
+import io.github.distributedsupervisor.boot.internal.jdbc.sql.Owner;
+import io.github.distributedsupervisor.boot.internal.jdbc.sql.Tables;
+import io.github.distributedsupervisor.boot.internal.jdbc.transactions.RowInTransaction;
 import io.github.distributedsupervisor.internal.bridge.MessageTable;
 import io.github.distributedsupervisor.internal.bridge.RequestThreads;
 import io.github.distributedsupervisor.internal.bridge.Transactions;

@@ -1,5 +1,17 @@
 package io.github.distributedsupervisor.boot.internal.jdbc;
 
+import io.github.distributedsupervisor.boot.internal.jdbc.checks.CommitCheck;
+import io.github.distributedsupervisor.boot.internal.jdbc.checks.Durability;
+import io.github.distributedsupervisor.boot.internal.jdbc.checks.SupportedDatabases;
+import io.github.distributedsupervisor.boot.internal.jdbc.connections.Connector;
+import io.github.distributedsupervisor.boot.internal.jdbc.connections.Link;
+import io.github.distributedsupervisor.boot.internal.jdbc.connections.Pools;
+import io.github.distributedsupervisor.boot.internal.jdbc.connections.Purpose;
+import io.github.distributedsupervisor.boot.internal.jdbc.connections.Statements;
+import io.github.distributedsupervisor.boot.internal.jdbc.connections.StoreConnections;
+import io.github.distributedsupervisor.boot.internal.jdbc.sql.Dialect;
+import io.github.distributedsupervisor.boot.internal.jdbc.sql.TableSearch;
+import io.github.distributedsupervisor.boot.internal.jdbc.sql.Tables;
 import io.github.distributedsupervisor.boot.internal.setup.SupervisorProperties;
 import io.github.distributedsupervisor.internal.support.LogText;
 import javax.sql.DataSource;

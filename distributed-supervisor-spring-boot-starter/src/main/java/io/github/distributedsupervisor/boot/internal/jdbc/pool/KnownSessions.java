@@ -1,7 +1,7 @@
 package io.github.distributedsupervisor.boot.internal.jdbc.pool;
 
-import io.github.distributedsupervisor.boot.internal.jdbc.DriverSession;
-import io.github.distributedsupervisor.boot.internal.jdbc.Sessions.Listing;
+import io.github.distributedsupervisor.boot.internal.jdbc.connections.DriverSession;
+import io.github.distributedsupervisor.boot.internal.jdbc.connections.Sessions.Listing;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,6 +1,6 @@
 package io.github.distributedsupervisor.boot.internal.jdbc.pool;
 
-import io.github.distributedsupervisor.boot.internal.jdbc.Hikari;
+import io.github.distributedsupervisor.boot.internal.jdbc.connections.Hikari;
 import io.github.distributedsupervisor.internal.bridge.PoolGate;
 import java.lang.ref.WeakReference;
 import java.util.Map;

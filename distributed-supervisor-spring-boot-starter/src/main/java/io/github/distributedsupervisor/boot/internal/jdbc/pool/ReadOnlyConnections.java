@@ -2,8 +2,8 @@ package io.github.distributedsupervisor.boot.internal.jdbc.pool;
 
 import static io.github.distributedsupervisor.boot.internal.jdbc.pool.PoolProblem.Kind.READ_ONLY;
 
-import io.github.distributedsupervisor.boot.internal.jdbc.Hikari;
-import io.github.distributedsupervisor.boot.internal.jdbc.Sessions;
+import io.github.distributedsupervisor.boot.internal.jdbc.connections.Hikari;
+import io.github.distributedsupervisor.boot.internal.jdbc.connections.Sessions;
 import io.github.distributedsupervisor.internal.support.LogText;
 import java.sql.Connection;
 import java.sql.SQLException;

@@ -1,9 +1,9 @@
 package io.github.distributedsupervisor.boot.internal.jdbc.pool;
 
 import io.github.distributedsupervisor.boot.internal.DaemonThread;
-import io.github.distributedsupervisor.boot.internal.jdbc.DriverSession;
-import io.github.distributedsupervisor.boot.internal.jdbc.Hikari;
-import io.github.distributedsupervisor.boot.internal.jdbc.Sessions;
+import io.github.distributedsupervisor.boot.internal.jdbc.connections.DriverSession;
+import io.github.distributedsupervisor.boot.internal.jdbc.connections.Hikari;
+import io.github.distributedsupervisor.boot.internal.jdbc.connections.Sessions;
 import io.github.distributedsupervisor.internal.support.LogText;
 import java.io.IOException;
 import java.sql.Connection;

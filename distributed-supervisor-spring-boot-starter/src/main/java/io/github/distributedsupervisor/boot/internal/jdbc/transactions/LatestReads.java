@@ -1,6 +1,6 @@
 package io.github.distributedsupervisor.boot.internal.jdbc.transactions;
 
-import io.github.distributedsupervisor.boot.internal.jdbc.TablePlace;
+import io.github.distributedsupervisor.boot.internal.jdbc.connections.TablePlace;
 import io.github.distributedsupervisor.internal.support.LogText;
 import java.sql.SQLException;
 import javax.sql.DataSource;

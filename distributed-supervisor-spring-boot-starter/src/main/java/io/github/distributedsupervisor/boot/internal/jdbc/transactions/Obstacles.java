@@ -1,6 +1,6 @@
 package io.github.distributedsupervisor.boot.internal.jdbc.transactions;
 
-import io.github.distributedsupervisor.boot.internal.jdbc.SqlFailure;
+import io.github.distributedsupervisor.boot.internal.jdbc.sql.SqlFailure;
 import io.github.distributedsupervisor.internal.bridge.Obstacle;
 import io.github.distributedsupervisor.internal.turn.transactions.NotCommittedException;
 import io.github.distributedsupervisor.internal.turn.transactions.UnknownCommitException;

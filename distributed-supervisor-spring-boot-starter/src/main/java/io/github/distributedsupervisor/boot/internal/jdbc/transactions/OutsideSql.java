@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.boot.internal.jdbc.transactions;
 
-import io.github.distributedsupervisor.boot.internal.jdbc.WriteProbe;
 import io.github.distributedsupervisor.internal.bridge.CurrentEvent;
 import io.github.distributedsupervisor.internal.bridge.SupervisorOfTest;
 import io.github.distributedsupervisor.internal.support.LogText;

@@ -1,8 +1,8 @@
 package io.github.distributedsupervisor.boot.internal.jdbc.transactions;
 
 import io.github.distributedsupervisor.boot.internal.context.Routers;
-import io.github.distributedsupervisor.boot.internal.jdbc.Pools;
-import io.github.distributedsupervisor.boot.internal.jdbc.SameDataSource;
+import io.github.distributedsupervisor.boot.internal.jdbc.connections.Pools;
+import io.github.distributedsupervisor.boot.internal.jdbc.connections.SameDataSource;
 import java.sql.Connection;
 import java.sql.SQLException;
 import javax.sql.DataSource;

@@ -1,7 +1,7 @@
 package io.github.distributedsupervisor.boot.internal.jdbc.transactions;
 
-import io.github.distributedsupervisor.boot.internal.jdbc.JdbcMessageTable;
-import io.github.distributedsupervisor.boot.internal.jdbc.MessageInserts;
+import io.github.distributedsupervisor.boot.internal.jdbc.messages.JdbcMessageTable;
+import io.github.distributedsupervisor.boot.internal.jdbc.messages.MessageInserts;
 import io.github.distributedsupervisor.internal.bridge.MessageTable;
 import java.sql.Connection;
 import java.util.ArrayList;

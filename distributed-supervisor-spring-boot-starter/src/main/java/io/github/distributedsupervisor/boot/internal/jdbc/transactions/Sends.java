@@ -1,6 +1,6 @@
 package io.github.distributedsupervisor.boot.internal.jdbc.transactions;
 
-import io.github.distributedsupervisor.boot.internal.jdbc.MessageInserts;
+import io.github.distributedsupervisor.boot.internal.jdbc.messages.MessageInserts;
 import io.github.distributedsupervisor.internal.bridge.MessageTable;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,6 @@
 package io.github.distributedsupervisor.boot.internal.jdbc.transactions;
 
 import io.github.distributedsupervisor.Child;
-import io.github.distributedsupervisor.boot.internal.jdbc.TurnStatements;
 import io.github.distributedsupervisor.internal.bridge.DurableListener;
 import io.github.distributedsupervisor.internal.support.LogText;
 import java.sql.Connection;

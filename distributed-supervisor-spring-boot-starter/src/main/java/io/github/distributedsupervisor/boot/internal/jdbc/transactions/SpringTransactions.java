@@ -1,9 +1,8 @@
 package io.github.distributedsupervisor.boot.internal.jdbc.transactions;
 
 import io.github.distributedsupervisor.Child;
-import io.github.distributedsupervisor.boot.internal.jdbc.JdbcMessageTable;
-import io.github.distributedsupervisor.boot.internal.jdbc.SqlFailure;
-import io.github.distributedsupervisor.boot.internal.jdbc.TurnStatements;
+import io.github.distributedsupervisor.boot.internal.jdbc.messages.JdbcMessageTable;
+import io.github.distributedsupervisor.boot.internal.jdbc.sql.SqlFailure;
 import io.github.distributedsupervisor.exception.LostTenantException;
 import io.github.distributedsupervisor.internal.bridge.DurableListener;
 import io.github.distributedsupervisor.internal.bridge.Gate;

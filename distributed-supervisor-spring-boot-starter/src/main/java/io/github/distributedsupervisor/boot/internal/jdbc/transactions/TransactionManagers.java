@@ -1,13 +1,13 @@
 package io.github.distributedsupervisor.boot.internal.jdbc.transactions;
 
-import io.github.distributedsupervisor.boot.internal.jdbc.Borrower;
-import io.github.distributedsupervisor.boot.internal.jdbc.Pools;
-import io.github.distributedsupervisor.boot.internal.jdbc.SupportedDatabases;
-import io.github.distributedsupervisor.boot.internal.jdbc.TablePlace;
-import io.github.distributedsupervisor.boot.internal.jdbc.Tables;
+import io.github.distributedsupervisor.boot.internal.jdbc.checks.SupportedDatabases;
+import io.github.distributedsupervisor.boot.internal.jdbc.connections.Borrower;
+import io.github.distributedsupervisor.boot.internal.jdbc.connections.Pools;
+import io.github.distributedsupervisor.boot.internal.jdbc.connections.TablePlace;
 import io.github.distributedsupervisor.boot.internal.jdbc.pool.PoolGates;
 import io.github.distributedsupervisor.boot.internal.jdbc.pool.PoolProblem;
 import io.github.distributedsupervisor.boot.internal.jdbc.pool.ReadOnlyConnections;
+import io.github.distributedsupervisor.boot.internal.jdbc.sql.Tables;
 import io.github.distributedsupervisor.boot.internal.setup.InvalidSupervisorSetupException;
 import io.github.distributedsupervisor.internal.bridge.CurrentEvent;
 import io.github.distributedsupervisor.internal.bridge.Gate;

@@ -3,7 +3,7 @@ package io.github.distributedsupervisor.boot.internal.jdbc.transactions;
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.boot.DurableEventListener;
-import io.github.distributedsupervisor.boot.internal.jdbc.JdbcMessageTable;
+import io.github.distributedsupervisor.boot.internal.jdbc.messages.JdbcMessageTable;
 import io.github.distributedsupervisor.boot.internal.setup.InvalidSupervisorSetupException;
 import io.github.distributedsupervisor.internal.turn.classes.ChildClass;
 import java.lang.reflect.Method;

@@ -1,10 +1,9 @@
 package io.github.distributedsupervisor.boot.internal.jdbc.transactions;
 
 import io.github.distributedsupervisor.Child;
-import io.github.distributedsupervisor.boot.internal.jdbc.JoinedCommit;
-import io.github.distributedsupervisor.boot.internal.jdbc.SqlFailure;
-import io.github.distributedsupervisor.boot.internal.jdbc.TurnStatements;
 import io.github.distributedsupervisor.boot.internal.jdbc.pool.SilentConnections;
+import io.github.distributedsupervisor.boot.internal.jdbc.sql.JoinedCommit;
+import io.github.distributedsupervisor.boot.internal.jdbc.sql.SqlFailure;
 import io.github.distributedsupervisor.internal.bridge.Obstacle;
 import io.github.distributedsupervisor.internal.bridge.StoredChild;
 import io.github.distributedsupervisor.internal.bridge.StoredMessage;

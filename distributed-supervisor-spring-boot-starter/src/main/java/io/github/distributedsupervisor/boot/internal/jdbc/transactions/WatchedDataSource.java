@@ -1,6 +1,6 @@
 package io.github.distributedsupervisor.boot.internal.jdbc.transactions;
 
-import io.github.distributedsupervisor.boot.internal.jdbc.SameDataSource;
+import io.github.distributedsupervisor.boot.internal.jdbc.connections.SameDataSource;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;

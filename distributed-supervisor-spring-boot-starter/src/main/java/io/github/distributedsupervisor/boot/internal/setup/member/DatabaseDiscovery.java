@@ -8,7 +8,7 @@ import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.HazelcastInstanceAware;
 import com.hazelcast.core.LifecycleEvent;
 import com.hazelcast.core.LifecycleListener;
-import io.github.distributedsupervisor.boot.internal.jdbc.MemberTable;
+import io.github.distributedsupervisor.boot.internal.jdbc.members.MemberTable;
 import io.github.distributedsupervisor.internal.support.LogText;
 import java.util.List;
 import java.util.Map;

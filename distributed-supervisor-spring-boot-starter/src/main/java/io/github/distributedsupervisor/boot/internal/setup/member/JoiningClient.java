@@ -5,7 +5,7 @@ import com.hazelcast.config.ServerSocketEndpointConfig;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.HazelcastInstanceNotActiveException;
 import com.hazelcast.instance.EndpointQualifier;
-import io.github.distributedsupervisor.boot.internal.jdbc.MemberTable;
+import io.github.distributedsupervisor.boot.internal.jdbc.members.MemberTable;
 import io.github.distributedsupervisor.boot.internal.setup.ProcessRole;
 import io.github.distributedsupervisor.exception.NodeUnavailableException;
 import io.github.distributedsupervisor.internal.cluster.ClientMember;

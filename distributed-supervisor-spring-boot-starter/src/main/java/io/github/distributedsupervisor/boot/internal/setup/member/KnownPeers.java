@@ -1,7 +1,7 @@
 package io.github.distributedsupervisor.boot.internal.setup.member;
 
 import com.hazelcast.cluster.Address;
-import io.github.distributedsupervisor.boot.internal.jdbc.MemberTable.Row;
+import io.github.distributedsupervisor.boot.internal.jdbc.members.MemberTable.Row;
 import io.github.distributedsupervisor.internal.transport.Peers;
 import io.github.distributedsupervisor.internal.transport.ProcessKey;
 import java.net.InetAddress;

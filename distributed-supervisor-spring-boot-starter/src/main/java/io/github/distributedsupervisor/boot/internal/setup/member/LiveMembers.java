@@ -1,6 +1,6 @@
 package io.github.distributedsupervisor.boot.internal.setup.member;
 
-import io.github.distributedsupervisor.boot.internal.jdbc.MemberTable.Row;
+import io.github.distributedsupervisor.boot.internal.jdbc.members.MemberTable.Row;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

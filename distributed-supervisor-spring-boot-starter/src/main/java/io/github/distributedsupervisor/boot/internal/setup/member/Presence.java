@@ -5,7 +5,7 @@ import com.hazelcast.spi.discovery.DiscoveryNode;
 import com.hazelcast.spi.discovery.SimpleDiscoveryNode;
 import com.hazelcast.spi.discovery.integration.DiscoveryService;
 import io.github.distributedsupervisor.boot.internal.DaemonThread;
-import io.github.distributedsupervisor.boot.internal.jdbc.MemberTable;
+import io.github.distributedsupervisor.boot.internal.jdbc.members.MemberTable;
 import io.github.distributedsupervisor.internal.cluster.database.StillRows;
 import io.github.distributedsupervisor.internal.records.rows.StoreBusyException;
 import io.github.distributedsupervisor.internal.support.LogText;

@@ -2,8 +2,8 @@ package io.github.distributedsupervisor.boot.internal.jdbc.pool;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.distributedsupervisor.boot.internal.jdbc.DriverSession;
-import io.github.distributedsupervisor.boot.internal.jdbc.Sessions.Listing;
+import io.github.distributedsupervisor.boot.internal.jdbc.connections.DriverSession;
+import io.github.distributedsupervisor.boot.internal.jdbc.connections.Sessions.Listing;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;

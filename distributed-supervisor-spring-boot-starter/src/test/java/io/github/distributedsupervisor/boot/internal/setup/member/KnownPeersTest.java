@@ -3,7 +3,7 @@ package io.github.distributedsupervisor.boot.internal.setup.member;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.hazelcast.cluster.Address;
-import io.github.distributedsupervisor.boot.internal.jdbc.MemberTable.Row;
+import io.github.distributedsupervisor.boot.internal.jdbc.members.MemberTable.Row;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

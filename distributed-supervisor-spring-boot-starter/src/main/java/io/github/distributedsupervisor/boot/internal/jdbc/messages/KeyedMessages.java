@@ -1,0 +1,232 @@
+package io.github.distributedsupervisor.boot.internal.jdbc.messages;
+
+import static io.github.distributedsupervisor.boot.internal.jdbc.messages.DueMessages.DUE;
+
+import io.github.distributedsupervisor.boot.internal.jdbc.connections.Purpose;
+import io.github.distributedsupervisor.boot.internal.jdbc.connections.Statements;
+import io.github.distributedsupervisor.boot.internal.jdbc.schema.Index;
+import io.github.distributedsupervisor.boot.internal.jdbc.schema.IndexHints;
+import io.github.distributedsupervisor.boot.internal.jdbc.sql.Dialect;
+import io.github.distributedsupervisor.boot.internal.jdbc.sql.Owner;
+import io.github.distributedsupervisor.boot.internal.jdbc.sql.Sql;
+import io.github.distributedsupervisor.boot.internal.jdbc.sql.TransactionDialect;
+import io.github.distributedsupervisor.internal.bridge.KeyRows;
+import io.github.distributedsupervisor.internal.bridge.MessageFailure;
+import io.github.distributedsupervisor.internal.bridge.StoredMessage;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.springframework.context.annotation.Scope;
+
+/**
+ * Finds the first events of each key. It jumps through an index from key to key, so the backlog of a key costs nothing.
+ * PostgreSQL does that within one statement. The other databases read a few rows behind the last key, again and again.
+ */
+record KeyedMessages(DueMessages due) implements KeyRows {
+
+    private static final String FAILED = "CASE WHEN failure IS NULL THEN 0 ELSE 1 END AS failed";
+
+    private static final int ADOPTED_AT_ONCE = 1_000;
+    private static final int MOST_STATEMENTS = 8;
+    private static final int KEYS_IN_UNION = 25;
+
+    @Override
+    public Page after(Scope scope, long key, int keys) {
+        return isPostgres() ? jump(scope, key, keys) : due.hints().run(() -> scan(scope, key, keys));
+    }
+
+    private Page jump(Scope scope, long after, int keys) {
+        List<?> listener = listener(scope);
+        List<First> rows = firstOf(
+                scope,
+                Sql.of(
+                        "(WITH RECURSIVE w AS ((SELECT event_key" + from(">", "?", 1)
+                                + ") UNION ALL SELECT n.* FROM w, LATERAL (SELECT event_key"
+                                + from(">", "w.event_key", 1) + ") n) SELECT * FROM w LIMIT " + keys + ") k",
+                        listener,
+                        after,
+                        Collections.nCopies(3, listener)));
+        boolean isFull = rows.stream().map(First::key).distinct().count() == keys;
+        return new Page(rows, isFull ? rows.get(rows.size() - 1).key() : HIGHEST);
+    }
+
+    private List<First> firstOf(Scope scope, Sql keys) {
+        return describe(
+                scope,
+                Sql.of(
+                        "SELECT f.* FROM " + keys.text() + ", LATERAL (SELECT event_key, id, failed"
+                                + from(">=", "k.event_key", scope.perKey()) + " AND event_key = k.event_key) f",
+                        keys.values(),
+                        Collections.nCopies(2, listener(scope))));
+    }
+
+    /**
+     * Continues a query of the listener's rows among the next ones in PostgreSQL's index. Only that index has the sum in its
+     * condition. Without statistics, the planner might otherwise take another one, and sort all events for each key.
+     */
+    private String from(String comparison, String key, int rows) {
+        String columns = "cluster_name, supervisor_name, receiver, event_key";
+        return " FROM (SELECT " + columns + ", id, " + FAILED + " FROM " + due.table()
+                + " WHERE due_at + 0 = 0 AND event_key IS NOT NULL AND (" + columns + ") " + comparison + " (?, ?, ?, "
+                + key
+                + ") ORDER BY " + columns + ", id LIMIT " + rows + ") x" + Owner.WHERE + " AND receiver = ?";
+    }
+
+    private Page scan(Scope scope, long after, int keys) {
+        Map<Long, List<First>> byKey = new TreeMap<>();
+        long last = after;
+        int expected = Math.min(keys, 2);
+        for (int i = 0; i < MOST_STATEMENTS && last < HIGHEST && byKey.size() < keys; i++) {
+            int limit = (2 * expected + 1) * scope.perKey();
+            List<First> rows = describe(scope, Sql.of(lowest("event_key >= ?", limit), listener(scope), last + 1));
+            Map<Long, List<First>> found = rows.stream().collect(Collectors.groupingBy(First::key));
+            last = rows.size() < limit ? HIGHEST : rows.get(limit - 1).key();
+            if (last < HIGHEST && Objects.requireNonNull(found.get(last)).size() < scope.perKey()) {
+                found.remove(last--); // the limit may have cut it
+            }
+            byKey.putAll(found);
+            expected = Math.min(keys, 4 * found.size());
+        }
+        return new Page(
+                byKey.values().stream()
+                        .flatMap(rows -> rows.stream().limit(scope.perKey()))
+                        .toList(),
+                last);
+    }
+
+    @Override
+    public List<First> of(Scope scope, List<Long> keys) {
+        if (isPostgres()) {
+            Sql.ArrayOf array = new Sql.ArrayOf("bigint", keys.toArray(Long[]::new));
+            return firstOf(scope, Sql.of("UNNEST(?) AS k (event_key)", array));
+        }
+        return IntStream.iterate(0, from -> from < keys.size(), from -> from + KEYS_IN_UNION)
+                .mapToObj(from -> keys.subList(from, Math.min(keys.size(), from + KEYS_IN_UNION)))
+                .flatMap(some -> due.hints().run(() -> describe(scope, union(scope, some))).stream())
+                .toList();
+    }
+
+    private Sql union(Scope scope, List<Long> keys) {
+        String one = "(" + lowest("event_key = ?", scope.perKey()) + ")";
+        return new Sql(
+                String.join(" UNION ALL ", Collections.nCopies(keys.size(), one)),
+                keys.stream().map(key -> List.of(listener(scope), key)).toList());
+    }
+
+    /** H2 follows an index only if the order names all its columns. */
+    private String lowest(String keys, int rows) {
+        return "SELECT event_key, id, " + FAILED + " FROM " + ofListener()
+                + " AND " + keys + " ORDER BY " + (dialect() == Dialect.H2 ? "receiver, due_at, " : "")
+                + "event_key, id" + dialect().limit(rows);
+    }
+
+    private String ofListener() {
+        String isDue = isPostgres() ? "due_at + 0 = 0" : "due_at = 0";
+        return tableWith(IndexHints.KEYED) + Owner.WHERE + " AND " + isDue + " AND receiver = ?";
+    }
+
+    private List<?> listener(Scope scope) {
+        return List.of(due.owner().key(), scope.receiver());
+    }
+
+    /** Asks in the same statement what is before each row, because a sweep or an operator may change that at any time. */
+    private List<First> describe(Scope scope, Sql rows) {
+        List<String> receivers = new ArrayList<>(scope.formerReceivers());
+        receivers.add(scope.receiver());
+        String failed = "retry_at > 0" + (scope.isOrdered() ? "" : " AND retry_at < " + MessageFailure.NEVER);
+        List<Sql> earlier = new ArrayList<>(List.of(earlier(IndexHints.HOLDING, failed, receivers)));
+        if (scope.isOrdered()) {
+            scope.formerReceivers()
+                    .forEach(name -> earlier.add(earlier(IndexHints.KEYED, "due_at = 0", List.of(name))));
+        }
+        return reads().query(
+                        "SELECT m.event_key, m.id, m.failed, CASE WHEN "
+                                + earlier.stream().map(Sql::text).collect(Collectors.joining(" OR "))
+                                + " THEN 1 ELSE 0 END FROM (" + rows.text() + ") m ORDER BY m.event_key, m.id",
+                        (row, number) ->
+                                new First(row.getLong(1), row.getLong(2), row.getInt(3) == 1, row.getInt(4) == 1),
+                        earlier.stream().map(Sql::values).toList(),
+                        rows.values());
+    }
+
+    /** The condition that such an event comes before the row {@code m} in its key. */
+    private Sql earlier(Index index, String condition, List<String> receivers) {
+        String source = " FROM " + tableWith(index) + Owner.WHERE + " AND " + condition + " AND receiver IN ("
+                + Sql.repeated("?", receivers.size()) + ") AND event_key ";
+        return Sql.of(
+                isPostgres()
+                        ? "(SELECT id" + source
+                                + "BETWEEN m.event_key AND m.event_key ORDER BY event_key, id LIMIT 1) < m.id"
+                        : "EXISTS (SELECT 1" + source + "= m.event_key AND id < m.id)",
+                due.owner().key(),
+                receivers);
+    }
+
+    @Override
+    public List<Long> newest(String receiver, int limit) {
+        return due.newestKeys(receiver, limit);
+    }
+
+    /** The sum keeps the planner from all indexes but the primary key. */
+    @Override
+    public List<StoredMessage> withIds(String receiver, List<Long> ids) {
+        Sql these = due.statements().transactions().hasId(ids);
+        return due.hints().run(() -> {
+            Sql unpaused = due.unpaused(receiver);
+            return due.beginnings(
+                    " WHERE " + these.text() + " AND due_at + 0 = 0 AND " + unpaused.text(),
+                    these.values(),
+                    unpaused.values());
+        });
+    }
+
+    @Override
+    public boolean adopt(String receiver) {
+        TransactionDialect forms = due.statements().transactions();
+        Sql change = Sql.of(forms.updateByIds(due.table()) + " SET event_key = id WHERE event_key IS NULL");
+        return due.hints().run(() -> {
+            String ids = "SELECT id FROM " + tableWith(IndexHints.KEYED) + DUE + " AND event_key IS NULL AND receiver "
+                    + (isPostgres() ? "BETWEEN ? AND ? ORDER BY receiver, id" : "IN (?, ?) ORDER BY id")
+                    + dialect().limit(ADOPTED_AT_ONCE) + forms.unlessLocked();
+            Sql keyless = Sql.of(ids, due.owner().key(), receiver, receiver);
+            return due.changeSelected(change, keyless) > 0;
+        });
+    }
+
+    @Override
+    public int behind(String receiver, long id, int limit) {
+        return due.hints().run(() -> {
+            String later = "SELECT id FROM " + ofListener() + " AND event_key = (SELECT event_key FROM " + due.table()
+                    + " WHERE id = ?) AND id > ?" + dialect().limit(limit);
+            return reads().query(
+                            "SELECT COUNT(*) FROM (" + later + ") b",
+                            (row, number) -> row.getInt(1),
+                            due.owner().key(),
+                            receiver,
+                            id,
+                            id)
+                    .get(0);
+        });
+    }
+
+    private String tableWith(Index index) {
+        return due.hints().tableWith(index).orElse(due.table());
+    }
+
+    private Statements.Runner reads() {
+        return due.statements().of(Purpose.BACKGROUND_READ);
+    }
+
+    private Dialect dialect() {
+        return due.statements().dialect();
+    }
+
+    private boolean isPostgres() {
+        return dialect() == Dialect.POSTGRESQL;
+    }
+}
