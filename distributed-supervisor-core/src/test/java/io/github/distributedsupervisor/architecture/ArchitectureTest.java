@@ -15,7 +15,7 @@ import com.tngtech.archunit.core.domain.JavaMethodCall;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
-import io.github.distributedsupervisor.internal.bridge.Gate;
+import io.github.distributedsupervisor.internal.bridge.FairShareGate;
 import io.github.distributedsupervisor.internal.support.BackOff;
 import io.github.distributedsupervisor.internal.support.ElasticExecutor;
 import java.time.Duration;
@@ -273,7 +273,7 @@ class ArchitectureTest {
 
     private static DescribedPredicate<JavaMethodCall> waits() {
         Map<Class<?>, List<String>> waiting = Map.ofEntries(
-                Map.entry(Gate.Ticket.class, List.of("await")),
+                Map.entry(FairShareGate.Ticket.class, List.of("await")),
                 Map.entry(Thread.class, List.of("sleep", "join")),
                 Map.entry(Object.class, List.of("wait")),
                 Map.entry(Future.class, List.of("get", "join")),

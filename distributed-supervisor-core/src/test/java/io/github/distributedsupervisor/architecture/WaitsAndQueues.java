@@ -29,7 +29,7 @@ final class WaitsAndQueues {
             // another drain: as long as that
             "NodeRuntime",
             "Registry", // measuring the map, on a thread for reads: Hazelcast's call timeout
-            "Gate", // as long as the caller says
+            "FairShareGate", // as long as the caller says
             "ServiceTransactions", // a minute for a place, and then for one transaction at a time
             "ListenerCall", // a minute for a place
             "ParallelReader", // in onStop, whose limit interrupts the methods and then abandons the child
@@ -71,7 +71,7 @@ final class WaitsAndQueues {
             "Outbox", // the messages of the channels, for a moment: 256 KB gather, and then they leave
             "OrderedReader", // one batch: 50 small messages, or a large one
             "ReadyEvents", // two batches each of new events and of retries
-            "Gate", // one entry for each instance that waits, or two pages of receivers of each type
+            "FairShareGate", // one entry for each instance that waits, or two pages of receivers of each type
             "RecordCheck", // the records that it has taken out of the map
             "UnsavedRecords", // the newest record of each name
             "StuckChildren", // one entry for each child that had work, and for each start

@@ -47,9 +47,9 @@ class ArchitectureTest {
      */
     private static final Set<String> WAITS_AND_QUEUES = Set.of(
             "AsyncJobInterceptor", // the work of a job, until the node ends
-            "Borrower", // the time limit of the data source; a thread for each one that waits
             "ClusterTls", // one repeated check of the certificates
             "CommitCheck", // a second connection, at the start: 4 s
+            "ConnectionBorrower", // the time limit of the data source; a thread for each one that waits
             "ContainerWaits", // the messages that a listener is handling, until the node ends; a silent broker: 5 s
             "DeclaredChildren", // one entry for each child that is not started yet
             "Gate", // runs of jobs: drain-timeout and 2 s; a bean: spring.lifecycle.timeout-per-shutdown-phase

@@ -1,7 +1,7 @@
 package io.github.distributedsupervisor.internal.bridge;
 
-import io.github.distributedsupervisor.internal.bridge.Gate.Ticket;
-import io.github.distributedsupervisor.internal.bridge.Shares.Group;
+import io.github.distributedsupervisor.internal.bridge.FairShareGate.Ticket;
+import io.github.distributedsupervisor.internal.bridge.FairSharePolicy.Group;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.support.Timer;
 import java.util.LinkedHashMap;
@@ -30,11 +30,11 @@ public final class PoolGate {
 
     private final int size;
     private final @Nullable IntSupplier borrowed;
-    private final Shares shares;
-    private final Gate transactions;
-    private final Gate services;
-    private final Gate attempts;
-    private final Gate spare = new Gate(Shares.of(1));
+    private final FairSharePolicy policy;
+    private final FairShareGate transactions;
+    private final FairShareGate services;
+    private final FairShareGate attempts;
+    private final FairShareGate spare = new FairShareGate(FairSharePolicy.of(1));
 
     // guarded by this object; the oldest attempt comes first
     private final Map<Ticket, Long> begunAt = new LinkedHashMap<>();
@@ -44,10 +44,10 @@ public final class PoolGate {
     public PoolGate(int size, @Nullable IntSupplier borrowed) {
         this.size = size;
         this.borrowed = borrowed;
-        this.shares = Shares.ofConnections(size);
-        this.transactions = new Gate(shares);
-        this.services = shares.forCalls() > 0 ? transactions : new Gate(shares);
-        this.attempts = new Gate(Shares.ofAttempts(size));
+        this.policy = FairSharePolicy.ofConnections(size);
+        this.transactions = new FairShareGate(policy);
+        this.services = policy.forCalls() > 0 ? transactions : new FairShareGate(policy);
+        this.attempts = new FairShareGate(FairSharePolicy.ofAttempts(size));
     }
 
     /** For a pool that tells nothing about itself. */
@@ -55,17 +55,17 @@ public final class PoolGate {
         return new PoolGate(USUAL_SIZE, null);
     }
 
-    public Gate transactions() {
+    public FairShareGate transactions() {
         return transactions;
     }
 
     /** The transaction of a service may call a child. So it must not hold the only place of a pool of two. */
-    Gate services() {
+    FairShareGate services() {
         return services;
     }
 
     /** Has one place, for the transactions of services that have waited too long. */
-    Gate spare() {
+    FairShareGate spare() {
         return spare;
     }
 
@@ -75,7 +75,7 @@ public final class PoolGate {
     }
 
     private boolean hasRoom(int used) {
-        return used < shares.places() - shares.forCalls();
+        return used < policy.places() - policy.forCalls();
     }
 
     /** Acquires a ticket for an attempt without a transaction. The attempt may begin when the ticket no longer waits. */

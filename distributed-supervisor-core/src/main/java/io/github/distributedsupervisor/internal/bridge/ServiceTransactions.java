@@ -1,8 +1,8 @@
 package io.github.distributedsupervisor.internal.bridge;
 
 import io.github.distributedsupervisor.exception.RetryLaterException;
-import io.github.distributedsupervisor.internal.bridge.Gate.Ticket;
-import io.github.distributedsupervisor.internal.bridge.Shares.Group;
+import io.github.distributedsupervisor.internal.bridge.FairShareGate.Ticket;
+import io.github.distributedsupervisor.internal.bridge.FairSharePolicy.Group;
 import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;

@@ -37,7 +37,7 @@ public interface Transactions {
     interface Boundary {
 
         /** A place of this gate must be held from {@link #begin} until the transaction has ended. */
-        Gate gate();
+        FairShareGate gate();
 
         /** Begins a transaction on this thread. */
         Transaction begin(String child);

@@ -16,7 +16,7 @@ import java.util.Set;
  * Reads the events of one listener ahead of its attempts, and keeps each out of further reads until its attempt has taken
  * effect. Its {@link ParallelReader} guards it. Times are in nanoseconds.
  */
-final class EventSupply implements Lending.Reader {
+final class EventSupply implements RemoteDispatcher.Reader {
 
     private static final int BATCH = 200;
     private static final int MOST_SUSPECTS = 20_000;

@@ -43,11 +43,11 @@ final class ListenerChild implements Child, QueueOwner {
     }
 
     /** A supervisor of the test kit has no other nodes. */
-    private static Lending.Nodes nodesOf(ProcessServices services) {
+    private static RemoteDispatcher.Nodes nodesOf(ProcessServices services) {
         return services.supervisor().get().messages() instanceof MessageSender sender
                         && sender.parts() instanceof MessageSender.Parts node
-                ? new LendingNodes(node.context(), node.borrower())
-                : Lending.Nodes.NONE;
+                ? new RemoteNodes(node.context(), node.borrower())
+                : RemoteDispatcher.Nodes.NONE;
     }
 
     @Override

@@ -1,9 +1,9 @@
 package io.github.distributedsupervisor.internal.delivery;
 
 import io.github.distributedsupervisor.internal.bridge.DurableListener;
+import io.github.distributedsupervisor.internal.bridge.FairSharePolicy.Group;
 import io.github.distributedsupervisor.internal.bridge.MessageFailure;
 import io.github.distributedsupervisor.internal.bridge.MessageTable;
-import io.github.distributedsupervisor.internal.bridge.Shares.Group;
 import io.github.distributedsupervisor.internal.bridge.StoredMessage;
 import io.github.distributedsupervisor.internal.bridge.Transactions;
 import io.github.distributedsupervisor.internal.calls.content.MessageContent;

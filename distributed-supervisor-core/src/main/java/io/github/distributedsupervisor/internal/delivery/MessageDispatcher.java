@@ -1,10 +1,10 @@
 package io.github.distributedsupervisor.internal.delivery;
 
-import io.github.distributedsupervisor.internal.bridge.Gate;
-import io.github.distributedsupervisor.internal.bridge.Gate.Ticket;
+import io.github.distributedsupervisor.internal.bridge.FairShareGate;
+import io.github.distributedsupervisor.internal.bridge.FairShareGate.Ticket;
+import io.github.distributedsupervisor.internal.bridge.FairSharePolicy;
+import io.github.distributedsupervisor.internal.bridge.FairSharePolicy.Group;
 import io.github.distributedsupervisor.internal.bridge.MessageTable;
-import io.github.distributedsupervisor.internal.bridge.Shares;
-import io.github.distributedsupervisor.internal.bridge.Shares.Group;
 import io.github.distributedsupervisor.internal.bridge.StoredMessage;
 import io.github.distributedsupervisor.internal.calls.Channels;
 import io.github.distributedsupervisor.internal.calls.content.MessageContent;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
- * Tells receivers to read their durable messages. Such a hint holds a place of the {@link Gate} until its receiver has worked
+ * Tells receivers to read their durable messages. Such a hint holds a place of the {@link FairShareGate} until its receiver has worked
  * through one batch, so only a few children of each type wake at once. Hints may be lost. Any thread; no method blocks.
  */
 public final class MessageDispatcher {
@@ -45,7 +45,7 @@ public final class MessageDispatcher {
     private final NodeContext context;
     private final Channels channels;
     private final Undelivered undelivered;
-    private final Gate places;
+    private final FairShareGate places;
 
     /** Guarded by this object. */
     private final Map<String, Hint> open = new HashMap<>();
@@ -74,8 +74,8 @@ public final class MessageDispatcher {
         this.context = parts.context();
         this.channels = channels;
         this.undelivered = undelivered;
-        this.places =
-                new Gate(Shares.ofReceivers(context.settings(), parts.table().policies()));
+        this.places = new FairShareGate(
+                FairSharePolicy.ofReceivers(context.settings(), parts.table().policies()));
     }
 
     /** @param creates whether the message may create its receiver */

@@ -1,7 +1,7 @@
 package io.github.distributedsupervisor.internal.delivery;
 
 import io.github.distributedsupervisor.internal.bridge.DurableListener;
-import io.github.distributedsupervisor.internal.bridge.Gate.Ticket;
+import io.github.distributedsupervisor.internal.bridge.FairShareGate.Ticket;
 import io.github.distributedsupervisor.internal.bridge.PoolGate;
 import io.github.distributedsupervisor.internal.bridge.Transactions;
 import io.github.distributedsupervisor.internal.support.Timer;

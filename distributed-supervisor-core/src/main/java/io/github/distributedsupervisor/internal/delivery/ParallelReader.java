@@ -1,7 +1,7 @@
 package io.github.distributedsupervisor.internal.delivery;
 
 import io.github.distributedsupervisor.StopReason;
-import io.github.distributedsupervisor.internal.bridge.Gate.Ticket;
+import io.github.distributedsupervisor.internal.bridge.FairShareGate.Ticket;
 import io.github.distributedsupervisor.internal.bridge.StoredMessage;
 import io.github.distributedsupervisor.internal.calls.content.MessageContent;
 import io.github.distributedsupervisor.internal.delivery.EventReads.Event;
@@ -35,7 +35,7 @@ final class ParallelReader implements QueueOwner.Attempts {
     private static final long SHORT_METHOD = 2_000 * Step.MILLI;
 
     private final ListenerParts parts;
-    private final Lending.Nodes nodes;
+    private final RemoteDispatcher.Nodes nodes;
     private final RunningMethods methods;
     private final ListenerCall listener;
     private final NextPlace nextPlace;
@@ -44,7 +44,7 @@ final class ParallelReader implements QueueOwner.Attempts {
     // guarded by this object; times are in nanoseconds
     private final EventSupply supply;
     private final FinishedEvents finished;
-    private final Lending lending;
+    private final RemoteDispatcher dispatcher;
     private final Step runs;
 
     /** The events whose attempts have begun and not ended, by id. */
@@ -69,7 +69,7 @@ final class ParallelReader implements QueueOwner.Attempts {
         OVER
     }
 
-    ParallelReader(ListenerParts parts, Lending.Nodes nodes) {
+    ParallelReader(ListenerParts parts, RemoteDispatcher.Nodes nodes) {
         Reception reception =
                 parts.host().receptionOf(parts.name(), parts.table().policies());
         this.parts = parts;
@@ -80,7 +80,7 @@ final class ParallelReader implements QueueOwner.Attempts {
         this.finished = new FinishedEvents(parts, changes, supply);
         this.methods = new RunningMethods(parts);
         this.listener = new ListenerCall(parts, reception::lastChance, methods, false);
-        this.lending = new Lending(
+        this.dispatcher = new RemoteDispatcher(
                 parts.name(),
                 parts.incarnation(),
                 parts.type().concurrency(),
@@ -117,7 +117,7 @@ final class ParallelReader implements QueueOwner.Attempts {
     private void advance() {
         supply.dropStale();
         if (stage != Stage.OVER) {
-            lending.look(methods, runs.underWay() > 0 || supply.hasNext(places()));
+            dispatcher.look(methods, runs.underWay() > 0 || supply.hasNext(places()));
         }
         if (stage == Stage.OPEN && move != null && !any()) {
             stage = Stage.HELD;
@@ -127,7 +127,7 @@ final class ParallelReader implements QueueOwner.Attempts {
         while (hasPlace && mayRun()) {
             hasPlace = beginNext();
         }
-        if (stage == Stage.OPEN && lending.knowsAll() && supply.mayRead()) {
+        if (stage == Stage.OPEN && dispatcher.knowsAll() && supply.mayRead()) {
             supply.readIfNeeded(room(), places(), runs);
         }
         if (stage != Stage.OVER) {
@@ -145,19 +145,19 @@ final class ParallelReader implements QueueOwner.Attempts {
 
     /** How many attempts may run in the cluster. */
     private int places() {
-        return runs.most * (parts.type().followsPool() ? 1 + lending.takers() : 1);
+        return runs.most * (parts.type().followsPool() ? 1 + dispatcher.takers() : 1);
     }
 
     /** How many more may begin. */
     private int room() {
-        return runs.most - runs.underWay() + (parts.type().followsPool() ? lending.room() : -lending.count());
+        return runs.most - runs.underWay() + (parts.type().followsPool() ? dispatcher.room() : -dispatcher.count());
     }
 
     /** Begins an attempt on the node that has the fewest. Returns false when no node has a place. */
     private boolean beginNext() {
         boolean hasRoom = runs.underWay() < runs.most;
-        boolean staysHere = hasRoom && lending.idlest(runs.underWay()) == null && nextPlace.ask();
-        String node = staysHere ? null : lending.idlest(Integer.MAX_VALUE);
+        boolean staysHere = hasRoom && dispatcher.idlest(runs.underWay()) == null && nextPlace.ask();
+        String node = staysHere ? null : dispatcher.idlest(Integer.MAX_VALUE);
         if (staysHere || node != null) {
             begin(supply.next(places()), node);
         }
@@ -178,7 +178,8 @@ final class ParallelReader implements QueueOwner.Attempts {
     private synchronized Optional<Running> oldestAttempt() {
         Optional<Running> here =
                 methods.oldest().map(call -> new Running(call.number, call.beganNanos, call.thread::getStackTrace));
-        Optional<Running> lent = lending.oldest()
+        Optional<Running> lent = dispatcher
+                .oldest()
                 .map(loan -> new Running(
                         (int) loan.number | Integer.MIN_VALUE, loan.beganNanos, () -> new StackTraceElement[] {
                             new StackTraceElement("The log of node " + loan.node + " has the stack", "", null, -1)
@@ -195,7 +196,7 @@ final class ParallelReader implements QueueOwner.Attempts {
         lastBegun = events.get(0).id();
         events.forEach(event -> begun.put(event.id(), event.row()));
         if (node != null) {
-            lending.lend(node, events, suspected, result -> ended(events, result));
+            dispatcher.lend(node, events, suspected, result -> ended(events, result));
             return;
         }
         Ticket place = nextPlace.ticket();
@@ -207,7 +208,7 @@ final class ParallelReader implements QueueOwner.Attempts {
                 place.release();
             }
             return () -> {
-                lending.measured(duration);
+                dispatcher.measured(duration);
                 ended(events, result);
             };
         });
@@ -243,7 +244,7 @@ final class ParallelReader implements QueueOwner.Attempts {
 
     @Override
     public synchronized boolean any() {
-        return runs.underWay() > 0 || lending.count() > 0;
+        return runs.underWay() > 0 || dispatcher.count() > 0;
     }
 
     @Override
@@ -270,12 +271,12 @@ final class ParallelReader implements QueueOwner.Attempts {
     @Override
     public synchronized void interrupt() {
         methods.interruptAll();
-        lending.interruptionOfCurrent().run();
+        dispatcher.interruptionOfCurrent().run();
     }
 
     @Override
     public synchronized Runnable interruptionOfCurrent() {
-        List<Runnable> both = List.of(methods.interruptionOfCurrent(), lending.interruptionOfCurrent());
+        List<Runnable> both = List.of(methods.interruptionOfCurrent(), dispatcher.interruptionOfCurrent());
         return () -> both.forEach(Runnable::run);
     }
 
@@ -308,11 +309,11 @@ final class ParallelReader implements QueueOwner.Attempts {
         change(() -> stage = Stage.FINISHING);
         methods.close();
         if (reason == StopReason.TERMINATED && runs.restOfPause() > 0) {
-            lending.announceEnd();
+            dispatcher.announceEnd();
         }
         boolean interrupts = reason == StopReason.FENCED || reason == StopReason.SUPERSEDED;
         // a node that is cut off gets no results, and the next instance inherits the loans
-        while (runs.underWay() > 0 || (lending.awaitsResults() && !interrupts)) {
+        while (runs.underWay() > 0 || (dispatcher.awaitsResults() && !interrupts)) {
             if (interrupts) {
                 methods.interruptAll();
             }

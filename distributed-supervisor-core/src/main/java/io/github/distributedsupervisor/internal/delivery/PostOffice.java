@@ -1,9 +1,9 @@
 package io.github.distributedsupervisor.internal.delivery;
 
+import io.github.distributedsupervisor.internal.bridge.FairSharePolicy;
 import io.github.distributedsupervisor.internal.bridge.MessagePolicies;
 import io.github.distributedsupervisor.internal.bridge.MessagePolicy;
 import io.github.distributedsupervisor.internal.bridge.MessageTable;
-import io.github.distributedsupervisor.internal.bridge.Shares;
 import io.github.distributedsupervisor.internal.calls.Channels;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.host.ChildHost;
@@ -39,7 +39,7 @@ public final class PostOffice {
     private void warnIfIneffective(String key, MessagePolicy.Overrides own) {
         String property = "distributed-supervisor.messages.types." + key;
         Set<String> receivers = parts.types().receivers();
-        int most = Shares.mostReceivers(parts.context().settings());
+        int most = FairSharePolicy.mostReceivers(parts.context().settings());
         if (receivers.stream().noneMatch(type -> MessagePolicies.names(key, type))) {
             LOG.warn("{} names none of the types that receive durable messages on this node: {}", property, receivers);
         } else if (Objects.requireNonNullElse(own.concurrency(), 0) > most) {

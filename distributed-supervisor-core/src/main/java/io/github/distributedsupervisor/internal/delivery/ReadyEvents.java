@@ -1,6 +1,6 @@
 package io.github.distributedsupervisor.internal.delivery;
 
-import io.github.distributedsupervisor.internal.bridge.Shares;
+import io.github.distributedsupervisor.internal.bridge.FairSharePolicy;
 import io.github.distributedsupervisor.internal.delivery.EventBatches.Group;
 import io.github.distributedsupervisor.internal.delivery.EventReads.Event;
 import java.util.ArrayDeque;
@@ -53,7 +53,7 @@ final class ReadyEvents {
     }
 
     private boolean mayRetry(int places) {
-        return runningRetries < Shares.forRetries(places) && !retries.isEmpty();
+        return runningRetries < FairSharePolicy.forRetries(places) && !retries.isEmpty();
     }
 
     /** Returns the events of the next call: one, and later ones of its group. */

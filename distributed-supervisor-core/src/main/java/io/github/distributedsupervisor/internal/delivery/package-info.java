@@ -51,7 +51,7 @@
  *
  * <h2>Other nodes</h2>
  *
- * <p>Only the child chooses events, so the order and the limits need no agreement. {@code Lending} gives an attempt to the
+ * <p>Only the child chooses events, so the order and the limits need no agreement. {@code RemoteDispatcher} gives an attempt to the
  * node that has the fewest, whose {@code Borrower} begins it at once or refuses it.
  *
  * <ul>
@@ -85,7 +85,7 @@
  *   <li><b>Notifications have no content.</b> After the commit, {@code MessageDispatcher} tells the receiver only that
  *       it should read. A notification with the message could overtake one that was lost. {@code LISTEN} would fail
  *       behind PgBouncer. The receiver answers a notification after one batch, or after one second.
- *   <li><b>One rule admits all work.</b> A {@code Gate} lets groups take turns within their {@code Shares}, and keeps
+ *   <li><b>One rule admits all work.</b> A {@code FairShareGate} lets groups take turns by its {@code FairSharePolicy}, and keeps
  *       places for groups that have none. The rule is used in three places. On the sender, it limits the
  *       notifications, and so the number of children that wake. On the host, it limits the receivers, because
  *       notifications from several nodes meet there. In the pool, it shares the connections among message types, listeners, calls,

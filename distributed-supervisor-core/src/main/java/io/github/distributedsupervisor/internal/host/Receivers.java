@@ -1,11 +1,11 @@
 package io.github.distributedsupervisor.internal.host;
 
-import io.github.distributedsupervisor.internal.bridge.Gate;
-import io.github.distributedsupervisor.internal.bridge.Gate.Ticket;
+import io.github.distributedsupervisor.internal.bridge.FairShareGate;
+import io.github.distributedsupervisor.internal.bridge.FairShareGate.Ticket;
+import io.github.distributedsupervisor.internal.bridge.FairSharePolicy;
+import io.github.distributedsupervisor.internal.bridge.FairSharePolicy.Group;
 import io.github.distributedsupervisor.internal.bridge.MessagePolicies;
 import io.github.distributedsupervisor.internal.bridge.MessageTable;
-import io.github.distributedsupervisor.internal.bridge.Shares;
-import io.github.distributedsupervisor.internal.bridge.Shares.Group;
 import io.github.distributedsupervisor.internal.turn.hosting.Reception;
 import java.time.Duration;
 import java.util.UUID;
@@ -23,12 +23,12 @@ public final class Receivers {
 
     private final HostParts parts;
     private final long periodNanos;
-    private final Gate lastChances = new Gate(Shares.of(1));
+    private final FairShareGate lastChances = new FairShareGate(FairSharePolicy.of(1));
 
     /** Null until the first message. */
-    private @Nullable Gate places;
+    private @Nullable FairShareGate places;
 
-    private @Nullable Gate retries;
+    private @Nullable FairShareGate retries;
 
     /** When the sweeps will have made room for the children that have woken so far. */
     private long roomAtNanos;
@@ -58,11 +58,13 @@ public final class Receivers {
     }
 
     synchronized Reception receptionOf(HostedChild child, MessagePolicies policies) {
-        Gate shared = places == null ? new Gate(Shares.ofReceivers(parts.settings(), policies)) : places;
+        FairShareGate shared =
+                places == null ? new FairShareGate(FairSharePolicy.ofReceivers(parts.settings(), policies)) : places;
         Group type = Group.ofTurns(MessageTable.typeOf(child.name));
         places = shared;
-        Gate ofRetries = retries == null
-                ? new Gate(Shares.ofReceivers(parts.settings(), policies).ofRetries())
+        FairShareGate ofRetries = retries == null
+                ? new FairShareGate(
+                        FairSharePolicy.ofReceivers(parts.settings(), policies).ofRetries())
                 : retries;
         retries = ofRetries;
         return new Reception() {

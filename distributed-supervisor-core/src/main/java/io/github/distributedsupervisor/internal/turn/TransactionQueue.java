@@ -1,13 +1,12 @@
 package io.github.distributedsupervisor.internal.turn;
 
-import io.github.distributedsupervisor.internal.bridge.Gate;
-import io.github.distributedsupervisor.internal.bridge.Gate.Ticket;
+import io.github.distributedsupervisor.internal.bridge.FairShareGate;
+import io.github.distributedsupervisor.internal.bridge.FairShareGate.Ticket;
+import io.github.distributedsupervisor.internal.bridge.FairSharePolicy.Group;
 import io.github.distributedsupervisor.internal.bridge.MessageTable;
-import io.github.distributedsupervisor.internal.bridge.Shares.Group;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.turn.hosting.HeldRecord;
 import io.github.distributedsupervisor.internal.turn.instance.InstanceParts;
-import io.github.distributedsupervisor.internal.turn.rules.TurnRules;
 import io.github.distributedsupervisor.internal.turn.rules.TurnRules.WorkKind;
 import java.util.ArrayList;
 import java.util.List;
@@ -78,7 +77,7 @@ public final class TransactionQueue {
      *
      * @param needed null for a turn without a transaction
      */
-    boolean admits(Work work, @Nullable Gate needed) {
+    boolean admits(Work work, @Nullable FairShareGate needed) {
         if (passes(needed, groupOf(work))) {
             waiting = Waiting.NOTHING;
             return true;
@@ -99,7 +98,7 @@ public final class TransactionQueue {
         };
     }
 
-    private boolean passes(@Nullable Gate needed, Group group) {
+    private boolean passes(@Nullable FairShareGate needed, Group group) {
         if (held != null && !held.serves(needed, group)) {
             release();
         }
@@ -117,7 +116,7 @@ public final class TransactionQueue {
         return !waits;
     }
 
-    private void acquire(Gate needed, Group group) {
+    private void acquire(FairShareGate needed, Group group) {
         Request earlier = takeOvertaken(needed, group);
         Ticket ticket = earlier != null ? earlier.ticket() : needed.ticket(group, this::goOn);
         waits = !ticket.acquire();
@@ -148,7 +147,7 @@ public final class TransactionQueue {
         return current != null && current.place() == Place.OVERTAKABLE ? current : null;
     }
 
-    private @Nullable Request takeOvertaken(Gate needed, Group group) {
+    private @Nullable Request takeOvertaken(FairShareGate needed, Group group) {
         for (int i = 0; i < overtaken.size(); i++) {
             if (overtaken.get(i).ticket().isFor(needed, group)) {
                 return overtaken.remove(i);
@@ -180,7 +179,7 @@ public final class TransactionQueue {
      * Waits on this thread, because the method has run. It goes on without a place after a while: those that have one may
      * wait for this thread.
      */
-    void awaitToFinish(Gate needed) {
+    void awaitToFinish(FairShareGate needed) {
         release(); // a receipt or advice may have kept the method from its own transaction
         held = needed.ticket(Group.FINISHING);
         try {

@@ -2,8 +2,8 @@ package io.github.distributedsupervisor.internal.bridge;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.distributedsupervisor.internal.bridge.Gate.Ticket;
-import io.github.distributedsupervisor.internal.bridge.Shares.Group;
+import io.github.distributedsupervisor.internal.bridge.FairShareGate.Ticket;
+import io.github.distributedsupervisor.internal.bridge.FairSharePolicy.Group;
 import io.github.distributedsupervisor.internal.support.RecordedTimers;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.support.Timer;

@@ -3,7 +3,7 @@ package io.github.distributedsupervisor.internal.bridge;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.github.distributedsupervisor.internal.bridge.Shares.Group;
+import io.github.distributedsupervisor.internal.bridge.FairSharePolicy.Group;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;

@@ -1,9 +1,9 @@
 package io.github.distributedsupervisor.internal.simulation;
 
 import io.github.distributedsupervisor.Child;
-import io.github.distributedsupervisor.internal.bridge.Gate;
+import io.github.distributedsupervisor.internal.bridge.FairShareGate;
+import io.github.distributedsupervisor.internal.bridge.FairSharePolicy;
 import io.github.distributedsupervisor.internal.bridge.MessageTable;
-import io.github.distributedsupervisor.internal.bridge.Shares;
 import io.github.distributedsupervisor.internal.bridge.StoredChild;
 import io.github.distributedsupervisor.internal.bridge.StoredMessage;
 import io.github.distributedsupervisor.internal.bridge.Transaction;
@@ -35,7 +35,7 @@ final class SimulatedTransactions implements Transactions {
 
     private final Simulation simulation;
     private final MemoryRows.Access connection;
-    private final Gate gate = new Gate(Shares.of(1));
+    private final FairShareGate gate = new FairShareGate(FairSharePolicy.of(1));
 
     SimulatedTransactions(Simulation simulation, MemoryRows.Access connection) {
         this.simulation = simulation;
@@ -56,7 +56,7 @@ final class SimulatedTransactions implements Transactions {
     private Boundary boundary(@Nullable Account account) {
         return new Boundary() {
             @Override
-            public Gate gate() {
+            public FairShareGate gate() {
                 return gate;
             }
 

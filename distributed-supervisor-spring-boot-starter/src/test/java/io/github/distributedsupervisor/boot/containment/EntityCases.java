@@ -8,9 +8,9 @@ import static org.assertj.core.api.Assertions.catchNullPointerException;
 import io.github.distributedsupervisor.boot.internal.jdbc.pool.PoolGates;
 import io.github.distributedsupervisor.exception.ChildInvocationException;
 import io.github.distributedsupervisor.exception.InvalidMessageException;
-import io.github.distributedsupervisor.internal.bridge.Gate;
-import io.github.distributedsupervisor.internal.bridge.Gate.Ticket;
-import io.github.distributedsupervisor.internal.bridge.Shares.Group;
+import io.github.distributedsupervisor.internal.bridge.FairShareGate;
+import io.github.distributedsupervisor.internal.bridge.FairShareGate.Ticket;
+import io.github.distributedsupervisor.internal.bridge.FairSharePolicy.Group;
 import io.github.distributedsupervisor.operations.FailedMessage;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
@@ -155,7 +155,7 @@ abstract class EntityCases extends RunningPlant {
     /** The gate of a pool may outlive a node, whose child could then never give its place back. */
     @Test
     void anEntityThatStopsNoLongerWaitsForAPlace() {
-        Gate gate = new PoolGates(cluster.node(0).applicationContext())
+        FairShareGate gate = new PoolGates(cluster.node(0).applicationContext())
                 .of(bean(DataSource.class))
                 .transactions();
         Group reminders = Group.ofTurns("~runs of machine");

@@ -73,7 +73,7 @@ record HostChanges(StoreWrites writes, Hints hints, RowRepair repair, SleepingRo
                 published.thenRunAsync(() -> hints.dropSoon(next), Runnable::run);
             }
         }
-        return timer.within(runsOn ? RUNNING_MILLIS : Takes.MAP_MILLIS, published)
+        return timer.within(runsOn ? RUNNING_MILLIS : RowAcquirer.MAP_MILLIS, published)
                 .thenApplyAsync(inTime -> saved, Runnable::run);
     }
 
@@ -81,7 +81,7 @@ record HostChanges(StoreWrites writes, Hints hints, RowRepair repair, SleepingRo
     private CompletableFuture<Outcome> withoutRow(ChildRecord before, ChildRecord next) {
         CompletableFuture<Outcome> result = hints.publish(before, next)
                 .thenApplyAsync(outcome -> outcome.applied() ? outcome : Outcome.of(false, before), Runnable::run);
-        timer.unlessDone(result, Takes.MAP_MILLIS, () -> {
+        timer.unlessDone(result, RowAcquirer.MAP_MILLIS, () -> {
             CompletableFuture<Boolean> stored = writes.isSaved(next);
             stored.thenAcceptAsync(
                     saved -> result.complete(

@@ -52,7 +52,7 @@ public class RowRecords extends RecordsInMap implements GroupRecords {
     private final StoreWrites writes;
     private final Timer timer;
     private final RowRepair repair;
-    private final Takes takes;
+    private final RowAcquirer acquirer;
     private final HostChanges ofHosts;
     private final DueRows due;
     private final SleepingRows sleeping;
@@ -89,7 +89,7 @@ public class RowRecords extends RecordsInMap implements GroupRecords {
                 store.time(),
                 setup.sweepMillis());
         this.repair = new RowRepair(parts);
-        this.takes = new Takes(parts, repair, timer);
+        this.acquirer = new RowAcquirer(parts, repair, timer);
         this.sleeping = new SleepingRows(parts);
         this.receipts = new ReceiptRows(parts, store);
         DueTimes times = new DueTimes(parts, sleeping);
@@ -154,7 +154,7 @@ public class RowRecords extends RecordsInMap implements GroupRecords {
         if (entry != null && own != null && own.incarnation() == entry.incarnation() && parts.isActive()) {
             return CompletableFuture.completedFuture(entry);
         }
-        CompletableFuture<@Nullable ChildRecord> valid = takes.confirm(name, entry);
+        CompletableFuture<@Nullable ChildRecord> valid = acquirer.confirm(name, entry);
         return entry != null && entry.established() && parts.hasMemberAsHost(entry)
                 ? timer.limit(valid, ROW_MILLIS)
                         .exceptionallyComposeAsync(silence -> ifItsHostAgrees(entry, silence), Runnable::run)
@@ -184,7 +184,7 @@ public class RowRecords extends RecordsInMap implements GroupRecords {
                                     && (entry.phase() != Phase.RELEASED
                                             || entry.spec().notes().suspended());
                             return refuses && !writes.isUnavailable()
-                                    ? takes.confirm(name, entry)
+                                    ? acquirer.confirm(name, entry)
                                     : CompletableFuture.completedFuture(entry);
                         },
                         Runnable::run);
@@ -324,7 +324,7 @@ public class RowRecords extends RecordsInMap implements GroupRecords {
     @Override
     public void verifyOwnership(ChildRecord own, Runnable followEntry, Runnable replaced) {
         map.read(own.name())
-                .thenComposeAsync(entry -> takes.confirm(own.name(), entry), Runnable::run)
+                .thenComposeAsync(entry -> acquirer.confirm(own.name(), entry), Runnable::run)
                 .thenAcceptAsync(
                         valid -> {
                             if (valid == null || valid.revision() < own.revision()) {
@@ -385,7 +385,7 @@ public class RowRecords extends RecordsInMap implements GroupRecords {
         if (!wasListed) {
             return CompletableFuture.completedFuture(Outcome.of(false, previous));
         }
-        CompletableFuture<Outcome> taken = write(previous, created, () -> takes.take(previous, created));
+        CompletableFuture<Outcome> taken = write(previous, created, () -> acquirer.take(previous, created));
         if (previous != null && previous.phase() == Phase.PASSIVE) {
             taken.whenCompleteAsync((outcome, unknown) -> sleeping.changed(1), Runnable::run);
         }
@@ -498,7 +498,7 @@ public class RowRecords extends RecordsInMap implements GroupRecords {
     @Override
     public CompletableFuture<@Nullable ChildRecord> readWithState(String name) {
         return RepeatedRead.of(
-                () -> map.read(name).thenComposeAsync(entry -> takes.confirm(name, entry), Runnable::run), timer);
+                () -> map.read(name).thenComposeAsync(entry -> acquirer.confirm(name, entry), Runnable::run), timer);
     }
 
     @Override

@@ -33,7 +33,7 @@ record UnreadablePurge(RowParts parts, Timer timer, String name) {
             parts.rows().writes.losses().saved(tombstone);
             // a compare-and-set cannot replace an unreadable entry, and the tombstone needs none
             CompletableFuture<Boolean> dropped =
-                    timer.within(Takes.MAP_MILLIS, parts.map().removeUnreadable(name));
+                    timer.within(RowAcquirer.MAP_MILLIS, parts.map().removeUnreadable(name));
             parts.rows().writes.reader().await(dropped);
         }
     }

@@ -1,6 +1,6 @@
 package io.github.distributedsupervisor.internal.turn.hosting;
 
-import io.github.distributedsupervisor.internal.bridge.Gate.Ticket;
+import io.github.distributedsupervisor.internal.bridge.FairShareGate.Ticket;
 import java.util.UUID;
 
 /** What a receiver of durable messages needs from its host. Used on the child's thread. */

@@ -20,7 +20,7 @@ public final class CallDurations {
     }
 
     public void add(Object kind, long duration, long timeout) {
-        boolean matters = duration > Lateness.reserve(timeout) / 10;
+        boolean matters = duration > DeadlinePolicy.reserve(timeout) / 10;
         if (matters || byKind != null) {
             add(kind, duration, matters);
         }
@@ -37,12 +37,12 @@ public final class CallDurations {
         }
     }
 
-    /** See {@link Lateness#isTooLate}. */
+    /** See {@link DeadlinePolicy#isTooLate}. */
     public synchronized boolean isTooLate(Object kind, long timeout, long left) {
         Map<Object, Recent> all = byKind;
         Recent recent = all == null ? null : all.get(kind);
         if (recent == null) {
-            return Lateness.isTooLate(timeout, left, 0, 0);
+            return DeadlinePolicy.isTooLate(timeout, left, 0, 0);
         }
         long longest = 0;
         long second = 0;
@@ -50,6 +50,6 @@ public final class CallDurations {
             second = Math.max(second, Math.min(longest, duration));
             longest = Math.max(longest, duration);
         }
-        return Lateness.isTooLate(timeout, left, recent.durations[recent.latest], second);
+        return DeadlinePolicy.isTooLate(timeout, left, recent.durations[recent.latest], second);
     }
 }

@@ -46,7 +46,7 @@ public record Delivery(
 
     /** When it is too late for even the shortest call. */
     long lateAtNanos() {
-        return expiresAtNanos - Lateness.reserve(timeoutNanos());
+        return expiresAtNanos - DeadlinePolicy.reserve(timeoutNanos());
     }
 
     public boolean isExpired(long nowNanos) {

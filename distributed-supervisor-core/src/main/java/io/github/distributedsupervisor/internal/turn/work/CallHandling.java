@@ -22,11 +22,10 @@ import io.github.distributedsupervisor.internal.turn.hosting.ProcessServices;
 import io.github.distributedsupervisor.internal.turn.instance.ChildObject;
 import io.github.distributedsupervisor.internal.turn.instance.InstanceParts;
 import io.github.distributedsupervisor.internal.turn.mailbox.CallDurations;
+import io.github.distributedsupervisor.internal.turn.mailbox.DeadlinePolicy;
 import io.github.distributedsupervisor.internal.turn.mailbox.Delivery;
 import io.github.distributedsupervisor.internal.turn.mailbox.HeldAnswers;
-import io.github.distributedsupervisor.internal.turn.mailbox.Lateness;
 import io.github.distributedsupervisor.internal.turn.rules.EndOfTurn;
-import io.github.distributedsupervisor.internal.turn.rules.TurnRules;
 import io.github.distributedsupervisor.internal.turn.rules.TurnRules.Caller;
 import io.github.distributedsupervisor.internal.turn.rules.TurnRules.Retry;
 import io.github.distributedsupervisor.internal.turn.rules.TurnRules.WorkKind;
@@ -79,7 +78,7 @@ public final class CallHandling {
     public @Nullable Work workFor(Delivery delivery, long nowNanos) {
         long timeout = delivery.timeoutNanos();
         long left = delivery.expiresAtNanos() - nowNanos;
-        boolean waited = delivery.canBeLate() && !Lateness.isPrompt(timeout, left);
+        boolean waited = delivery.canBeLate() && !DeadlinePolicy.isPrompt(timeout, left);
         Message work = new Message(
                 delivery.hasCaller() && child.maker.losesAnswer() ? delivery.losingAnswer() : delivery, nowNanos);
         if (waited && parts.mailbox().durations.isTooLate(work.subject(), timeout, left)) {

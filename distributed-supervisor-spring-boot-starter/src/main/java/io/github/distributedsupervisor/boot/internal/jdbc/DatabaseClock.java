@@ -1,6 +1,6 @@
 package io.github.distributedsupervisor.boot.internal.jdbc;
 
-import io.github.distributedsupervisor.boot.internal.jdbc.connections.Purpose;
+import io.github.distributedsupervisor.boot.internal.jdbc.connections.ConnectionPurpose;
 import io.github.distributedsupervisor.boot.internal.jdbc.connections.Statements;
 import io.github.distributedsupervisor.boot.internal.jdbc.sql.Dialect;
 import java.time.Instant;
@@ -12,7 +12,7 @@ final class DatabaseClock {
 
     static Instant read(Statements statements) {
         return statements
-                .of(Purpose.READ)
+                .of(ConnectionPurpose.READ)
                 .query(epochMillisIn(statements.dialect()), (row, number) -> Instant.ofEpochMilli(row.getLong(1)))
                 .get(0);
     }

@@ -1,6 +1,6 @@
 package io.github.distributedsupervisor.boot.internal.jdbc;
 
-import io.github.distributedsupervisor.boot.internal.jdbc.connections.Purpose;
+import io.github.distributedsupervisor.boot.internal.jdbc.connections.ConnectionPurpose;
 import io.github.distributedsupervisor.boot.internal.jdbc.connections.Statements;
 import io.github.distributedsupervisor.boot.internal.jdbc.connections.TablePlace;
 import io.github.distributedsupervisor.boot.internal.jdbc.members.JdbcGroupStore;
@@ -89,13 +89,14 @@ public record JdbcClusterDatabase(
     public Set<String> names() {
         String sql = "SELECT child_name FROM " + tables.child() + Owner.WHERE + " UNION SELECT child_name FROM "
                 + tables.receipt() + Owner.WHERE;
-        return Set.copyOf(
-                statements.of(Purpose.READ).query(sql, (row, number) -> row.getString(1), owner.key(), owner.key()));
+        return Set.copyOf(statements
+                .of(ConnectionPurpose.READ)
+                .query(sql, (row, number) -> row.getString(1), owner.key(), owner.key()));
     }
 
     /** Whether the child has a row, which may be a tombstone. Blocks. */
     public boolean hasRow(String child) {
         String sql = "SELECT 1 FROM " + tables.child() + Owner.WHERE + " AND child_name = ?";
-        return statements.of(Purpose.READ).exists(sql, owner.key(), child);
+        return statements.of(ConnectionPurpose.READ).exists(sql, owner.key(), child);
     }
 }

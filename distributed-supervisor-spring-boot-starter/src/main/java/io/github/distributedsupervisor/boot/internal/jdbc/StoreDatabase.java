@@ -3,10 +3,10 @@ package io.github.distributedsupervisor.boot.internal.jdbc;
 import io.github.distributedsupervisor.boot.internal.jdbc.checks.CommitCheck;
 import io.github.distributedsupervisor.boot.internal.jdbc.checks.Durability;
 import io.github.distributedsupervisor.boot.internal.jdbc.checks.SupportedDatabases;
+import io.github.distributedsupervisor.boot.internal.jdbc.connections.ConnectionPurpose;
 import io.github.distributedsupervisor.boot.internal.jdbc.connections.Connector;
 import io.github.distributedsupervisor.boot.internal.jdbc.connections.Link;
 import io.github.distributedsupervisor.boot.internal.jdbc.connections.Pools;
-import io.github.distributedsupervisor.boot.internal.jdbc.connections.Purpose;
 import io.github.distributedsupervisor.boot.internal.jdbc.connections.Statements;
 import io.github.distributedsupervisor.boot.internal.jdbc.connections.StoreConnections;
 import io.github.distributedsupervisor.boot.internal.jdbc.sql.Dialect;
@@ -76,7 +76,7 @@ public final class StoreDatabase implements AutoCloseable {
     }
 
     private void warnOfSharedConnection() {
-        if (Purpose.READ.shareOf(settings.maxConnections()) == 1) {
+        if (ConnectionPurpose.READ.shareOf(settings.maxConnections()) == 1) {
             LOGGER.warn(
                     "With distributed-supervisor.store.max-connections={}, the loads and saves of children share one"
                             + " connection with background work, so a backlog of messages can make calls fail. Allow"

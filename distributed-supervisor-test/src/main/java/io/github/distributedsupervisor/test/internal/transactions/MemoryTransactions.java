@@ -1,7 +1,7 @@
 package io.github.distributedsupervisor.test.internal.transactions;
 
 import io.github.distributedsupervisor.Child;
-import io.github.distributedsupervisor.internal.bridge.Gate;
+import io.github.distributedsupervisor.internal.bridge.FairShareGate;
 import io.github.distributedsupervisor.internal.bridge.PoolGate;
 import io.github.distributedsupervisor.internal.bridge.StoredChild;
 import io.github.distributedsupervisor.internal.bridge.StoredMessage;
@@ -60,7 +60,7 @@ public record MemoryTransactions(Transactions application, RowLocks rows, Memory
     private Boundary withRow(Boundary found) {
         return new Boundary() {
             @Override
-            public Gate gate() {
+            public FairShareGate gate() {
                 return found.gate();
             }
 

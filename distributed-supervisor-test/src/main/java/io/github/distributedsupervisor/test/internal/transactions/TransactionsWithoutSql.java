@@ -2,8 +2,8 @@ package io.github.distributedsupervisor.test.internal.transactions;
 
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.Stateful;
-import io.github.distributedsupervisor.internal.bridge.Gate;
-import io.github.distributedsupervisor.internal.bridge.Shares;
+import io.github.distributedsupervisor.internal.bridge.FairShareGate;
+import io.github.distributedsupervisor.internal.bridge.FairSharePolicy;
 import io.github.distributedsupervisor.internal.bridge.StoredChild;
 import io.github.distributedsupervisor.internal.bridge.Transaction;
 import io.github.distributedsupervisor.internal.bridge.Transactions;
@@ -43,7 +43,7 @@ public final class TransactionsWithoutSql implements Transactions {
             "org.springframework.transaction.TransactionTimedOutException",
             "jakarta.persistence.OptimisticLockException");
 
-    private final Gate gate = new Gate(Shares.of(Integer.MAX_VALUE));
+    private final FairShareGate gate = new FairShareGate(FairSharePolicy.of(Integer.MAX_VALUE));
 
     @Override
     public void check(Child child, Class<?> type) {
@@ -109,7 +109,8 @@ public final class TransactionsWithoutSql implements Transactions {
     }
 
     /** It has no state, so it is its own beginning. */
-    private record Empty(@Nullable TransactionAnnotation annotation, Gate gate) implements Boundary, Transaction {
+    private record Empty(@Nullable TransactionAnnotation annotation, FairShareGate gate)
+            implements Boundary, Transaction {
 
         @Override
         public Transaction begin(String child) {

@@ -1,10 +1,10 @@
 package io.github.distributedsupervisor.boot.internal.jdbc.checks;
 
 import io.github.distributedsupervisor.boot.internal.DaemonThread;
+import io.github.distributedsupervisor.boot.internal.jdbc.connections.ConnectionPurpose;
 import io.github.distributedsupervisor.boot.internal.jdbc.connections.Connector;
 import io.github.distributedsupervisor.boot.internal.jdbc.connections.Link;
 import io.github.distributedsupervisor.boot.internal.jdbc.connections.Pools;
-import io.github.distributedsupervisor.boot.internal.jdbc.connections.Purpose;
 import io.github.distributedsupervisor.boot.internal.jdbc.connections.Statements;
 import io.github.distributedsupervisor.boot.internal.jdbc.connections.StoreConnections;
 import io.github.distributedsupervisor.boot.internal.jdbc.rows.ChildColumns;
@@ -92,7 +92,7 @@ public final class CommitCheck {
     private void insert() {
         StoredChild row = new StoredChild(name, "none", Phase.REMOVED.name(), true, 0, 0, new byte[1]);
         statements
-                .of(Purpose.WRITE, SECONDS)
+                .of(ConnectionPurpose.WRITE, SECONDS)
                 .touch(
                         "INSERT INTO " + table + ChildColumns.columns() + " VALUES (" + ChildColumns.marks() + ")",
                         OWNER.key(),
@@ -105,7 +105,7 @@ public final class CommitCheck {
     private void delete() {
         try {
             statements
-                    .of(Purpose.WRITE, SECONDS)
+                    .of(ConnectionPurpose.WRITE, SECONDS)
                     .touch(
                             "DELETE FROM " + table + Owner.WHERE + " AND (child_name = ? OR updated_at < ?)",
                             OWNER.key(),

@@ -1,6 +1,6 @@
 package io.github.distributedsupervisor.boot.internal.jdbc.checks;
 
-import io.github.distributedsupervisor.boot.internal.jdbc.connections.Purpose;
+import io.github.distributedsupervisor.boot.internal.jdbc.connections.ConnectionPurpose;
 import io.github.distributedsupervisor.boot.internal.jdbc.connections.Statements;
 import io.github.distributedsupervisor.boot.internal.jdbc.sql.Dialect;
 import io.github.distributedsupervisor.boot.internal.jdbc.sql.SqlFailure;
@@ -33,7 +33,7 @@ public final class HiddenChildren {
     private record Source(String table, String condition, String thatCount) {}
 
     public HiddenChildren(Statements statements, Tables tables) {
-        this.reads = statements.of(Purpose.READ);
+        this.reads = statements.of(ConnectionPurpose.READ);
         this.dialect = statements.dialect();
         this.tables = tables;
     }

@@ -41,7 +41,7 @@ public final class Connector {
     /** Tries a login, and warns if the connections of the application must be used. */
     public Connector(DataSource given, boolean onlyForStore, Dialect dialect) {
         this.given = given;
-        this.withoutContext = Borrower.of(given);
+        this.withoutContext = ConnectionBorrower.of(given);
         this.onlyForStore = onlyForStore;
         this.dialect = dialect;
         String why = tryLogin();
@@ -87,7 +87,7 @@ public final class Connector {
         if (!FirstConnection.to(inner).equals(FirstConnection.to(given))) {
             return false;
         }
-        if (Borrower.isPlainPool(given)) {
+        if (ConnectionBorrower.isPlainPool(given)) {
             return true;
         }
         try (Connection connection = Pools.borrow(withoutContext)) {

@@ -52,7 +52,7 @@ public final class Link {
             if (dialect == Dialect.MYSQL) {
                 // The driver may skip a change to what it takes for the current mode, although the server or an
                 // initial statement has chosen the other. A real change also commits a transaction that these began.
-                limitAnswers(Purpose.READ.seconds * 1_000);
+                limitAnswers(ConnectionPurpose.READ.seconds * 1_000);
                 connection.setAutoCommit(false);
             }
             connection.setAutoCommit(true);
@@ -75,8 +75,8 @@ public final class Link {
     }
 
     private boolean setForWrites() throws SQLException {
-        limitAnswers(Purpose.READ.seconds * 1_000);
-        return PostgresSettings.setForSession(connection, Purpose.WRITE.seconds);
+        limitAnswers(ConnectionPurpose.READ.seconds * 1_000);
+        return PostgresSettings.setForSession(connection, ConnectionPurpose.WRITE.seconds);
     }
 
     private void limitLocks() throws SQLException {

@@ -51,7 +51,7 @@ public record Sessions(Statements statements) {
                         ? ", pg_backend_pid() WHERE NOT pg_is_in_recovery()"
                         : ", CONNECTION_ID() FROM DUAL WHERE " + MysqlDialect.IS_PRIMARY);
         return statements
-                .of(Purpose.CHECK, SECONDS)
+                .of(ConnectionPurpose.CHECK, SECONDS)
                 .query(
                         sql,
                         (row, number) ->

@@ -43,7 +43,8 @@ public final class Statements {
 
     private static final long CHECK_MILLIS = 250;
 
-    public final Refusals refusals = new Refusals(() -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
+    public final WriteRefusalTracker refusals =
+            new WriteRefusalTracker(() -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
 
     /** Counts the connections that were given up without an answer. */
     final AtomicLong lostConnections = new AtomicLong();
@@ -79,7 +80,7 @@ public final class Statements {
     public TransactionDialect transactions() {
         TransactionDialect known = fitted;
         if (known == null) {
-            known = dialect.transactions().fittedTo(of(Purpose.READ)::query);
+            known = dialect.transactions().fittedTo(of(ConnectionPurpose.READ)::query);
             fitted = known;
         }
         return known;
@@ -97,35 +98,35 @@ public final class Statements {
     }
 
     public int concurrentWrites() {
-        return Math.min(RowTable.CONCURRENT_WRITES, Purpose.WRITE.shareOf(connections.limit()));
+        return Math.min(RowTable.CONCURRENT_WRITES, ConnectionPurpose.WRITE.shareOf(connections.limit()));
     }
 
-    public Runner of(Purpose purpose) {
+    public Runner of(ConnectionPurpose purpose) {
         return of(purpose, purpose.seconds);
     }
 
-    public Runner of(Purpose purpose, int seconds) {
+    public Runner of(ConnectionPurpose purpose, int seconds) {
         return new Runner(purpose, seconds, purpose.isForChildren(), false);
     }
 
     /** For a statement that must not be sent again after its connection has broken, because it may have committed. */
-    public Runner once(Purpose purpose) {
+    public Runner once(ConnectionPurpose purpose) {
         return new Runner(purpose, purpose.seconds, false, false);
     }
 
     /** Writes a {@code StorableText}, whose refusal is not reported as a failure of the database. */
     public Runner tryingText() {
-        return new Runner(Purpose.BACKGROUND_WRITE, Purpose.BACKGROUND_WRITE.seconds, true, true);
+        return new Runner(ConnectionPurpose.BACKGROUND_WRITE, ConnectionPurpose.BACKGROUND_WRITE.seconds, true, true);
     }
 
     /** Runs the statements of one purpose. All values are parameters, and a list among them stands for its elements. */
     public final class Runner {
-        private final Purpose purpose;
+        private final ConnectionPurpose purpose;
         private final int seconds;
         private final boolean repeats;
         private final boolean triesText;
 
-        private Runner(Purpose purpose, int seconds, boolean repeats, boolean triesText) {
+        private Runner(ConnectionPurpose purpose, int seconds, boolean repeats, boolean triesText) {
             this.triesText = triesText;
             this.repeats = repeats;
             this.purpose = purpose;
@@ -211,7 +212,8 @@ public final class Statements {
             if (triesText && SqlFailure.of(failure.getCause()) == SqlFailure.INVALID_TEXT) {
                 return;
             }
-            if ((purpose.isWrite() || purpose == Purpose.MEMBERSHIP) && !(failure instanceof DuplicateKeyException)) {
+            if ((purpose.isWrite() || purpose == ConnectionPurpose.MEMBERSHIP)
+                    && !(failure instanceof DuplicateKeyException)) {
                 refusals.failed(failure);
             }
             if (purpose.isWrite() && SqlFailure.of(failure.getCause()).refusesAllWrites()) {
@@ -240,7 +242,7 @@ public final class Statements {
         }
 
         private Place take() {
-            if (purpose != Purpose.CHECK) {
+            if (purpose != ConnectionPurpose.CHECK) {
                 freeEndedPlaces(seconds);
             }
             try {
@@ -255,8 +257,8 @@ public final class Statements {
             link.limitAnswers(seconds * 1_000 + MARGIN_MILLIS);
             String comment = canListStatements() ? commentOf(place) : "";
             boolean postgres = dialect == Dialect.POSTGRESQL;
-            boolean bringsSettings =
-                    postgres && !(link.isSetForWrites && purpose.isForChildren() && seconds == Purpose.WRITE.seconds);
+            boolean bringsSettings = postgres
+                    && !(link.isSetForWrites && purpose.isForChildren() && seconds == ConnectionPurpose.WRITE.seconds);
             String text = bringsSettings
                     ? PostgresSettings.begin(seconds) + comment + sql + "; " + comment + "COMMIT"
                     : comment + sql;
@@ -325,7 +327,8 @@ public final class Statements {
         if (useless && link.borrowed) {
             link.abort(); // its pool would keep one that still answers
         }
-        connections.discard(place, !failure.isAnswer() && place.purpose != Purpose.CHECK && canListStatements());
+        connections.discard(
+                place, !failure.isAnswer() && place.purpose != ConnectionPurpose.CHECK && canListStatements());
         return true;
     }
 
@@ -364,7 +367,7 @@ public final class Statements {
                 ? "SELECT left(query, 60) FROM pg_stat_activity WHERE state = 'active' AND wait_event_type IS DISTINCT FROM 'Client' AND POSITION(? IN query) > 0"
                 : "SELECT LEFT(info, 60) FROM information_schema.processlist WHERE POSITION(? IN info) > 0";
         try {
-            return of(Purpose.CHECK, seconds).query(sql, (row, number) -> row.getString(1), mark);
+            return of(ConnectionPurpose.CHECK, seconds).query(sql, (row, number) -> row.getString(1), mark);
         } catch (DataAccessResourceFailureException e) {
             if (e.getCause() instanceof SQLException cause
                     && String.valueOf(cause.getSQLState()).matches("(0A|42|HY)...")) {

@@ -60,13 +60,13 @@ public final class StoreConnections implements AutoCloseable {
     private final List<Place> abandoned = new ArrayList<>();
 
     /** What each waiting thread needs, in the order of arrival. */
-    private final Map<Thread, Purpose> waiting = new LinkedHashMap<>();
+    private final Map<Thread, ConnectionPurpose> waiting = new LinkedHashMap<>();
 
     /**
      * These admit only a few statements of each kind to {@link #waiting}, because each change wakes all of them. Background
      * work gets one, so a call never queues behind more.
      */
-    private final Map<Purpose, Semaphore> entrances;
+    private final Map<ConnectionPurpose, Semaphore> entrances;
 
     /** When each login that is under way began. */
     private final Map<Thread, Long> logins = new HashMap<>();
@@ -85,10 +85,10 @@ public final class StoreConnections implements AutoCloseable {
     /** The right to run statements. No two places have the same number at the same time. */
     static final class Place {
         final int number;
-        final Purpose purpose;
+        final ConnectionPurpose purpose;
         private volatile @Nullable Link link;
 
-        private Place(int number, Purpose purpose, @Nullable Link link) {
+        private Place(int number, ConnectionPurpose purpose, @Nullable Link link) {
             this.number = number;
             this.purpose = purpose;
             this.link = link;
@@ -103,10 +103,10 @@ public final class StoreConnections implements AutoCloseable {
         this.connector = connector;
         this.limit = limit;
         this.entrances = Map.of(
-                Purpose.READ, new Semaphore(limit, true),
-                Purpose.WRITE, new Semaphore(limit, true),
-                Purpose.BACKGROUND_READ, new Semaphore(1, true),
-                Purpose.BACKGROUND_WRITE, new Semaphore(1, true));
+                ConnectionPurpose.READ, new Semaphore(limit, true),
+                ConnectionPurpose.WRITE, new Semaphore(limit, true),
+                ConnectionPurpose.BACKGROUND_READ, new Semaphore(1, true),
+                ConnectionPurpose.BACKGROUND_WRITE, new Semaphore(1, true));
         connector.takeFirst().ifPresent(idle::add);
     }
 
@@ -115,7 +115,7 @@ public final class StoreConnections implements AutoCloseable {
     }
 
     /** Waits for a connection. It must be given back or discarded. */
-    Place take(Purpose purpose, int seconds) throws SQLException {
+    Place take(ConnectionPurpose purpose, int seconds) throws SQLException {
         Place place = enter(purpose, seconds * 1_000L);
         try {
             if (place.link == null) {
@@ -129,7 +129,7 @@ public final class StoreConnections implements AutoCloseable {
         }
     }
 
-    private Place enter(Purpose purpose, long millis) throws SQLException {
+    private Place enter(ConnectionPurpose purpose, long millis) throws SQLException {
         long began = System.nanoTime();
         Semaphore entrance = entrances.get(purpose);
         try {
@@ -151,7 +151,7 @@ public final class StoreConnections implements AutoCloseable {
         }
     }
 
-    private synchronized Place awaitPlace(Purpose purpose, long began, long millis)
+    private synchronized Place awaitPlace(ConnectionPurpose purpose, long began, long millis)
             throws SQLException, InterruptedException {
         if (purpose.isWrite() && !idle.isEmpty()) {
             notifyAll(); // an earlier read may take a spare connection now
@@ -177,13 +177,13 @@ public final class StoreConnections implements AutoCloseable {
     }
 
     /** Whether this thread is next. Only checks and heartbeats overtake a statement that may begin. */
-    private boolean hasTurn(Purpose purpose) {
+    private boolean hasTurn(ConnectionPurpose purpose) {
         if (!mayBegin(purpose)) {
             return false;
         }
         boolean earlier = purpose.isForChildren();
-        for (Map.Entry<Thread, Purpose> each : waiting.entrySet()) {
-            Purpose other = each.getValue();
+        for (Map.Entry<Thread, ConnectionPurpose> each : waiting.entrySet()) {
+            ConnectionPurpose other = each.getValue();
             earlier = earlier && !each.getKey().equals(Thread.currentThread());
             if (other.isForChildren() ? (earlier && mayBegin(other)) : other.rank < purpose.rank) {
                 return false;
@@ -193,8 +193,8 @@ public final class StoreConnections implements AutoCloseable {
     }
 
     /** Keeps background work in order while it has one connection. Its reads would overtake a write for ever. */
-    private boolean mayBegin(Purpose purpose) {
-        for (Purpose first : waiting.values()) {
+    private boolean mayBegin(ConnectionPurpose purpose) {
+        for (ConnectionPurpose first : waiting.values()) {
             if (purpose.takesTurnsWith(first, limit)) {
                 return first == purpose && hasRoom(purpose);
             }
@@ -202,8 +202,8 @@ public final class StoreConnections implements AutoCloseable {
         return hasRoom(purpose);
     }
 
-    private boolean hasRoom(Purpose purpose) {
-        for (Purpose each : Purpose.values()) {
+    private boolean hasRoom(ConnectionPurpose purpose) {
+        for (ConnectionPurpose each : ConnectionPurpose.values()) {
             if (each.covers(purpose) && takenFrom(each) >= each.shareOf(limit)) {
                 return false;
             }
@@ -212,7 +212,7 @@ public final class StoreConnections implements AutoCloseable {
     }
 
     /** Counts the places in the share of this purpose. */
-    private int takenFrom(Purpose purpose) {
+    private int takenFrom(ConnectionPurpose purpose) {
         int count = 0;
         for (Place place : taken()) {
             count += purpose.covers(place.purpose) ? 1 : 0;
@@ -227,7 +227,7 @@ public final class StoreConnections implements AutoCloseable {
     }
 
     /** Null while the caller has to wait. A place without a link borrows one. */
-    private @Nullable Place findPlace(Purpose purpose, long began) throws SQLException {
+    private @Nullable Place findPlace(ConnectionPurpose purpose, long began) throws SQLException {
         if (purpose.isForChildren() && connector.lendsForChildren()) {
             return occupy(purpose, null);
         }
@@ -254,7 +254,7 @@ public final class StoreConnections implements AutoCloseable {
     }
 
     private boolean anyWrites() {
-        return waiting.values().stream().anyMatch(Purpose::isWrite)
+        return waiting.values().stream().anyMatch(ConnectionPurpose::isWrite)
                 || inUse.stream().anyMatch(place -> place.purpose.isWrite());
     }
 
@@ -263,7 +263,7 @@ public final class StoreConnections implements AutoCloseable {
         return link != null && (!link.borrowed || (!connector.logsIn() && !place.purpose.isForChildren()));
     }
 
-    private Place occupy(Purpose purpose, @Nullable Link link) {
+    private Place occupy(ConnectionPurpose purpose, @Nullable Link link) {
         BitSet numbers = new BitSet();
         taken().forEach(place -> numbers.set(place.number));
         Place place = new Place(numbers.nextClearBit(0), purpose, link);

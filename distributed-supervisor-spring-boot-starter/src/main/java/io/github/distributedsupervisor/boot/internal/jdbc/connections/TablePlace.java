@@ -85,7 +85,7 @@ public final class TablePlace {
     }
 
     private List<String> ask(String sql, Object... values) {
-        return statements.of(Purpose.READ).query(sql, (row, number) -> row.getString(1), values);
+        return statements.of(ConnectionPurpose.READ).query(sql, (row, number) -> row.getString(1), values);
     }
 
     /** Holds in the supervisor's database. Its one parameter is {@link #database}. */

@@ -1,6 +1,6 @@
 package io.github.distributedsupervisor.boot.internal.jdbc.members;
 
-import io.github.distributedsupervisor.boot.internal.jdbc.connections.Purpose;
+import io.github.distributedsupervisor.boot.internal.jdbc.connections.ConnectionPurpose;
 import io.github.distributedsupervisor.boot.internal.jdbc.connections.Statements;
 import io.github.distributedsupervisor.boot.internal.jdbc.sql.Dialect;
 import io.github.distributedsupervisor.boot.internal.jdbc.sql.Owner;
@@ -27,7 +27,7 @@ public final class JdbcGroupStore implements GroupStore {
 
     public JdbcGroupStore(Statements statements, int seconds, Tables tables, Owner owner) {
         this.statements = statements;
-        this.runner = statements.of(Purpose.MEMBERSHIP, seconds);
+        this.runner = statements.of(ConnectionPurpose.MEMBERSHIP, seconds);
         this.dialect = statements.dialect();
         this.tables = tables;
         this.owner = owner;

@@ -1,6 +1,6 @@
 package io.github.distributedsupervisor.boot.internal.jdbc.members;
 
-import io.github.distributedsupervisor.boot.internal.jdbc.connections.Purpose;
+import io.github.distributedsupervisor.boot.internal.jdbc.connections.ConnectionPurpose;
 import io.github.distributedsupervisor.boot.internal.jdbc.connections.Statements;
 import io.github.distributedsupervisor.boot.internal.jdbc.sql.Dialect;
 import io.github.distributedsupervisor.boot.internal.jdbc.sql.Owner;
@@ -28,7 +28,7 @@ public final class ListenerClasses {
 
     /** Does not connect yet. */
     public ListenerClasses(Statements statements, Tables tables, Owner owner) {
-        this.runner = statements.of(Purpose.SWEEP, SECONDS);
+        this.runner = statements.of(ConnectionPurpose.SWEEP, SECONDS);
         this.table = tables.member();
         this.dialect = statements.dialect();
         this.cluster = owner.cluster();

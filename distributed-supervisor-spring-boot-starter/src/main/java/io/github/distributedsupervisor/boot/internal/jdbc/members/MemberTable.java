@@ -1,6 +1,6 @@
 package io.github.distributedsupervisor.boot.internal.jdbc.members;
 
-import io.github.distributedsupervisor.boot.internal.jdbc.connections.Purpose;
+import io.github.distributedsupervisor.boot.internal.jdbc.connections.ConnectionPurpose;
 import io.github.distributedsupervisor.boot.internal.jdbc.connections.Statements;
 import io.github.distributedsupervisor.boot.internal.jdbc.sql.Dialect;
 import io.github.distributedsupervisor.boot.internal.jdbc.sql.TableSearch;
@@ -74,7 +74,7 @@ public final class MemberTable {
         String suffix = role == ProcessRole.CLIENT ? OF_CLIENT : "";
         this.process = (key == null ? UUID.randomUUID() + READS_11 : key + READS_11 + HAS_KEY) + schemaMark + suffix;
         this.ownName = hazelcastName + suffix;
-        this.runner = statements.of(Purpose.MEMBERSHIP, SECONDS);
+        this.runner = statements.of(ConnectionPurpose.MEMBERSHIP, SECONDS);
         this.dialect = statements.dialect();
         this.table = tables.member();
         this.now = dialect.now();

@@ -1,6 +1,6 @@
 package io.github.distributedsupervisor.boot.internal.jdbc.members;
 
-import io.github.distributedsupervisor.boot.internal.jdbc.connections.Purpose;
+import io.github.distributedsupervisor.boot.internal.jdbc.connections.ConnectionPurpose;
 import io.github.distributedsupervisor.boot.internal.jdbc.connections.Statements;
 import io.github.distributedsupervisor.boot.internal.jdbc.sql.Owner;
 import io.github.distributedsupervisor.boot.internal.jdbc.sql.Tables;
@@ -224,7 +224,7 @@ public final class OldData {
          */
         private Group standInForList() {
             List<Map.Entry<String, Long>> members = statements
-                    .of(Purpose.READ)
+                    .of(ConnectionPurpose.READ)
                     .query(
                             "SELECT address, seen_at FROM " + tables.member()
                                     + " WHERE cluster_name = ? AND hazelcast_name NOT LIKE ?",

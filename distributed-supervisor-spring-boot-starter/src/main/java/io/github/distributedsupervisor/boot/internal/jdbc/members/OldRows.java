@@ -1,6 +1,6 @@
 package io.github.distributedsupervisor.boot.internal.jdbc.members;
 
-import io.github.distributedsupervisor.boot.internal.jdbc.connections.Purpose;
+import io.github.distributedsupervisor.boot.internal.jdbc.connections.ConnectionPurpose;
 import io.github.distributedsupervisor.boot.internal.jdbc.connections.Statements;
 import io.github.distributedsupervisor.boot.internal.jdbc.sql.Dialect;
 import io.github.distributedsupervisor.boot.internal.jdbc.sql.Owner;
@@ -41,7 +41,7 @@ final class OldRows {
 
     private boolean completeCopies() {
         List<Map.Entry<String, byte[]>> copies = statements
-                .of(Purpose.READ)
+                .of(ConnectionPurpose.READ)
                 .query(
                         "SELECT child_name, content FROM " + table + Owner.WHERE + " AND phase = ? AND due_at >= 0"
                                 + dialect.limit(COPIES_AT_ONCE),
@@ -51,7 +51,7 @@ final class OldRows {
         for (Map.Entry<String, byte[]> copy : copies) {
             RecordColumns columns = columnsOf(copy.getKey(), copy.getValue());
             statements
-                    .of(Purpose.WRITE)
+                    .of(ConnectionPurpose.WRITE)
                     .touch(
                             "UPDATE " + table + " SET child_type = ?, phase = ?, removed = ?, incarnation = ?,"
                                     + " revision = ?" + Owner.WHERE + " AND child_name = ? AND phase = ?",
@@ -83,7 +83,7 @@ final class OldRows {
     private boolean clearDueTimes() {
         for (Phase phase : Phase.values()) {
             List<String> names = statements
-                    .of(Purpose.READ)
+                    .of(ConnectionPurpose.READ)
                     .query(
                             "SELECT child_name FROM " + table + Owner.WHERE + " AND phase = ? AND due_at > 0"
                                     + dialect.limit(TIMES_AT_ONCE),
@@ -92,7 +92,7 @@ final class OldRows {
                             phase.name());
             if (!names.isEmpty()) {
                 statements
-                        .of(Purpose.WRITE)
+                        .of(ConnectionPurpose.WRITE)
                         .touch(
                                 "UPDATE " + table + " SET due_at = 0" + Owner.WHERE + " AND child_name IN ("
                                         + Sql.repeated("?", names.size()) + ")",

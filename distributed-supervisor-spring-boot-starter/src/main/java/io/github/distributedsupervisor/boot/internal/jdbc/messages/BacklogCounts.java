@@ -3,7 +3,7 @@ package io.github.distributedsupervisor.boot.internal.jdbc.messages;
 import static io.github.distributedsupervisor.boot.internal.jdbc.messages.DueMessages.DUE;
 import static io.github.distributedsupervisor.boot.internal.jdbc.messages.DueMessages.TYPE;
 
-import io.github.distributedsupervisor.boot.internal.jdbc.connections.Purpose;
+import io.github.distributedsupervisor.boot.internal.jdbc.connections.ConnectionPurpose;
 import io.github.distributedsupervisor.boot.internal.jdbc.connections.Statements;
 import io.github.distributedsupervisor.boot.internal.jdbc.schema.IndexHints;
 import io.github.distributedsupervisor.boot.internal.jdbc.sql.Owner;
@@ -248,7 +248,7 @@ final class BacklogCounts {
     }
 
     private Statements.Runner reads() {
-        return rows.statements().of(Purpose.BACKGROUND_READ);
+        return rows.statements().of(ConnectionPurpose.BACKGROUND_READ);
     }
 
     private TransactionDialect dialect() {

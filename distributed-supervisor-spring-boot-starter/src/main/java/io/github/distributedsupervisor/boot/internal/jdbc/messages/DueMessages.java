@@ -1,6 +1,6 @@
 package io.github.distributedsupervisor.boot.internal.jdbc.messages;
 
-import io.github.distributedsupervisor.boot.internal.jdbc.connections.Purpose;
+import io.github.distributedsupervisor.boot.internal.jdbc.connections.ConnectionPurpose;
 import io.github.distributedsupervisor.boot.internal.jdbc.connections.Statements;
 import io.github.distributedsupervisor.boot.internal.jdbc.schema.IndexHints;
 import io.github.distributedsupervisor.boot.internal.jdbc.sql.Dialect;
@@ -87,7 +87,7 @@ record DueMessages(
     List<Long> newestKeys(String receiver, int limit) {
         String backwards = inOrder().replace(",", " DESC,") + " DESC";
         List<Long> keys = hints.run(() -> statements
-                .of(Purpose.BACKGROUND_READ)
+                .of(ConnectionPurpose.BACKGROUND_READ)
                 .query(
                         "SELECT event_key FROM " + byDueTime() + DUE + " AND " + OF_RECEIVER + backwards + limit(limit),
                         (row, number) -> row.getLong(1),
@@ -153,7 +153,7 @@ record DueMessages(
     /** Runs such a query. The values follow those of the owner. */
     List<MessageTable.Head> heads(String sql, int rows, Object... values) {
         return statements
-                .of(Purpose.BACKGROUND_READ)
+                .of(ConnectionPurpose.BACKGROUND_READ)
                 .query(
                         sql + limit(rows),
                         (row, number) -> new MessageTable.Head(row.getString(1), row.getLong(2)),
@@ -176,7 +176,7 @@ record DueMessages(
 
     private List<StoredMessage> query(String content, String source, Object... values) {
         return statements
-                .of(Purpose.BACKGROUND_READ)
+                .of(ConnectionPurpose.BACKGROUND_READ)
                 .query(COLUMNS + content + " FROM " + source, DueMessages::messageIn, values);
     }
 
@@ -210,7 +210,7 @@ record DueMessages(
                         .write(dialect().updateByIds(table) + " SET " + noted + THIS_ONE + condition, note, which)
                 || (!dialect().countsUnchangedRows()
                         && statements
-                                .of(Purpose.BACKGROUND_READ)
+                                .of(ConnectionPurpose.BACKGROUND_READ)
                                 .exists(
                                         "SELECT 1 FROM " + table + THIS_ONE + condition + " AND "
                                                 + noted.replace(",", " AND"),
@@ -224,7 +224,7 @@ record DueMessages(
                 .hasId(events.stream().map(StoredMessage::id).toList())
                 .and(dialect().isOneOf(events));
         statements
-                .of(Purpose.BACKGROUND_WRITE)
+                .of(ConnectionPurpose.BACKGROUND_WRITE)
                 .change(dialect().deleteByIds(table) + " WHERE " + these.text(), these.values());
     }
 
@@ -243,12 +243,13 @@ record DueMessages(
      * @param change ends with a condition
      */
     int changeSelected(Sql change, Sql ids) {
-        Statements.Runner writes = statements.of(Purpose.BACKGROUND_WRITE);
+        Statements.Runner writes = statements.of(ConnectionPurpose.BACKGROUND_WRITE);
         if (statements.dialect() == Dialect.POSTGRESQL) {
             return writes.change(change.and(Sql.of("id = ANY (ARRAY(" + ids.text() + "))", ids.values())));
         }
-        List<Long> found =
-                statements.of(Purpose.BACKGROUND_READ).query(ids.text(), (row, number) -> row.getLong(1), ids.values());
+        List<Long> found = statements
+                .of(ConnectionPurpose.BACKGROUND_READ)
+                .query(ids.text(), (row, number) -> row.getLong(1), ids.values());
         return found.isEmpty() ? 0 : writes.change(change.and(dialect().hasId(found)));
     }
 

@@ -6,7 +6,7 @@ import static io.github.distributedsupervisor.boot.internal.jdbc.messages.DueMes
 import static io.github.distributedsupervisor.boot.internal.jdbc.messages.DueMessages.TYPE;
 import static io.github.distributedsupervisor.boot.internal.jdbc.messages.DueMessages.keyOf;
 
-import io.github.distributedsupervisor.boot.internal.jdbc.connections.Purpose;
+import io.github.distributedsupervisor.boot.internal.jdbc.connections.ConnectionPurpose;
 import io.github.distributedsupervisor.boot.internal.jdbc.connections.Statements;
 import io.github.distributedsupervisor.boot.internal.jdbc.connections.StoreConnections;
 import io.github.distributedsupervisor.boot.internal.jdbc.connections.TablePlace;
@@ -192,7 +192,7 @@ public final class JdbcMessageTable implements MessageTable {
                 DUE + " AND receiver = ? AND retry_at > 0" + dialect.limit(BATCH), owner.key(), receiver);
     }
 
-    private Set<String> names(Purpose purpose, String sql, Object... values) {
+    private Set<String> names(ConnectionPurpose purpose, String sql, Object... values) {
         return Set.copyOf(statements.of(purpose).query(sql, (row, number) -> row.getString(1), values));
     }
 
@@ -229,7 +229,9 @@ public final class JdbcMessageTable implements MessageTable {
     @Override
     public boolean drop(StoredMessage message) {
         String sql = forms.deleteByIds(table) + THIS_ONE + " AND NOT " + hasChild("NOT c.removed");
-        return statements.of(Purpose.BACKGROUND_WRITE).write(sql, keyOf(message), owner.key(), message.receiver());
+        return statements
+                .of(ConnectionPurpose.BACKGROUND_WRITE)
+                .write(sql, keyOf(message), owner.key(), message.receiver());
     }
 
     /** Format 11 has the id of the start behind its number and the key. */
@@ -254,7 +256,7 @@ public final class JdbcMessageTable implements MessageTable {
     @Override
     public Set<String> withMessages(List<String> receivers, boolean alsoDelayed) {
         // an expiry can wait, but a caller waits for an end or a failover
-        Purpose purpose = alsoDelayed ? Purpose.BACKGROUND_READ : Purpose.READ;
+        ConnectionPurpose purpose = alsoDelayed ? ConnectionPurpose.BACKGROUND_READ : ConnectionPurpose.READ;
         if (!exists(purpose)) {
             return Set.of();
         }
@@ -276,7 +278,7 @@ public final class JdbcMessageTable implements MessageTable {
 
     // ---- sweeps
 
-    private boolean exists(Purpose purpose) {
+    private boolean exists(ConnectionPurpose purpose) {
         if (!exists) {
             Sql sql = forms.existenceOf(table);
             exists = statements.of(purpose).exists(sql.text(), sql.values());
@@ -290,11 +292,11 @@ public final class JdbcMessageTable implements MessageTable {
                 + dialect.limit(1);
         List<String> others = List.of(pauses.supervisor(), names.markers().supervisor());
         try {
-            return exists(Purpose.BACKGROUND_READ)
-                    && statements.of(Purpose.BACKGROUND_READ).exists(sql, owner.key(), others);
+            return exists(ConnectionPurpose.BACKGROUND_READ)
+                    && statements.of(ConnectionPurpose.BACKGROUND_READ).exists(sql, owner.key(), others);
         } catch (DataAccessException e) {
             exists = false;
-            if (MessageInserts.isDenied(e.getCause()) && !exists(Purpose.BACKGROUND_READ)) {
+            if (MessageInserts.isDenied(e.getCause()) && !exists(ConnectionPurpose.BACKGROUND_READ)) {
                 return false;
             }
             throw e;
@@ -348,8 +350,8 @@ public final class JdbcMessageTable implements MessageTable {
 
     @Override
     public Set<String> pausedTypes() {
-        return exists(Purpose.BACKGROUND_READ)
-                ? names(Purpose.BACKGROUND_READ, "SELECT receiver FROM " + table + DUE, pauses.key())
+        return exists(ConnectionPurpose.BACKGROUND_READ)
+                ? names(ConnectionPurpose.BACKGROUND_READ, "SELECT receiver FROM " + table + DUE, pauses.key())
                 : Set.of();
     }
 
@@ -360,7 +362,7 @@ public final class JdbcMessageTable implements MessageTable {
         }
         if (paused) {
             statements
-                    .of(Purpose.WRITE)
+                    .of(ConnectionPurpose.WRITE)
                     .writeOrFail(
                             "INSERT INTO " + table + MessageInserts.INSERTED + " VALUES (?, ?, ?, 0, 0, ?)",
                             pauses.key(),
@@ -402,7 +404,7 @@ public final class JdbcMessageTable implements MessageTable {
 
     private <K> Map<K, Long> numbers(Class<K> key, Sql sql) {
         return statements
-                .of(Purpose.BACKGROUND_READ)
+                .of(ConnectionPurpose.BACKGROUND_READ)
                 .query(sql.text(), (row, number) -> Map.entry(row.getObject(1, key), row.getLong(2)), sql.values())
                 .stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
@@ -424,7 +426,7 @@ public final class JdbcMessageTable implements MessageTable {
         String sql = "SELECT id FROM " + table + FAILED + (alsoNoted ? "" : " AND retry_at <> 0") + " AND " + TYPE
                 + " = ? AND id > ? ORDER BY id" + dialect.limit(limit);
         return statements
-                .of(Purpose.BACKGROUND_READ)
+                .of(ConnectionPurpose.BACKGROUND_READ)
                 .query(sql, (row, number) -> row.getLong(1), owner.key(), type, after);
     }
 
@@ -489,8 +491,9 @@ public final class JdbcMessageTable implements MessageTable {
     }
 
     private int change(String change, List<Long> ids) {
-        int changed =
-                statements.once(Purpose.BACKGROUND_WRITE).change(new Sql(change, owner.key()).and(forms.hasId(ids)));
+        int changed = statements
+                .once(ConnectionPurpose.BACKGROUND_WRITE)
+                .change(new Sql(change, owner.key()).and(forms.hasId(ids)));
         counts.forget();
         return changed;
     }

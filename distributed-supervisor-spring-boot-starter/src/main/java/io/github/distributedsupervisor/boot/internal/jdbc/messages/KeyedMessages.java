@@ -2,10 +2,10 @@ package io.github.distributedsupervisor.boot.internal.jdbc.messages;
 
 import static io.github.distributedsupervisor.boot.internal.jdbc.messages.DueMessages.DUE;
 
-import io.github.distributedsupervisor.boot.internal.jdbc.connections.Purpose;
+import io.github.distributedsupervisor.boot.internal.jdbc.connections.ConnectionPurpose;
 import io.github.distributedsupervisor.boot.internal.jdbc.connections.Statements;
-import io.github.distributedsupervisor.boot.internal.jdbc.schema.Index;
 import io.github.distributedsupervisor.boot.internal.jdbc.schema.IndexHints;
+import io.github.distributedsupervisor.boot.internal.jdbc.schema.TableIndex;
 import io.github.distributedsupervisor.boot.internal.jdbc.sql.Dialect;
 import io.github.distributedsupervisor.boot.internal.jdbc.sql.Owner;
 import io.github.distributedsupervisor.boot.internal.jdbc.sql.Sql;
@@ -155,7 +155,7 @@ record KeyedMessages(DueMessages due) implements KeyRows {
     }
 
     /** The condition that such an event comes before the row {@code m} in its key. */
-    private Sql earlier(Index index, String condition, List<String> receivers) {
+    private Sql earlier(TableIndex index, String condition, List<String> receivers) {
         String source = " FROM " + tableWith(index) + Owner.WHERE + " AND " + condition + " AND receiver IN ("
                 + Sql.repeated("?", receivers.size()) + ") AND event_key ";
         return Sql.of(
@@ -214,12 +214,12 @@ record KeyedMessages(DueMessages due) implements KeyRows {
         });
     }
 
-    private String tableWith(Index index) {
+    private String tableWith(TableIndex index) {
         return due.hints().tableWith(index).orElse(due.table());
     }
 
     private Statements.Runner reads() {
-        return due.statements().of(Purpose.BACKGROUND_READ);
+        return due.statements().of(ConnectionPurpose.BACKGROUND_READ);
     }
 
     private Dialect dialect() {

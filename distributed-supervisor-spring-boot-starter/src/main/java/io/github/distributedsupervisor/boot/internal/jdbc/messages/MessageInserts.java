@@ -1,6 +1,6 @@
 package io.github.distributedsupervisor.boot.internal.jdbc.messages;
 
-import io.github.distributedsupervisor.boot.internal.jdbc.connections.Purpose;
+import io.github.distributedsupervisor.boot.internal.jdbc.connections.ConnectionPurpose;
 import io.github.distributedsupervisor.boot.internal.jdbc.connections.Statements;
 import io.github.distributedsupervisor.boot.internal.jdbc.connections.TablePlace;
 import io.github.distributedsupervisor.boot.internal.jdbc.schema.SchemaScript;
@@ -171,11 +171,11 @@ public final class MessageInserts {
     void alone(List<NewMessage> messages) {
         NewMessage message = messages.get(0);
         if (!hasSent) {
-            requireSafeServer(message, statements.of(Purpose.READ)::query);
+            requireSafeServer(message, statements.of(ConnectionPurpose.READ)::query);
         }
         try {
             List<?> values = messages.stream().map(this::valuesOf).toList();
-            statements.once(Purpose.WRITE).writeOrFail("INSERT INTO " + table + rowsOf(messages), values);
+            statements.once(ConnectionPurpose.WRITE).writeOrFail("INSERT INTO " + table + rowsOf(messages), values);
             hasSent = true;
         } catch (DataAccessException | StoreBusyException e) {
             if (e.getCause() instanceof SQLException cause

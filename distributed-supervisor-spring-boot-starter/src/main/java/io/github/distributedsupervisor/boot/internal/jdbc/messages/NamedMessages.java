@@ -1,6 +1,6 @@
 package io.github.distributedsupervisor.boot.internal.jdbc.messages;
 
-import io.github.distributedsupervisor.boot.internal.jdbc.connections.Purpose;
+import io.github.distributedsupervisor.boot.internal.jdbc.connections.ConnectionPurpose;
 import io.github.distributedsupervisor.boot.internal.jdbc.sql.Dialect;
 import io.github.distributedsupervisor.boot.internal.jdbc.sql.Owner;
 import io.github.distributedsupervisor.boot.internal.jdbc.sql.Sql;
@@ -40,7 +40,7 @@ record NamedMessages(DueMessages due, Owner markers, Runnable deleted) {
     boolean settleSome(long now) {
         List<String> names = due.hints()
                 .run(() -> due.statements()
-                        .of(Purpose.BACKGROUND_READ)
+                        .of(ConnectionPurpose.BACKGROUND_READ)
                         .query(
                                 "SELECT message_name FROM " + due.byDueTime() + DueMessages.DELAYED + " ORDER BY due_at"
                                         + limit(NAMES_AT_ONCE),
@@ -68,7 +68,7 @@ record NamedMessages(DueMessages due, Owner markers, Runnable deleted) {
 
     private boolean wasSpared(StoredMessage message, String name) {
         return due.statements()
-                .of(Purpose.BACKGROUND_READ)
+                .of(ConnectionPurpose.BACKGROUND_READ)
                 .exists(
                         "SELECT 1 FROM " + due.table() + " WHERE id = ? AND CONCAT(message_name, '') = ?",
                         message.id(),
@@ -81,7 +81,7 @@ record NamedMessages(DueMessages due, Owner markers, Runnable deleted) {
         String id = due.statements().dialect() == Dialect.H2 ? "id + 0" : "id";
         Sql named = dialect().anyOf("message_name", new Sql.ArrayOf("varchar", names.toArray(String[]::new)));
         return due.statements()
-                .of(Purpose.BACKGROUND_READ)
+                .of(ConnectionPurpose.BACKGROUND_READ)
                 .query(
                         "SELECT id, message_name, receiver, supervisor_name, due_at, failure, due_since FROM "
                                 + due.table() + " WHERE message_name IS NOT NULL AND " + named.text()
@@ -162,7 +162,7 @@ record NamedMessages(DueMessages due, Owner markers, Runnable deleted) {
 
     private int change(Sql change, List<Long> ids) {
         return due.statements()
-                .of(Purpose.BACKGROUND_WRITE)
+                .of(ConnectionPurpose.BACKGROUND_WRITE)
                 .change(change.and(dialect().hasId(ids)));
     }
 

@@ -1,6 +1,6 @@
 package io.github.distributedsupervisor.boot.internal.jdbc.messages;
 
-import io.github.distributedsupervisor.boot.internal.jdbc.connections.Purpose;
+import io.github.distributedsupervisor.boot.internal.jdbc.connections.ConnectionPurpose;
 import io.github.distributedsupervisor.boot.internal.jdbc.schema.IndexHints;
 import io.github.distributedsupervisor.boot.internal.jdbc.sql.Dialect;
 import io.github.distributedsupervisor.boot.internal.jdbc.sql.Owner;
@@ -74,7 +74,7 @@ record ReadyHeads(DueMessages due, ReceiverWalk walk, long now, Types types) {
 
     private int count(Sql rows) {
         return due.statements()
-                .of(Purpose.BACKGROUND_READ)
+                .of(ConnectionPurpose.BACKGROUND_READ)
                 .query("SELECT COUNT(*) FROM (" + rows.text() + ") r", (row, number) -> row.getInt(1), rows.values())
                 .get(0);
     }

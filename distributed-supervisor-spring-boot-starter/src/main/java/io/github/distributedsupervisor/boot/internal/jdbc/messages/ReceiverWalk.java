@@ -1,6 +1,6 @@
 package io.github.distributedsupervisor.boot.internal.jdbc.messages;
 
-import io.github.distributedsupervisor.boot.internal.jdbc.connections.Purpose;
+import io.github.distributedsupervisor.boot.internal.jdbc.connections.ConnectionPurpose;
 import io.github.distributedsupervisor.boot.internal.jdbc.schema.IndexHints;
 import io.github.distributedsupervisor.internal.bridge.MessageTable;
 import io.github.distributedsupervisor.internal.bridge.MessageTable.Head;
@@ -92,7 +92,9 @@ final class ReceiverWalk {
                 .toList();
         String sql = "SELECT name FROM (SELECT receiver AS name FROM " + due.table() + " WHERE 1 = 0"
                 + " UNION ALL SELECT LEFT(?, 300)".repeat(names.size()) + ") n ORDER BY name";
-        return due.statements().of(Purpose.BACKGROUND_READ).query(sql, (row, number) -> row.getString(1), names);
+        return due.statements()
+                .of(ConnectionPurpose.BACKGROUND_READ)
+                .query(sql, (row, number) -> row.getString(1), names);
     }
 
     /** Returns the last name of each halted type whose range overlaps that of no flowing type. */

@@ -1,6 +1,6 @@
 package io.github.distributedsupervisor.boot.internal.jdbc.rows;
 
-import io.github.distributedsupervisor.boot.internal.jdbc.connections.Purpose;
+import io.github.distributedsupervisor.boot.internal.jdbc.connections.ConnectionPurpose;
 import io.github.distributedsupervisor.boot.internal.jdbc.connections.Statements;
 import io.github.distributedsupervisor.boot.internal.jdbc.sql.Dialect;
 import io.github.distributedsupervisor.boot.internal.jdbc.sql.Owner;
@@ -35,7 +35,7 @@ record JdbcReceiptTable(Statements statements, String table, Owner owner) implem
         }
         List<Optional<StoredReceipt>> found = new ArrayList<>(Collections.nCopies(keys.size(), Optional.empty()));
         statements
-                .of(Purpose.READ)
+                .of(ConnectionPurpose.READ)
                 .query(sql.toString(), (row, number) -> Map.entry(row.getInt(4), read(row)), values)
                 .forEach(row -> found.set(row.getKey(), Optional.of(row.getValue())));
         return found;
@@ -63,7 +63,9 @@ record JdbcReceiptTable(Statements statements, String table, Owner owner) implem
     private int delete(Sql where, String order, String ifLocked, int limit) {
         Dialect dialect = statements.dialect();
         String rows = " FROM " + table + where.text();
-        if (!statements.of(Purpose.SWEEP).exists("SELECT 1" + rows + order + dialect.limit(1), where.values())) {
+        if (!statements
+                .of(ConnectionPurpose.SWEEP)
+                .exists("SELECT 1" + rows + order + dialect.limit(1), where.values())) {
             return 0;
         }
         String sql = switch (dialect) {
@@ -73,6 +75,6 @@ record JdbcReceiptTable(Statements statements, String table, Owner owner) implem
             case MYSQL -> "DELETE" + rows + order + dialect.limit(limit);
             case H2 -> "DELETE" + rows + dialect.limit(limit);
         };
-        return statements.of(Purpose.BACKGROUND_WRITE).change(sql, where.values());
+        return statements.of(ConnectionPurpose.BACKGROUND_WRITE).change(sql, where.values());
     }
 }

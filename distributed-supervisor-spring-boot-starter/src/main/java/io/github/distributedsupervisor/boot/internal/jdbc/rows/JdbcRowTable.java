@@ -1,7 +1,7 @@
 package io.github.distributedsupervisor.boot.internal.jdbc.rows;
 
 import io.github.distributedsupervisor.ChildStatus;
-import io.github.distributedsupervisor.boot.internal.jdbc.connections.Purpose;
+import io.github.distributedsupervisor.boot.internal.jdbc.connections.ConnectionPurpose;
 import io.github.distributedsupervisor.boot.internal.jdbc.connections.Statements;
 import io.github.distributedsupervisor.boot.internal.jdbc.sql.Dialect;
 import io.github.distributedsupervisor.boot.internal.jdbc.sql.Owner;
@@ -51,13 +51,13 @@ public final class JdbcRowTable implements RowTable {
     private final String table;
     private final Dialect dialect;
     private final boolean postgres;
-    private final Purpose reads;
+    private final ConnectionPurpose reads;
 
     public JdbcRowTable(OwnedRowWrites writes, Transactions transactions) {
-        this(writes, transactions, Purpose.READ);
+        this(writes, transactions, ConnectionPurpose.READ);
     }
 
-    private JdbcRowTable(OwnedRowWrites writes, Transactions transactions, Purpose reads) {
+    private JdbcRowTable(OwnedRowWrites writes, Transactions transactions, ConnectionPurpose reads) {
         this.reads = reads;
         this.transactions = transactions;
         this.writes = writes;
@@ -70,7 +70,7 @@ public final class JdbcRowTable implements RowTable {
 
     @Override
     public RowTable inBackground() {
-        return new JdbcRowTable(writes, transactions, Purpose.SWEEP);
+        return new JdbcRowTable(writes, transactions, ConnectionPurpose.SWEEP);
     }
 
     @Override
@@ -205,7 +205,7 @@ public final class JdbcRowTable implements RowTable {
         String sql = change + Owner.WHERE + " AND child_name IN (?" + ", ?".repeat(heads.size() - 1)
                 + ") AND incarnation = " + byName(heads) + " AND revision = " + byName(heads);
         statements
-                .of(Purpose.WRITE)
+                .of(ConnectionPurpose.WRITE)
                 .write(
                         sql,
                         values,
@@ -267,7 +267,7 @@ public final class JdbcRowTable implements RowTable {
                         + " AND phase = 'PASSIVE' AND due_at BETWEEN 0 AND " + mark + " AND (due_at, child_name) > ("
                         + mark + ", ?) ORDER BY due_at, child_name"
                         + dialect.limit(limit) + ") s GROUP BY child_type";
-        return statements.of(Purpose.BACKGROUND_READ, SEARCH_SECONDS).query(sql, COUNT, owner.key(), after);
+        return statements.of(ConnectionPurpose.BACKGROUND_READ, SEARCH_SECONDS).query(sql, COUNT, owner.key(), after);
     }
 
     private static boolean isMarked(@Nullable ChildStatus status) {
@@ -311,7 +311,7 @@ public final class JdbcRowTable implements RowTable {
                 : "(" + String.join(") UNION ALL (", selects) + ") ORDER BY child_name" + dialect.limit(limit);
         List<?> values = List.of(owner.key(), List.copyOf(conditions.values()));
         return statements
-                .of(Purpose.BACKGROUND_READ, SEARCH_SECONDS)
+                .of(ConnectionPurpose.BACKGROUND_READ, SEARCH_SECONDS)
                 .query(query.replace("#", rows), mapper, Collections.nCopies(selects.size(), values));
     }
 

@@ -1,6 +1,6 @@
 package io.github.distributedsupervisor.boot.internal.jdbc.rows;
 
-import io.github.distributedsupervisor.boot.internal.jdbc.connections.Purpose;
+import io.github.distributedsupervisor.boot.internal.jdbc.connections.ConnectionPurpose;
 import io.github.distributedsupervisor.boot.internal.jdbc.connections.Statements;
 import io.github.distributedsupervisor.boot.internal.jdbc.sql.Dialect;
 import io.github.distributedsupervisor.boot.internal.jdbc.sql.Owner;
@@ -67,7 +67,7 @@ public record OwnedRowWrites(Statements statements, Tables tables, Owner owner, 
                         + " = ARRAY['child_name', 'cluster_name', 'supervisor_name']";
         return statements.dialect() == Dialect.MYSQL
                 || (statements.dialect() == Dialect.POSTGRESQL
-                        && statements.of(Purpose.READ).exists(key, table));
+                        && statements.of(ConnectionPurpose.READ).exists(key, table));
     }
 
     boolean hasArrays() {
@@ -75,7 +75,7 @@ public record OwnedRowWrites(Statements statements, Tables tables, Owner owner, 
     }
 
     private Statements.Runner writes() {
-        return statements.of(Purpose.WRITE);
+        return statements.of(ConnectionPurpose.WRITE);
     }
 
     List<Boolean> save(List<Row> rows) {
@@ -184,7 +184,7 @@ public record OwnedRowWrites(Statements statements, Tables tables, Owner owner, 
     private Taken takeAlone(Take take) {
         Version read = take.read();
         if (statements.dialect() == Dialect.MYSQL && read != null) {
-            Statements.Runner reads = statements.of(Purpose.READ);
+            Statements.Runner reads = statements.of(ConnectionPurpose.READ);
             String row = "SELECT 1 FROM " + tables.child() + Owner.WHERE + " AND child_name = ?";
             List<?> key = List.of(owner.key(), take.row().child().name());
             if (!reads.exists(row + statements.transactions().lockOrSkip(), key)) {

@@ -1,6 +1,6 @@
 package io.github.distributedsupervisor.boot.internal.jdbc.schema;
 
-import io.github.distributedsupervisor.boot.internal.jdbc.connections.Purpose;
+import io.github.distributedsupervisor.boot.internal.jdbc.connections.ConnectionPurpose;
 import io.github.distributedsupervisor.boot.internal.jdbc.connections.Statements;
 import io.github.distributedsupervisor.boot.internal.jdbc.connections.StoreConnections;
 import io.github.distributedsupervisor.boot.internal.jdbc.sql.Dialect;
@@ -21,22 +21,23 @@ import org.springframework.dao.DataAccessException;
  */
 public final class IndexHints {
 
-    public static final Index DUE =
-            Index.needed("supervised_message_due", "", "cluster_name", "supervisor_name", "due_at", "receiver", "id");
+    public static final TableIndex DUE = TableIndex.needed(
+            "supervised_message_due", "", "cluster_name", "supervisor_name", "due_at", "receiver", "id");
 
     /** An optional index on MySQL. */
-    public static final Index READY = Index.needed(
+    public static final TableIndex READY = TableIndex.needed(
             "supervised_message_ready", "", "cluster_name", "supervisor_name", "due_at", "retry_at", "receiver", "id");
 
     /** The due events by their keys, on MySQL and H2. */
-    public static final Index KEYED =
-            Index.needed("supervised_message_keyed", "", "receiver", "due_at", "event_key", "id");
+    public static final TableIndex KEYED =
+            TableIndex.needed("supervised_message_keyed", "", "receiver", "due_at", "event_key", "id");
 
     /** The failed events of a key, on MySQL and H2. */
-    public static final Index HOLDING = Index.needed("supervised_message_holding", "", "event_key", "retry_at");
+    public static final TableIndex HOLDING =
+            TableIndex.needed("supervised_message_holding", "", "event_key", "retry_at");
 
     /** An optional index on PostgreSQL. */
-    static final Index UNTRIED = Index.needed(
+    static final TableIndex UNTRIED = TableIndex.needed(
             "supervised_message_untried",
             "due_at = 0 AND failure IS NULL",
             "cluster_name",
@@ -57,7 +58,7 @@ public final class IndexHints {
     private final AtomicBoolean warned = new AtomicBoolean();
     private volatile @Nullable Catalog catalog;
 
-    private record Catalog(List<Index> indexes, long readNanos) {}
+    private record Catalog(List<TableIndex> indexes, long readNanos) {}
 
     public IndexHints(Statements statements, String table) {
         this.statements = statements;
@@ -78,7 +79,7 @@ public final class IndexHints {
     }
 
     /** Returns the table with a hint for such an index, if it has one. Use it inside {@link #run}. */
-    public Optional<String> tableWith(Index needed) {
+    public Optional<String> tableWith(TableIndex needed) {
         if (statements.dialect() != Dialect.MYSQL) {
             return Optional.empty();
         }
@@ -92,24 +93,24 @@ public final class IndexHints {
         return current().stream().anyMatch(index -> !index.condition().isEmpty() && index.serves(UNTRIED));
     }
 
-    private List<Index> current() {
+    private List<TableIndex> current() {
         Catalog known = catalog;
         boolean stale = known == null || StoreConnections.millisSince(known.readNanos()) > REFRESH_MILLIS;
         return stale ? refresh() : Objects.requireNonNull(known).indexes();
     }
 
     /** Also accepts an index without the last column, the id, because InnoDB appends that to each index. */
-    private static Optional<Index> find(List<Index> present, Index needed) {
-        Index id = Index.needed("", "", "id");
+    private static Optional<TableIndex> find(List<TableIndex> present, TableIndex needed) {
+        TableIndex id = TableIndex.needed("", "", "id");
         return present.stream()
                 .filter(index -> index.followedBy(id).serves(needed))
                 .findFirst();
     }
 
-    private List<Index> refresh() {
-        Statements.Runner reads = statements.of(Purpose.BACKGROUND_READ);
+    private List<TableIndex> refresh() {
+        Statements.Runner reads = statements.of(ConnectionPurpose.BACKGROUND_READ);
         boolean mysql = statements.dialect() == Dialect.MYSQL;
-        List<Index> present = mysql ? Index.allOfMysql(reads, table) : Index.allOfPostgres(reads, table);
+        List<TableIndex> present = mysql ? TableIndex.allOfMysql(reads, table) : TableIndex.allOfPostgres(reads, table);
         catalog = new Catalog(present, System.nanoTime());
         boolean missing = mysql && find(present, DUE).isEmpty();
         if (!warned.getAndSet(missing) && missing) {

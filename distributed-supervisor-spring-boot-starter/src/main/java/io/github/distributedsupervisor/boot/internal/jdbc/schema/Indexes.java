@@ -35,8 +35,8 @@ final class Indexes {
     private static final int FEW_ROWS = 10_000;
 
     /** Those for the keys of events and the names of messages on PostgreSQL. */
-    private static final List<Index> OF_KEYS = List.of(
-            Index.needed(
+    private static final List<TableIndex> OF_KEYS = List.of(
+            TableIndex.needed(
                     "supervised_message_keyed",
                     "due_at + 0 = 0 AND event_key IS NOT NULL",
                     "cluster_name",
@@ -44,8 +44,9 @@ final class Indexes {
                     "receiver",
                     "event_key",
                     "id"),
-            Index.needed("supervised_message_holding", "retry_at > 0 AND event_key IS NOT NULL", "event_key", "id"),
-            Index.needed("supervised_message_named", "message_name IS NOT NULL", "message_name", "id"));
+            TableIndex.needed(
+                    "supervised_message_holding", "retry_at > 0 AND event_key IS NOT NULL", "event_key", "id"),
+            TableIndex.needed("supervised_message_named", "message_name IS NOT NULL", "message_name", "id"));
 
     private final DataSource dataSource;
     private final Dialect dialect;
@@ -77,15 +78,15 @@ final class Indexes {
     /** Messages work without these indexes, so no sender has to wait while one is built on a large table. */
     void completeMessages() {
         try {
-            List<Index> present = indexesOf(tables.message());
-            List<Index> ofKeys = dialect == Dialect.POSTGRESQL ? OF_KEYS : List.of();
-            List<Index> missing = Stream.concat(ofMessages().stream(), ofKeys.stream())
+            List<TableIndex> present = indexesOf(tables.message());
+            List<TableIndex> ofKeys = dialect == Dialect.POSTGRESQL ? OF_KEYS : List.of();
+            List<TableIndex> missing = Stream.concat(ofMessages().stream(), ofKeys.stream())
                     // on H2, the index of the keys would pass for that of the awaited messages
                     .filter(index -> dialect == Dialect.H2 || !anyServes(present, index))
                     .filter(index -> namesakeIn(present, index).isEmpty())
                     .toList();
             if (!missing.isEmpty() && mayCreate.getAsBoolean() && hasFewRows(tables.message())) {
-                for (Index index : missing) {
+                for (TableIndex index : missing) {
                     run(creationOf(index, tables.message(), ""));
                 }
             } else {
@@ -96,7 +97,7 @@ final class Indexes {
         }
     }
 
-    private void warnOfKeys(List<Index> missing) {
+    private void warnOfKeys(List<TableIndex> missing) {
         if (!missing.isEmpty()) {
             LOGGER.warn(
                     "The table '{}' lacks indexes, so events with keys and messages with names get slower with each"
@@ -122,51 +123,53 @@ final class Indexes {
     }
 
     /** Those that the scripts create apart from the table, or that the table of an earlier release lacks. */
-    private List<Index> ofMessages() {
+    private List<TableIndex> ofMessages() {
         String due = "supervised_message_due";
         String awaited = "supervised_message_awaited";
         return switch (dialect) {
             case POSTGRESQL ->
                 List.of(
-                        Index.needed(due, "due_at = 0", "cluster_name", "supervisor_name", "receiver", "id"),
-                        Index.needed(
+                        TableIndex.needed(due, "due_at = 0", "cluster_name", "supervisor_name", "receiver", "id"),
+                        TableIndex.needed(
                                 "supervised_message_delayed",
                                 "due_at > 0",
                                 "cluster_name",
                                 "supervisor_name",
                                 "due_at"),
-                        Index.needed(
+                        TableIndex.needed(
                                 "supervised_message_failed",
                                 "failure IS NOT NULL",
                                 "cluster_name",
                                 "supervisor_name",
                                 "retry_at"),
-                        Index.needed(awaited, "due_at > 0", "receiver"),
+                        TableIndex.needed(awaited, "due_at > 0", "receiver"),
                         IndexHints.UNTRIED);
             case MYSQL -> List.of(IndexHints.READY);
-            case H2 -> List.of(IndexHints.DUE, Index.needed(awaited, "", "receiver", "due_at"));
+            case H2 -> List.of(IndexHints.DUE, TableIndex.needed(awaited, "", "receiver", "due_at"));
         };
     }
 
     /** Those of the children's table in the scripts. */
-    private List<Index> needed() {
+    private List<TableIndex> needed() {
         String due = tables.childWithoutSchema() + "_due";
         if (dialect != Dialect.POSTGRESQL) {
-            return List.of(Index.needed(due, "", "phase", "cluster_name", "supervisor_name", "due_at", "child_name"));
+            return List.of(
+                    TableIndex.needed(due, "", "phase", "cluster_name", "supervisor_name", "due_at", "child_name"));
         }
         return List.of(
-                Index.needed(due, "due_at >= 0", "cluster_name", "supervisor_name", "phase", "due_at", "child_name"),
-                Index.needed(
+                TableIndex.needed(
+                        due, "due_at >= 0", "cluster_name", "supervisor_name", "phase", "due_at", "child_name"),
+                TableIndex.needed(
                         tables.childWithoutSchema() + "_sleeping",
                         "phase = 'PASSIVE'",
                         "cluster_name",
                         "supervisor_name",
-                        "child_name" + Index.BYTEWISE,
+                        "child_name" + TableIndex.BYTEWISE,
                         "child_type"));
     }
 
-    private List<Index> indexesOf(String table) {
-        return Index.allOf(Pools.queries(dataSource), dialect, table);
+    private List<TableIndex> indexesOf(String table) {
+        return TableIndex.allOf(Pools.queries(dataSource), dialect, table);
     }
 
     /** Never adds one, because a dump that is being loaded does that last, and would fail. */
@@ -195,12 +198,12 @@ final class Indexes {
         }
     }
 
-    private void checkIndex(Index needed) {
-        List<Index> present = indexesOf(tables.child());
+    private void checkIndex(TableIndex needed) {
+        List<TableIndex> present = indexesOf(tables.child());
         if (anyServes(present, needed)) {
             return;
         }
-        Optional<Index> namesake = namesakeIn(present, needed);
+        Optional<TableIndex> namesake = namesakeIn(present, needed);
         // an administrator has made or switched off any other; an invalid one on PostgreSQL has failed, or is being
         // built
         boolean replaceable = namesake.isEmpty()
@@ -215,7 +218,7 @@ final class Indexes {
                 run(statement);
             }
         } catch (SQLException e) {
-            List<Index> now = indexesOf(tables.child()); // another node may have been faster
+            List<TableIndex> now = indexesOf(tables.child()); // another node may have been faster
             if (!anyServes(now, needed)) {
                 warn(needed, namesakeIn(now, needed), " This node could not create it: " + e.getMessage() + ".");
             }
@@ -231,17 +234,17 @@ final class Indexes {
         }
     }
 
-    private static boolean anyServes(List<Index> present, Index needed) {
+    private static boolean anyServes(List<TableIndex> present, TableIndex needed) {
         return present.stream().anyMatch(index -> index.serves(needed));
     }
 
-    private static Optional<Index> namesakeIn(List<Index> present, Index needed) {
+    private static Optional<TableIndex> namesakeIn(List<TableIndex> present, TableIndex needed) {
         return present.stream()
                 .filter(index -> index.name().equalsIgnoreCase(needed.name()))
                 .findAny();
     }
 
-    private void warn(Index needed, Optional<Index> namesake, String failure) {
+    private void warn(TableIndex needed, Optional<TableIndex> namesake, String failure) {
         LOGGER.warn(
                 "The index {} of the table '{}' {}, so finding due and sleeping children gets slower with each row.{}"
                         + " Unless it is being built, run: {}",
@@ -256,7 +259,7 @@ final class Indexes {
                                 needed, namesake.isPresent(), dialect == Dialect.POSTGRESQL ? "CONCURRENTLY " : "")));
     }
 
-    private List<String> statementsFor(Index needed, boolean dropFirst, String manner) {
+    private List<String> statementsFor(TableIndex needed, boolean dropFirst, String manner) {
         List<String> all = new ArrayList<>();
         if (dropFirst) {
             all.add(
@@ -269,7 +272,7 @@ final class Indexes {
     }
 
     /** On MySQL, {@code CREATE INDEX} needs another right than the script does. */
-    private String creationOf(Index index, String table, String manner) {
+    private String creationOf(TableIndex index, String table, String manner) {
         return (dialect == Dialect.MYSQL
                         ? "ALTER TABLE " + table + " ADD INDEX " + index.name()
                         : "CREATE INDEX " + manner + index.name() + " ON " + table)

@@ -5,7 +5,7 @@ import io.github.distributedsupervisor.boot.internal.jdbc.messages.JdbcMessageTa
 import io.github.distributedsupervisor.boot.internal.jdbc.sql.SqlFailure;
 import io.github.distributedsupervisor.exception.LostTenantException;
 import io.github.distributedsupervisor.internal.bridge.DurableListener;
-import io.github.distributedsupervisor.internal.bridge.Gate;
+import io.github.distributedsupervisor.internal.bridge.FairShareGate;
 import io.github.distributedsupervisor.internal.bridge.MessageTable;
 import io.github.distributedsupervisor.internal.bridge.PoolGate;
 import io.github.distributedsupervisor.internal.bridge.Transaction;
@@ -88,7 +88,7 @@ public record SpringTransactions(
             implements Boundary {
 
         @Override
-        public Gate gate() {
+        public FairShareGate gate() {
             return definition.manager().gate();
         }
 

@@ -1,7 +1,7 @@
 package io.github.distributedsupervisor.boot.internal.jdbc.transactions;
 
 import io.github.distributedsupervisor.boot.internal.jdbc.checks.SupportedDatabases;
-import io.github.distributedsupervisor.boot.internal.jdbc.connections.Borrower;
+import io.github.distributedsupervisor.boot.internal.jdbc.connections.ConnectionBorrower;
 import io.github.distributedsupervisor.boot.internal.jdbc.connections.Pools;
 import io.github.distributedsupervisor.boot.internal.jdbc.connections.TablePlace;
 import io.github.distributedsupervisor.boot.internal.jdbc.pool.PoolGates;
@@ -10,7 +10,7 @@ import io.github.distributedsupervisor.boot.internal.jdbc.pool.ReadOnlyConnectio
 import io.github.distributedsupervisor.boot.internal.jdbc.sql.Tables;
 import io.github.distributedsupervisor.boot.internal.setup.InvalidSupervisorSetupException;
 import io.github.distributedsupervisor.internal.bridge.CurrentEvent;
-import io.github.distributedsupervisor.internal.bridge.Gate;
+import io.github.distributedsupervisor.internal.bridge.FairShareGate;
 import io.github.distributedsupervisor.internal.bridge.PoolGate;
 import io.github.distributedsupervisor.internal.support.LogText;
 import java.sql.SQLException;
@@ -63,7 +63,7 @@ public final class TransactionManagers {
     record Manager(
             AbstractPlatformTransactionManager spring,
             DataSource dataSource,
-            Gate gate,
+            FairShareGate gate,
             AtomicBoolean warned,
             AtomicBoolean queriesFirst) {
 
@@ -106,7 +106,7 @@ public final class TransactionManagers {
 
     /** For a transaction that has only statements of the library, whichever managers the application has. */
     Manager ofStore() {
-        DataSource withoutTenant = Borrower.of(ofStore);
+        DataSource withoutTenant = ConnectionBorrower.of(ofStore);
         return new Manager(
                 new JdbcTransactionManager(withoutTenant),
                 withoutTenant,

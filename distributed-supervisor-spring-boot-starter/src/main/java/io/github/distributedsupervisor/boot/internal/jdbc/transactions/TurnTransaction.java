@@ -416,12 +416,12 @@ final class TurnTransaction implements Transaction {
 
     @Override
     public Obstacle obstacleOf(Throwable failure) {
-        return Obstacles.of(failure, times);
+        return FailureClassifier.of(failure, times);
     }
 
     /** Names the time limit and the remedy, because a driver may only report a broken connection. */
     RuntimeException explained(RuntimeException failure) {
-        return times.isOverdue() && Obstacles.isOutOfTime(failure, times)
+        return times.isOverdue() && FailureClassifier.isOutOfTime(failure, times)
                 ? new TransactionTimedOutException("Nothing was saved" + explain(failure), failure)
                 : failure;
     }

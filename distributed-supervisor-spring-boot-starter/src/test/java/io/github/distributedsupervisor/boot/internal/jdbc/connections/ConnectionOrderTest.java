@@ -49,7 +49,7 @@ class ConnectionOrderTest {
     }
 
     /** Returns when each of these statements runs or waits. */
-    private void ask(Purpose purpose, int count) {
+    private void ask(ConnectionPurpose purpose, int count) {
         for (int i = 0; i < count; i++) {
             Thread thread = new Thread(new FutureTask<>(() -> running.add(connections.take(purpose, 600))));
             threads.add(thread);
@@ -58,7 +58,7 @@ class ConnectionOrderTest {
         }
     }
 
-    private Purpose finishNext() {
+    private ConnectionPurpose finishNext() {
         Place place = soon().until(running::poll, Objects::nonNull);
         connections.giveBack(place);
         return place.purpose;
@@ -68,12 +68,16 @@ class ConnectionOrderTest {
     @CsvSource({"4, 5, 0", "5, 5, 0", "5, 50, 0", "5, 0, 5", "5, 50, 50", "12, 50, 50"})
     void backgroundWorkThatNeverEndsLeavesAConnection(int limit, int reads, int writes) throws SQLException {
         open(limit);
-        ask(Purpose.BACKGROUND_WRITE, writes);
-        ask(Purpose.BACKGROUND_READ, reads);
+        ask(ConnectionPurpose.BACKGROUND_WRITE, writes);
+        ask(ConnectionPurpose.BACKGROUND_READ, reads);
         int share = reads == 0 ? limit - 4 : limit - 3;
         soon().until(() -> running.size() >= share);
 
-        for (Purpose purpose : List.of(Purpose.READ, Purpose.WRITE, Purpose.MEMBERSHIP, Purpose.CHECK)) {
+        for (ConnectionPurpose purpose : List.of(
+                ConnectionPurpose.READ,
+                ConnectionPurpose.WRITE,
+                ConnectionPurpose.MEMBERSHIP,
+                ConnectionPurpose.CHECK)) {
             connections.giveBack(connections.take(purpose, 9));
         }
 
@@ -84,28 +88,28 @@ class ConnectionOrderTest {
     @CsvSource({"2, 5", "3, 50"})
     void withOneConnectionASaveOvertakesTheBacklog(int limit, int reads) throws SQLException {
         open(limit);
-        running.add(connections.take(Purpose.READ, 9));
-        ask(Purpose.BACKGROUND_READ, reads);
-        ask(Purpose.WRITE, 1);
+        running.add(connections.take(ConnectionPurpose.READ, 9));
+        ask(ConnectionPurpose.BACKGROUND_READ, reads);
+        ask(ConnectionPurpose.WRITE, 1);
 
-        assertThat(List.of(finishNext(), finishNext(), finishNext())).endsWith(Purpose.WRITE);
+        assertThat(List.of(finishNext(), finishNext(), finishNext())).endsWith(ConnectionPurpose.WRITE);
     }
 
     @ParameterizedTest
     @CsvSource({"WRITE, READ", "READ, WRITE", "BACKGROUND_READ, WRITE", "BACKGROUND_WRITE, READ"})
-    void onlyAHeartbeatOvertakes(Purpose first, Purpose later) throws SQLException {
+    void onlyAHeartbeatOvertakes(ConnectionPurpose first, ConnectionPurpose later) throws SQLException {
         open(2);
         running.add(connections.take(later, 9));
         ask(first, 1);
         ask(later, 5);
-        ask(Purpose.MEMBERSHIP, 1);
+        ask(ConnectionPurpose.MEMBERSHIP, 1);
 
-        assertThat(List.of(finishNext(), finishNext(), finishNext())).endsWith(Purpose.MEMBERSHIP, first);
+        assertThat(List.of(finishNext(), finishNext(), finishNext())).endsWith(ConnectionPurpose.MEMBERSHIP, first);
     }
 
     @ParameterizedTest
     @CsvSource({"READ", "WRITE"})
-    void eachStatementWakesOnlyAFewOfManyThatWait(Purpose purpose) {
+    void eachStatementWakesOnlyAFewOfManyThatWait(ConnectionPurpose purpose) {
         open(5);
         ask(purpose, 100);
 
@@ -120,10 +124,10 @@ class ConnectionOrderTest {
     void anInterruptedThreadGetsAFreeConnection() throws SQLException {
         DataSource source = new DriverManagerDataSource("jdbc:h2:mem:" + UUID.randomUUID());
         connections = new StoreConnections(new Connector(source, false, Dialect.H2), 5);
-        connections.giveBack(connections.take(Purpose.WRITE, 9));
+        connections.giveBack(connections.take(ConnectionPurpose.WRITE, 9));
         Thread.currentThread().interrupt();
         try {
-            running.add(connections.take(Purpose.WRITE, 9));
+            running.add(connections.take(ConnectionPurpose.WRITE, 9));
         } finally {
             assertThat(Thread.interrupted()).isTrue();
         }
@@ -132,16 +136,16 @@ class ConnectionOrderTest {
     @Test
     void alternatingReadsAndSavesDoNotOvertakeABackgroundWrite() throws SQLException {
         open(4);
-        Place read = connections.take(Purpose.BACKGROUND_READ, 9);
-        Place save = connections.take(Purpose.WRITE, 9);
-        ask(Purpose.BACKGROUND_WRITE, 1);
-        ask(Purpose.BACKGROUND_READ, 1);
-        ask(Purpose.WRITE, 1);
+        Place read = connections.take(ConnectionPurpose.BACKGROUND_READ, 9);
+        Place save = connections.take(ConnectionPurpose.WRITE, 9);
+        ask(ConnectionPurpose.BACKGROUND_WRITE, 1);
+        ask(ConnectionPurpose.BACKGROUND_READ, 1);
+        ask(ConnectionPurpose.WRITE, 1);
 
         connections.giveBack(read);
-        connections.giveBack(connections.take(Purpose.READ, 9)); // comes after all that may begin
+        connections.giveBack(connections.take(ConnectionPurpose.READ, 9)); // comes after all that may begin
         connections.giveBack(save);
 
-        assertThat(finishNext()).isEqualTo(Purpose.BACKGROUND_WRITE);
+        assertThat(finishNext()).isEqualTo(ConnectionPurpose.BACKGROUND_WRITE);
     }
 }

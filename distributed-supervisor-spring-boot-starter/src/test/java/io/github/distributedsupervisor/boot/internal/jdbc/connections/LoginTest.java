@@ -121,7 +121,7 @@ class LoginTest {
             }
         };
         try (StoreConnections connections = new StoreConnections(new Connector(source, true, Dialect.H2), 2)) {
-            Statements.Runner list = new Statements(connections, Dialect.H2, null, "").of(Purpose.MEMBERSHIP);
+            Statements.Runner list = new Statements(connections, Dialect.H2, null, "").of(ConnectionPurpose.MEMBERSHIP);
             assertThatThrownBy(() -> list.exists("SELECT 1")).hasMessageContaining("the login has no answer yet");
             await().ignoreExceptions().until(() -> list.exists("SELECT 1"));
         } finally {

@@ -31,7 +31,7 @@ class NetworkTimeoutTest {
         StoreConnections connections = new StoreConnections(new Connector(pool, true, Dialect.H2), 5);
         Statements statements = new Statements(connections, Dialect.H2, null, "");
 
-        assertThatThrownBy(() -> statements.of(Purpose.READ).exists("SELECT 1"))
+        assertThatThrownBy(() -> statements.of(ConnectionPurpose.READ).exists("SELECT 1"))
                 .isInstanceOf(DataAccessException.class);
 
         InOrder order = inOrder(connection);

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-class RefusalsTest {
+class WriteRefusalTrackerTest {
 
     private final RuntimeException readOnly =
             new IllegalStateException("ERROR: read-only transaction\n  Detail: Failing row contains (secret)");
 
     private long now = 1_000_000;
-    private final Refusals refusals = new Refusals(() -> now);
+    private final WriteRefusalTracker refusals = new WriteRefusalTracker(() -> now);
 
     @Test
     void causeIsToldForAWhileWithoutItsDetails() {

@@ -2,8 +2,8 @@ package io.github.distributedsupervisor.internal.bridge;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.distributedsupervisor.internal.bridge.Gate.Ticket;
-import io.github.distributedsupervisor.internal.bridge.Shares.Group;
+import io.github.distributedsupervisor.internal.bridge.FairShareGate.Ticket;
+import io.github.distributedsupervisor.internal.bridge.FairSharePolicy.Group;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -12,11 +12,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class GateTest {
+class FairShareGateTest {
 
     private static final Group MAIL = Group.ofTurns("mail");
 
-    private Gate gate = new Gate(Shares.ofConnections(10));
+    private FairShareGate gate = new FairShareGate(FairSharePolicy.ofConnections(10));
 
     /** In the order in which they have got their places. */
     private final List<Ticket> holders = new ArrayList<>();
@@ -35,7 +35,7 @@ class GateTest {
 
     @Test
     void equalGroupsTakeTurns() {
-        gate = new Gate(Shares.of(1));
+        gate = new FairShareGate(FairSharePolicy.of(1));
         List<String> names = List.of("a1", "a2", "a3", "a4", "b1", "b2", "c1");
         List<Ticket> tickets = names.stream()
                 .map(work -> request(Group.ofTurns(work.substring(0, 1)), 1).get(0))
@@ -62,7 +62,7 @@ class GateTest {
     })
     void oneGroupAloneUsesMostOfThePool(int poolSize, long calls, long messages, long events) {
         assertThat(Stream.of(Group.CALLS, MAIL, Group.ofListener("audit")).map(group -> {
-                    gate = new Gate(Shares.ofConnections(poolSize));
+                    gate = new FairShareGate(FairSharePolicy.ofConnections(poolSize));
                     return granted(group, 99);
                 }))
                 .containsExactly(calls, messages, events);
@@ -78,7 +78,7 @@ class GateTest {
 
     @Test
     void twoLongJobsLeaveAPoolOfFiveToAMessageAndACall() {
-        gate = new Gate(Shares.ofConnections(5));
+        gate = new FairShareGate(FairSharePolicy.ofConnections(5));
 
         assertThat(Stream.of(Group.ofTurns("report"), Group.ofTurns("export"), MAIL, Group.CALLS)
                         .map(group -> granted(group, 1)))
@@ -109,7 +109,7 @@ class GateTest {
 
     @Test
     void callsBesideASlowListenerUseAllOtherPlacesAndStillLetAnotherTypeIn() {
-        gate = new Gate(Shares.ofConnections(8));
+        gate = new FairShareGate(FairSharePolicy.ofConnections(8));
         assertThat(granted(Group.ofListener("slow"), 3)).isEqualTo(3);
         List<Ticket> calls = request(Group.CALLS, 9);
         List<Ticket> other = request(MAIL, 1);
@@ -135,7 +135,7 @@ class GateTest {
 
     @Test
     void aWithdrawnRequestIsPassedOverAndThenKeepsItsPlace() {
-        gate = new Gate(Shares.of(1));
+        gate = new FairShareGate(FairSharePolicy.of(1));
         List<Ticket> requests = request(MAIL, 4);
         assertThat(requests.get(0).withdraw()).isFalse();
 

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * until the cluster agrees that this node runs nothing. So do those of earlier instances, for which a new one asks all
  * nodes before it reads. Its {@link ParallelReader} guards it. Times are in nanoseconds.
  */
-final class Lending {
+final class RemoteDispatcher {
 
     private static final long LOOK_MILLIS = 100;
     private static final long LOOK = LOOK_MILLIS * 1_000_000;
@@ -148,7 +148,7 @@ final class Lending {
      * @param placesOfNode how many attempts one node may get
      * @param interval the least time between the beginnings of two attempts
      */
-    Lending(
+    RemoteDispatcher(
             String name,
             long incarnation,
             int placesOfNode,

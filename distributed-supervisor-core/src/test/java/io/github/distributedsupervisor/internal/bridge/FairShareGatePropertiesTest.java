@@ -2,9 +2,9 @@ package io.github.distributedsupervisor.internal.bridge;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.distributedsupervisor.internal.bridge.Gate.Ticket;
-import io.github.distributedsupervisor.internal.bridge.Shares.Group;
-import io.github.distributedsupervisor.internal.bridge.Shares.Kind;
+import io.github.distributedsupervisor.internal.bridge.FairShareGate.Ticket;
+import io.github.distributedsupervisor.internal.bridge.FairSharePolicy.Group;
+import io.github.distributedsupervisor.internal.bridge.FairSharePolicy.Kind;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Plays random work at the gates of pools of 1 to 24 connections. Each failure names its seed. */
-class GatePropertiesTest {
+class FairShareGatePropertiesTest {
 
     private static final int SEEDS = 96;
     private static final List<Group> GROUPS = List.of(
@@ -34,8 +34,8 @@ class GatePropertiesTest {
         final int seed;
         final int poolSize;
         final SplittableRandom random;
-        final Shares shares;
-        final Gate gate;
+        final FairSharePolicy policy;
+        final FairShareGate gate;
         final List<Work> all = new ArrayList<>();
 
         /** In the order in which they have got their places. */
@@ -45,8 +45,8 @@ class GatePropertiesTest {
             this.seed = seed;
             this.poolSize = 1 + seed % 24;
             this.random = new SplittableRandom(seed);
-            this.shares = Shares.ofConnections(poolSize);
-            this.gate = new Gate(shares);
+            this.policy = FairSharePolicy.ofConnections(poolSize);
+            this.gate = new FairShareGate(policy);
         }
 
         void add(Group group) {
@@ -102,26 +102,26 @@ class GatePropertiesTest {
     }
 
     private static void checkLimits(Play play) {
-        Shares shares = play.shares;
-        int background = shares.places() - shares.forCalls();
+        FairSharePolicy policy = play.policy;
+        int background = policy.places() - policy.forCalls();
         play.check(play.held(any -> true) <= Math.max(1, play.poolSize - 1), "requests have no connection");
-        play.check(play.held(any -> true) <= shares.places(), "too many places are held");
+        play.check(play.held(any -> true) <= policy.places(), "too many places are held");
         play.check(play.held(group -> group.kind() != Kind.CALL) <= background, "calls have no place");
         play.check(
-                play.held(group -> group.kind() == Kind.EVENT) <= background - shares.forTurns(),
+                play.held(group -> group.kind() == Kind.EVENT) <= background - policy.forTurns(),
                 "messages and runs have no place");
     }
 
     private static void checkWait(Play play, Group group) {
-        Shares shares = play.shares;
+        FairSharePolicy policy = play.policy;
         int held = play.held(any -> true);
         int kept = group.kind() == Kind.CALL
                 ? 0
-                : shares.forCalls()
-                        + (play.held(group::equals) > 0 ? shares.forFirst() : 0)
-                        + (group.kind() == Kind.EVENT ? shares.forTurns() : 0);
+                : policy.forCalls()
+                        + (play.held(group::equals) > 0 ? policy.forFirst() : 0)
+                        + (group.kind() == Kind.EVENT ? policy.forTurns() : 0);
         play.check(!play.gate.hasRoom(group), group.name() + " waits although it has room");
-        play.check(shares.places() - held <= kept, group.name() + " waits beside an idle place");
+        play.check(policy.places() - held <= kept, group.name() + " waits beside an idle place");
         play.check(held >= play.poolSize / 2, group.name() + " waits while half of the pool is idle");
     }
 

@@ -7,13 +7,13 @@ import io.github.distributedsupervisor.internal.turn.transactions.UnknownCommitE
 import java.util.List;
 
 /** Finds the {@link Obstacle} among the causes of an exception. */
-final class Obstacles {
+final class FailureClassifier {
 
-    private Obstacles() {}
+    private FailureClassifier() {}
 
     static Obstacle of(Throwable failure, TransactionTimes times) {
         List<Throwable> causes = SpringTransactions.causesOf(failure);
-        if (causes.stream().anyMatch(Obstacles::liesOutsideTheWork)) {
+        if (causes.stream().anyMatch(FailureClassifier::liesOutsideTheWork)) {
             return Obstacle.NONE;
         }
         // Spring also calls it a timeout when MariaDB has killed the connection
@@ -36,7 +36,7 @@ final class Obstacles {
     /** Whether the transaction as a whole has been open or idle for too long. */
     static boolean isOutOfTime(Throwable failure, TransactionTimes times) {
         List<Throwable> causes = SpringTransactions.causesOf(failure);
-        return causes.stream().noneMatch(Obstacles::liesOutsideTheWork)
+        return causes.stream().noneMatch(FailureClassifier::liesOutsideTheWork)
                 && causes.stream()
                         .anyMatch(each -> SpringTransactions.isPastDeadline(each)
                                 || SqlFailure.of(each) == SqlFailure.ENDED_AT_LIMIT

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** All times are in milliseconds. */
-class LatenessTest {
+class DeadlinePolicyTest {
 
     private static final long TIMEOUT = 1_000;
 
@@ -32,7 +32,7 @@ class LatenessTest {
         "but slow ones may come back,       1000,  500,  5,     60000, true"
     })
     void decides(String name, long timeout, long waited, long latest, long slow, boolean refused) {
-        assertThat(Lateness.isTooLate(nanos(timeout), nanos(timeout - waited), nanos(latest), nanos(slow)))
+        assertThat(DeadlinePolicy.isTooLate(nanos(timeout), nanos(timeout - waited), nanos(latest), nanos(slow)))
                 .isEqualTo(refused);
     }
 

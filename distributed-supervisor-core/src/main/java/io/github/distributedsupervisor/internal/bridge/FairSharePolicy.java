@@ -6,7 +6,7 @@ import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whose turn it is at a {@link Gate}. Calls may take every place. Background work leaves a few, because work
+ * Decides whose turn it is at a {@link FairShareGate}. Calls may take every place. Background work leaves a few, because work
  * that hangs cannot be made to give its place back.
  *
  * @param places how many places all work may hold together
@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param forTurns how many more all listeners leave to messages and runs
  * @param ofGroup how many places the group with a name may hold
  */
-public record Shares(int places, int forCalls, int forFirst, int forTurns, ToIntFunction<String> ofGroup) {
+public record FairSharePolicy(int places, int forCalls, int forFirst, int forTurns, ToIntFunction<String> ofGroup) {
 
     /** The kinds of work. All but the first are background work. */
     public enum Kind {
@@ -67,39 +67,39 @@ public record Shares(int places, int forCalls, int forFirst, int forTurns, ToInt
     record Claim(Group group, int held) {}
 
     /** Any work may take any place. */
-    public static Shares of(int places) {
-        return new Shares(places, 0, 0, 0, any -> places);
+    public static FairSharePolicy of(int places) {
+        return new FairSharePolicy(places, 0, 0, 0, any -> places);
     }
 
     /**
      * A fifth of a pool stays free for the application's requests, and for the inner transactions of admitted work. Any
      * one group can get half of the pool, so a small pool keeps fewer places from background work.
      */
-    public static Shares ofConnections(int poolSize) {
+    public static FairSharePolicy ofConnections(int poolSize) {
         int places = Math.max(1, poolSize - Math.max(1, Math.round(poolSize / 5f)));
         int spare = places - Math.max(1, poolSize / 2);
         int forFirst = spare > 1 ? Math.max(1, places / 8) : 0;
-        return new Shares(places, spare > 0 ? 1 : 0, forFirst, spare > 2 ? 1 : 0, any -> places);
+        return new FairSharePolicy(places, spare > 0 ? 1 : 0, forFirst, spare > 2 ? 1 : 0, any -> places);
     }
 
     /** The attempts of listeners that may borrow a connection unseen get half of a pool, and one for a listener that has none. */
-    static Shares ofAttempts(int poolSize) {
+    static FairSharePolicy ofAttempts(int poolSize) {
         int half = Math.max(1, poolSize / 2);
         int forFirst = poolSize - half > 1 ? 1 : 0;
-        return new Shares(half + forFirst, 0, forFirst, 0, any -> half);
+        return new FairSharePolicy(half + forFirst, 0, forFirst, 0, any -> half);
     }
 
     /** Durable messages share half of the threads of children, and a quarter for types that have none. The rest is for calls. */
-    public static Shares ofReceivers(Settings settings, MessagePolicies policies) {
+    public static FairSharePolicy ofReceivers(Settings settings, MessagePolicies policies) {
         int half = mostReceivers(settings);
         int forFirst = settings.virtualThreads() ? 0 : half / 2;
-        return new Shares(
+        return new FairSharePolicy(
                 half + forFirst, 0, forFirst, 0, type -> policies.of(type).concurrency());
     }
 
     /** Of those, the receivers that retry a message get half. */
-    public Shares ofRetries() {
-        return new Shares(
+    public FairSharePolicy ofRetries() {
+        return new FairSharePolicy(
                 forRetries(places - forFirst) + forFirst / 2,
                 0,
                 forFirst / 2,

@@ -3,11 +3,11 @@ package io.github.distributedsupervisor.internal.turn.mailbox;
 import java.util.concurrent.TimeUnit;
 
 /** Decides whether a call that has not begun can still finish in time. The methods are pure, and take nanoseconds. */
-public final class Lateness {
+public final class DeadlinePolicy {
 
     private static final long LONGEST_RESERVE = TimeUnit.SECONDS.toNanos(1);
 
-    private Lateness() {}
+    private DeadlinePolicy() {}
 
     /** The end of a timeout that is kept for the way of the answer, and for calls that take longer than expected. */
     static long reserve(long timeout) {

@@ -1,7 +1,7 @@
 package io.github.distributedsupervisor.boot.internal.jdbc.connections;
 
 /** What a connection is needed for, the most urgent first. Each purpose leaves one connection to each more urgent one. */
-public enum Purpose {
+public enum ConnectionPurpose {
     /** Asks whether the server still runs statements that this node has given up. */
     CHECK(0, 1),
     /** The list of active nodes, and their addresses. Its statements are never repeated. */
@@ -20,7 +20,7 @@ public enum Purpose {
     /** How long a statement may take, and how long it may wait for its connection. */
     final int seconds;
 
-    Purpose(int rank, int seconds) {
+    ConnectionPurpose(int rank, int seconds) {
         this.rank = rank;
         this.seconds = seconds;
     }
@@ -31,12 +31,12 @@ public enum Purpose {
     }
 
     /** Whether the connections of another purpose count towards the share of this one. */
-    boolean covers(Purpose other) {
+    boolean covers(ConnectionPurpose other) {
         return other.rank >= rank && (other.isBackground() || !isBackground());
     }
 
     /** Whether both need the only connection that background work has. */
-    boolean takesTurnsWith(Purpose other, int limit) {
+    boolean takesTurnsWith(ConnectionPurpose other, int limit) {
         return isBackground() && other.isBackground() && BACKGROUND_READ.shareOf(limit) == 1;
     }
 

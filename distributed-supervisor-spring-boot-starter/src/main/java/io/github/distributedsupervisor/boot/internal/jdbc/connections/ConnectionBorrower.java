@@ -18,7 +18,7 @@ import org.springframework.jdbc.support.JdbcUtils;
  * Borrows connections on threads that have no context. An unknown data source may route by the tenant or the transaction of the
  * thread that asks, which can be a sender or a child.
  */
-public final class Borrower extends SameDataSource {
+public final class ConnectionBorrower extends SameDataSource {
 
     /** Its threads end by themselves, so nobody has to close it. */
     private final ExecutorService threads = new ThreadPoolExecutor(
@@ -29,13 +29,13 @@ public final class Borrower extends SameDataSource {
             new SynchronousQueue<>(),
             task -> DaemonThread.withoutContext("distributed-supervisor-borrow", task));
 
-    private Borrower(DataSource target) {
+    private ConnectionBorrower(DataSource target) {
         super(target);
     }
 
     /** A plain pool needs no other thread. */
     public static DataSource of(DataSource given) {
-        return isPlainPool(given) ? given : new Borrower(given);
+        return isPlainPool(given) ? given : new ConnectionBorrower(given);
     }
 
     static boolean isPlainPool(DataSource given) {

@@ -6,7 +6,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Remembers why the database takes no changes, so that callers learn it, and keeps this node from flooding it. Any thread. */
-public final class Refusals {
+public final class WriteRefusalTracker {
 
     /** Longer than the pause before a save is repeated. */
     private static final long KEPT_MILLIS = 5_000;
@@ -56,7 +56,7 @@ public final class Refusals {
         }
     }
 
-    Refusals(LongSupplier millis) {
+    WriteRefusalTracker(LongSupplier millis) {
         this.millis = millis;
     }
 

@@ -1,9 +1,9 @@
 package io.github.distributedsupervisor.internal.bridge;
 
-import io.github.distributedsupervisor.internal.bridge.Shares.Claim;
-import io.github.distributedsupervisor.internal.bridge.Shares.Group;
-import io.github.distributedsupervisor.internal.bridge.Shares.Kind;
-import io.github.distributedsupervisor.internal.bridge.Shares.Load;
+import io.github.distributedsupervisor.internal.bridge.FairSharePolicy.Claim;
+import io.github.distributedsupervisor.internal.bridge.FairSharePolicy.Group;
+import io.github.distributedsupervisor.internal.bridge.FairSharePolicy.Kind;
+import io.github.distributedsupervisor.internal.bridge.FairSharePolicy.Load;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -18,12 +18,12 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Lets work wait without a thread until its {@link Shares} give it a place. Each group is served in order. Any thread. */
-public final class Gate {
+/** Lets work wait without a thread until its {@link FairSharePolicy} give it a place. Each group is served in order. Any thread. */
+public final class FairShareGate {
 
     private static final Comparator<Ticket> OLDEST_FIRST = Comparator.comparingLong(ticket -> ticket.number);
 
-    private final Shares shares;
+    private final FairSharePolicy policy;
     private final AtomicLong numbers = new AtomicLong();
 
     // guarded by this object; the group that was admitted last comes last
@@ -37,8 +37,8 @@ public final class Gate {
         int held;
     }
 
-    public Gate(Shares shares) {
-        this.shares = shares;
+    public FairShareGate(FairSharePolicy policy) {
+        this.policy = policy;
     }
 
     /** The listener hears of the end of a wait, on the thread that has released another ticket. It must not block. */
@@ -58,7 +58,7 @@ public final class Gate {
 
     public synchronized boolean hasRoom(Group group) {
         Line line = lines.get(group);
-        return shares.admits(new Claim(group, line == null ? 0 : line.held), load, false);
+        return policy.admits(new Claim(group, line == null ? 0 : line.held), load, false);
     }
 
     synchronized int held() {
@@ -101,7 +101,7 @@ public final class Gate {
                 claims.add(new Claim(group, line.held));
             }
         });
-        Claim next = claims.isEmpty() ? null : shares.next(claims, load, afterCall);
+        Claim next = claims.isEmpty() ? null : policy.next(claims, load, afterCall);
         return next == null
                 ? null
                 : Objects.requireNonNull(lines.get(next.group())).waiting.first();
@@ -124,7 +124,7 @@ public final class Gate {
 
         /** Returns false when it has to wait. It overtakes nothing, because waiting work never has room. */
         public boolean acquire() {
-            synchronized (Gate.this) {
+            synchronized (FairShareGate.this) {
                 if (!granted && hasRoom(group)) {
                     admit(this);
                 } else if (!granted) {
@@ -137,7 +137,7 @@ public final class Gate {
         /** Acquires it, and blocks until it is granted. Returns false when the time is over, and then it still waits. */
         public boolean await(long millis) throws InterruptedException {
             CountDownLatch latch = new CountDownLatch(1);
-            synchronized (Gate.this) {
+            synchronized (FairShareGate.this) {
                 if (acquire()) {
                     return true;
                 }
@@ -151,7 +151,7 @@ public final class Gate {
         }
 
         public boolean isWaiting() {
-            synchronized (Gate.this) {
+            synchronized (FairShareGate.this) {
                 Line line = lines.get(group);
                 return line != null && line.waiting.contains(this);
             }
@@ -159,7 +159,7 @@ public final class Gate {
 
         /** Whether it waits, and gets the next place of its group. */
         public boolean isNext() {
-            synchronized (Gate.this) {
+            synchronized (FairShareGate.this) {
                 return isWaiting()
                         && Objects.requireNonNull(lines.get(group)).waiting.lower(this) == null;
             }
@@ -167,7 +167,7 @@ public final class Gate {
 
         /** Ends its wait unless it is granted. If it is acquired again, it is still ahead of later requests. */
         public boolean withdraw() {
-            synchronized (Gate.this) {
+            synchronized (FairShareGate.this) {
                 if (granted) {
                     return false;
                 }
@@ -176,19 +176,19 @@ public final class Gate {
             }
         }
 
-        public boolean isFor(Gate gate, Group other) {
-            return Gate.this.equals(gate) && other.equals(group);
+        public boolean isFor(FairShareGate gate, Group other) {
+            return FairShareGate.this.equals(gate) && other.equals(group);
         }
 
         /** A slow message must not inherit what is kept for calls. */
-        public boolean serves(@Nullable Gate gate, Group other) {
-            return Gate.this.equals(gate) && (other.equals(group) || other.equals(Group.CALLS));
+        public boolean serves(@Nullable FairShareGate gate, Group other) {
+            return FairShareGate.this.equals(gate) && (other.equals(group) || other.equals(Group.CALLS));
         }
 
         /** Frees its place, or ends its wait. May be called again. */
         public void release() {
             List<Ticket> admitted = new ArrayList<>();
-            synchronized (Gate.this) {
+            synchronized (FairShareGate.this) {
                 remove(this);
                 for (Ticket next = next(); next != null; next = next()) {
                     admit(next);

@@ -14,25 +14,25 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /** The cluster as the child of a listener sees it. Any thread. */
-record LendingNodes(NodeContext context, Borrower own) implements Lending.Nodes {
+record RemoteNodes(NodeContext context, Borrower own) implements RemoteDispatcher.Nodes {
 
     @Override
-    public Lending.View view(String type) {
+    public RemoteDispatcher.View view(String type) {
         try {
             return viewOfMember(type);
         } catch (HazelcastInstanceNotActiveException e) {
-            return new Lending.View(Set.of(), Set.of(), false); // the listener is about to stop
+            return new RemoteDispatcher.View(Set.of(), Set.of(), false); // the listener is about to stop
         }
     }
 
-    private Lending.View viewOfMember(String type) {
+    private RemoteDispatcher.View viewOfMember(String type) {
         NodeDirectory directory = context.directory();
         ClusterView view = directory.view();
         Set<String> witnesses = new HashSet<>(context.takeovers().witnesses(view));
         witnesses.add(view.self()); // it may have borrowed from the last instance
         Set<String> takers = view.nodesFor(type);
         takers.removeIf(node -> node.equals(view.self()) || directory.isSilent(node));
-        return new Lending.View(witnesses, takers, context.takeovers().isClear(view.members()));
+        return new RemoteDispatcher.View(witnesses, takers, context.takeovers().isClear(view.members()));
     }
 
     @Override

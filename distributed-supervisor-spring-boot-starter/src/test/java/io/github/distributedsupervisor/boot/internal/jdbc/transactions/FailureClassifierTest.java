@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.dao.QueryTimeoutException;
 
-class ObstaclesTest {
+class FailureClassifierTest {
 
     private final SQLException lost = new SQLException("reset", "08S01");
 
@@ -28,7 +28,7 @@ class ObstaclesTest {
         "23505, 0, NONE"
     })
     void findsTheObstacleAmongTheCauses(String state, int code, Obstacle expected) {
-        assertThat(Obstacles.of(new IllegalStateException(new SQLException("failed", state, code)), times))
+        assertThat(FailureClassifier.of(new IllegalStateException(new SQLException("failed", state, code)), times))
                 .isEqualTo(expected);
     }
 
@@ -36,7 +36,7 @@ class ObstaclesTest {
     void aKilledConnectionIsASetbackWhateverSpringCallsIt() {
         SQLException killed = new SQLTimeoutException("Connection was killed", "70100", 1927);
 
-        assertThat(Obstacles.of(new QueryTimeoutException("failed", killed), times))
+        assertThat(FailureClassifier.of(new QueryTimeoutException("failed", killed), times))
                 .isEqualTo(Obstacle.SETBACK);
     }
 
@@ -44,7 +44,7 @@ class ObstaclesTest {
     void aLockOnARowOfTheLibraryIsNoneOfTheWork() {
         SQLException locked = new SQLException("locked", "55P03");
 
-        assertThat(Obstacles.of(new NotCommittedException("its row", locked), times))
+        assertThat(FailureClassifier.of(new NotCommittedException("its row", locked), times))
                 .isEqualTo(Obstacle.NONE);
     }
 
@@ -53,9 +53,9 @@ class ObstaclesTest {
         seconds.set(301);
         times.statementBegins();
 
-        assertThat(Obstacles.of(lost, times)).isEqualTo(Obstacle.LIMIT);
+        assertThat(FailureClassifier.of(lost, times)).isEqualTo(Obstacle.LIMIT);
         seconds.addAndGet(60);
-        assertThat(Obstacles.of(lost, times)).isEqualTo(Obstacle.LIMIT);
+        assertThat(FailureClassifier.of(lost, times)).isEqualTo(Obstacle.LIMIT);
     }
 
     @Test
@@ -65,7 +65,7 @@ class ObstaclesTest {
             times.statementBegins();
         }
 
-        assertThat(Obstacles.of(lost, times)).isEqualTo(Obstacle.SETBACK);
+        assertThat(FailureClassifier.of(lost, times)).isEqualTo(Obstacle.SETBACK);
     }
 
     @Test
@@ -74,6 +74,6 @@ class ObstaclesTest {
         times.statementBegins();
         seconds.addAndGet(100);
 
-        assertThat(Obstacles.of(lost, times)).isEqualTo(Obstacle.SETBACK);
+        assertThat(FailureClassifier.of(lost, times)).isEqualTo(Obstacle.SETBACK);
     }
 }

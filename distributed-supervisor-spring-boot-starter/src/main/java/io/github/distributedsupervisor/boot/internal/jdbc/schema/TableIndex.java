@@ -21,7 +21,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
  * @param condition selects the rows of a partial index; otherwise empty
  * @param usable false if queries ignore it
  */
-public record Index(String name, List<String> columns, String condition, boolean unique, boolean usable) {
+public record TableIndex(String name, List<String> columns, String condition, boolean unique, boolean usable) {
 
     static final String BYTEWISE = " COLLATE \"C\"";
 
@@ -39,23 +39,23 @@ public record Index(String name, List<String> columns, String condition, boolean
             + " FROM INFORMATION_SCHEMA.INDEX_COLUMNS WHERE UPPER(TABLE_NAME) = UPPER(?)"
             + " AND UPPER(TABLE_SCHEMA) = UPPER(COALESCE(?, CURRENT_SCHEMA)) ORDER BY ORDINAL_POSITION";
 
-    static Index needed(String name, String condition, String... columns) {
-        return new Index(name, List.of(columns), condition, false, true);
+    static TableIndex needed(String name, String condition, String... columns) {
+        return new TableIndex(name, List.of(columns), condition, false, true);
     }
 
     /** Asks the catalog, which needs no special right. */
-    static List<Index> allOf(JdbcTemplate jdbc, Dialect dialect, String table) {
-        List<Index> parts = switch (dialect) {
+    static List<TableIndex> allOf(JdbcTemplate jdbc, Dialect dialect, String table) {
+        List<TableIndex> parts = switch (dialect) {
             case POSTGRESQL -> jdbc.query(OF_POSTGRES, (row, number) -> ofPostgres(row), table);
             case MYSQL ->
                 jdbc.queryForList("SHOW INDEX FROM " + table).stream()
-                        .map(Index::ofMysql)
+                        .map(TableIndex::ofMysql)
                         .toList();
             case H2 ->
                 jdbc.query(
                         OF_H2,
-                        (row, number) ->
-                                new Index(row.getString(1), List.of(row.getString(2)), "", row.getBoolean(3), true),
+                        (row, number) -> new TableIndex(
+                                row.getString(1), List.of(row.getString(2)), "", row.getBoolean(3), true),
                         Tables.withoutSchema(table),
                         Tables.schemaOf(table));
         };
@@ -63,19 +63,19 @@ public record Index(String name, List<String> columns, String condition, boolean
     }
 
     /** Asks MySQL on a connection of the store. */
-    static List<Index> allOfMysql(Statements.Runner reads, String table) {
+    static List<TableIndex> allOfMysql(Statements.Runner reads, String table) {
         return merged(reads.query("SHOW INDEX FROM " + table, new ColumnMapRowMapper()).stream()
-                .map(Index::ofMysql)
+                .map(TableIndex::ofMysql)
                 .toList());
     }
 
     /** Asks PostgreSQL on a connection of the store. */
-    static List<Index> allOfPostgres(Statements.Runner reads, String table) {
+    static List<TableIndex> allOfPostgres(Statements.Runner reads, String table) {
         return merged(reads.query(OF_POSTGRES, (row, number) -> ofPostgres(row), table));
     }
 
-    private static Index ofPostgres(ResultSet row) throws SQLException {
-        return new Index(
+    private static TableIndex ofPostgres(ResultSet row) throws SQLException {
+        return new TableIndex(
                 row.getString("name"),
                 List.of(row.getString("part") + (row.getBoolean("bytewise") ? BYTEWISE : "")),
                 Objects.requireNonNullElse(row.getString("condition"), ""),
@@ -83,15 +83,15 @@ public record Index(String name, List<String> columns, String condition, boolean
                 row.getBoolean("usable"));
     }
 
-    private static List<Index> merged(List<Index> parts) {
-        Map<String, Index> byName = new LinkedHashMap<>();
-        parts.forEach(part -> byName.merge(part.name(), part, Index::followedBy));
+    private static List<TableIndex> merged(List<TableIndex> parts) {
+        Map<String, TableIndex> byName = new LinkedHashMap<>();
+        parts.forEach(part -> byName.merge(part.name(), part, TableIndex::followedBy));
         return List.copyOf(byName.values());
     }
 
     /** MySQL and MariaDB have different columns for an index that is switched off. */
-    private static Index ofMysql(Map<String, ?> row) {
-        return new Index(
+    private static TableIndex ofMysql(Map<String, ?> row) {
+        return new TableIndex(
                 String.valueOf(row.get("Key_name")),
                 List.of(String.valueOf(row.get("Column_name"))),
                 "",
@@ -99,14 +99,14 @@ public record Index(String name, List<String> columns, String condition, boolean
                 !"NO".equals(row.get("Visible")) && !"YES".equals(row.get("Ignored")));
     }
 
-    Index followedBy(Index next) {
+    TableIndex followedBy(TableIndex next) {
         List<String> all = new ArrayList<>(columns);
         all.addAll(next.columns);
-        return new Index(name, all, condition, unique, usable);
+        return new TableIndex(name, all, condition, unique, usable);
     }
 
     /** Whether this index can answer the queries of another, whatever its name is. It may have more columns and rows. */
-    boolean serves(Index needed) {
+    boolean serves(TableIndex needed) {
         if (!usable || columns.size() < needed.columns.size()) {
             return false;
         }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads records for certain, and makes the changes that do not come from a child's host. The row decides first. Any thread. */
 @SuppressWarnings("FutureReturnValueIgnored") // the map is repaired if a copy does not arrive
-final class Takes {
+final class RowAcquirer {
 
     /** After this time a change goes on without the map. */
     static final long MAP_MILLIS = 1_000;
@@ -27,7 +27,7 @@ final class Takes {
     private record Found(
             @Nullable ChildRecord row, @Nullable ChildRecord valid) {}
 
-    Takes(RowParts parts, RowRepair repair, Timer timer) {
+    RowAcquirer(RowParts parts, RowRepair repair, Timer timer) {
         this.parts = parts;
         this.repair = repair;
         this.timer = timer;

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A listener with a rate of one each second, one hanging method, and one other node. */
-class LendingTest implements Lending.Nodes, Lending.Reader, Time {
+class RemoteDispatcherTest implements RemoteDispatcher.Nodes, RemoteDispatcher.Reader, Time {
 
     private static final long SECOND = 1_000_000_000;
 
@@ -29,25 +29,26 @@ class LendingTest implements Lending.Nodes, Lending.Reader, Time {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aNodeThatCannotHelpGetsLittleOfTheRateUntilItCan(boolean isUnfit) {
-        Lending lending = new Lending("mail:events", 1, 4, SECOND, this, this, timerWithoutAlarms(), this);
+        RemoteDispatcher dispatcher =
+                new RemoteDispatcher("mail:events", 1, 4, SECOND, this, this, timerWithoutAlarms(), this);
         toLoans = isUnfit ? NodeReply.text(0, ListenerCall.Result.UNFIT.name()) : NodeReply.RETRY;
 
-        assertThat(lentOf(100, lending)).isBetween(1, 10);
+        assertThat(lentOf(100, dispatcher)).isBetween(1, 10);
 
         toLoans = NodeReply.text(0, ListenerCall.Result.FINISHED.name());
-        assertThat(lentOf(100, lending)).isGreaterThan(60);
+        assertThat(lentOf(100, dispatcher)).isGreaterThan(60);
     }
 
-    private int lentOf(int attempts, Lending lending) {
+    private int lentOf(int attempts, RemoteDispatcher dispatcher) {
         EventReads.Event event =
                 new EventReads.Event(new StoredMessage(1, "mail:events", 0, new byte[0], null), 1, false);
         int lent = 0;
         for (int i = 0; i < attempts; i++) {
             now += SECOND;
-            lending.look(methods, true);
-            String node = lending.idlest(1);
+            dispatcher.look(methods, true);
+            String node = dispatcher.idlest(1);
             if (node != null) {
-                lending.lend(node, List.of(event), false, result -> {});
+                dispatcher.lend(node, List.of(event), false, result -> {});
                 lent++;
             }
         }
@@ -66,8 +67,8 @@ class LendingTest implements Lending.Nodes, Lending.Reader, Time {
     }
 
     @Override
-    public Lending.View view(String type) {
-        return new Lending.View(Set.of("other"), Set.of("other"), true);
+    public RemoteDispatcher.View view(String type) {
+        return new RemoteDispatcher.View(Set.of("other"), Set.of("other"), true);
     }
 
     @Override
