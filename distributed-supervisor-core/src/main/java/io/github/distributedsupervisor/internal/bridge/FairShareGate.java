@@ -18,7 +18,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Lets work wait without a thread until its {@link FairSharePolicy} give it a place. Each group is served in order. Any thread. */
+/** Lets work wait without a thread until its {@link FairSharePolicy} gives it a place. Each group is served in order. Any thread. */
 public final class FairShareGate {
 
     private static final Comparator<Ticket> OLDEST_FIRST = Comparator.comparingLong(ticket -> ticket.number);

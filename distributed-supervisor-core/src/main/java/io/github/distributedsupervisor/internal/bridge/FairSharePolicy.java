@@ -6,8 +6,9 @@ import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whose turn it is at a {@link FairShareGate}. Calls may take every place. Background work leaves a few, because work
- * that hangs cannot be made to give its place back.
+ * Calls, messages and listeners compete for the same few places, such as connections, and a backlog of one must not
+ * starve the others. This class decides whose turn it is at a {@link FairShareGate}. Calls may take every place.
+ * Background work leaves a few, because work that hangs cannot be made to give its place back.
  *
  * @param places how many places all work may hold together
  * @param forCalls how many of them background work leaves to calls

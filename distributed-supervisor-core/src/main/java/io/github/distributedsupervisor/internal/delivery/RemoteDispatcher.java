@@ -24,9 +24,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The attempts of one listener that run on other nodes. An attempt counts until its node has said that it is over, or
- * until the cluster agrees that this node runs nothing. So do those of earlier instances, for which a new one asks all
- * nodes before it reads. Its {@link ParallelReader} guards it. Times are in nanoseconds.
+ * One node chooses the events of a listener, but alone it would work off a backlog slowly. This class lends attempts to
+ * other nodes, and tracks them so that the order and the limits still hold. An attempt counts until its node has said
+ * that it is over, or until the cluster agrees that this node runs nothing. So do those of earlier instances, for which
+ * a new one asks all nodes before it reads. Its {@link ParallelReader} guards it. Times are in nanoseconds.
  */
 final class RemoteDispatcher {
 

@@ -67,7 +67,7 @@
  * <h2>Outbox</h2>
  *
  * <p>The outbox of durable messages and events: inserts them, notifies their receivers, and polls for those that are due.
- * The interface of the table is in {@code turn.transactions}, because the starter implements it.
+ * The interface of the table is in {@code bridge}, because the starter implements it.
  *
  * <p>A message is a row of its own. Its sender never touches the receiver's row, not even by a foreign key, or two
  * accounts that pay each other would deadlock. The receiver deletes it just before it writes its own row, and rolls

@@ -10,7 +10,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** Reads records for certain, and makes the changes that do not come from a child's host. The row decides first. Any thread. */
+/**
+ * The map may have an outdated record, and a child's former host may still be running. So before another node gets a
+ * child, this class reads its record for certain, and takes its row only if no other node can run it. It makes all
+ * changes that do not come from a child's host. The row decides first. Any thread.
+ */
 @SuppressWarnings("FutureReturnValueIgnored") // the map is repaired if a copy does not arrive
 final class RowAcquirer {
 

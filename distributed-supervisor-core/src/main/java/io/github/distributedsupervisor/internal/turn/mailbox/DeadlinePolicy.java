@@ -2,7 +2,11 @@ package io.github.distributedsupervisor.internal.turn.mailbox;
 
 import java.util.concurrent.TimeUnit;
 
-/** Decides whether a call that has not begun can still finish in time. The methods are pure, and take nanoseconds. */
+/**
+ * A call that begins too late keeps its child busy for a caller that has given up, and makes the next calls late too.
+ * This class decides whether a call that has not begun can still finish in time. The methods are pure, and take
+ * nanoseconds.
+ */
 public final class DeadlinePolicy {
 
     private static final long LONGEST_RESERVE = TimeUnit.SECONDS.toNanos(1);

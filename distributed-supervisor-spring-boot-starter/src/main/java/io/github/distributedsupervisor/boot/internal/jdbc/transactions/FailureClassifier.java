@@ -6,7 +6,10 @@ import io.github.distributedsupervisor.internal.turn.transactions.NotCommittedEx
 import io.github.distributedsupervisor.internal.turn.transactions.UnknownCommitException;
 import java.util.List;
 
-/** Finds the {@link Obstacle} among the causes of an exception. */
+/**
+ * A retry helps after a deadlock, but work that has hit a limit of the database would hit it again, and wrappers hide
+ * which of these has happened. This class finds the {@link Obstacle} among the causes of an exception.
+ */
 final class FailureClassifier {
 
     private FailureClassifier() {}
