@@ -86,6 +86,7 @@ class ArchitectureTest {
             "OpenPort",
             "Peers",
             "ProcessKey",
+            "StandbyWatch",
             "StillRows",
             "Successors",
             "TlsNode");
