@@ -94,7 +94,8 @@
 
     <!-- JVM options of the test JVMs. They live for minutes: what the second compiler makes faster comes too late. -->
     <!-- With only the first compiler, the code cache would have 48 MB, which the tests of one JVM can fill. -->
-    <argLine>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</argLine>
+    <!-- The initial sizes spare the full collections with which the heap and the metaspace would grow. -->
+    <argLine>-Xms512m -Xmx1g -XX:MetaspaceSize=256m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</argLine>
     <!-- Most tests of clusters wait for one. -->
     <surefire.forks>3</surefire.forks>
     <!-- Tests with the tag "slow" run with the profile of that name. -->
