@@ -5,7 +5,6 @@ import io.github.distributedsupervisor.internal.bridge.Obstacle;
 import io.github.distributedsupervisor.internal.turn.mailbox.Delivery;
 import io.github.distributedsupervisor.internal.turn.mailbox.HeldAnswers;
 import io.github.distributedsupervisor.internal.turn.rules.EndOfTurn;
-import io.github.distributedsupervisor.internal.turn.rules.TurnRules;
 import io.github.distributedsupervisor.internal.turn.rules.TurnRules.WorkKind;
 import java.lang.reflect.Method;
 import org.jspecify.annotations.Nullable;

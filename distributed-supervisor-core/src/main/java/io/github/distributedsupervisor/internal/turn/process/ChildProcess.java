@@ -4,7 +4,6 @@ import io.github.distributedsupervisor.Shutdown;
 import io.github.distributedsupervisor.StopReason;
 import io.github.distributedsupervisor.internal.bridge.DurableListener;
 import io.github.distributedsupervisor.internal.calls.content.Reply;
-import io.github.distributedsupervisor.internal.turn.TransactionQueue;
 import io.github.distributedsupervisor.internal.turn.TransactionQueue.Waiting;
 import io.github.distributedsupervisor.internal.turn.Turns;
 import io.github.distributedsupervisor.internal.turn.Work;

@@ -13,7 +13,6 @@ import io.github.distributedsupervisor.internal.turn.hosting.ProcessServices;
 import io.github.distributedsupervisor.internal.turn.instance.InstanceParts;
 import io.github.distributedsupervisor.internal.turn.mailbox.Delivery;
 import io.github.distributedsupervisor.internal.turn.rules.EndOfTurn;
-import io.github.distributedsupervisor.internal.turn.rules.TurnRules;
 import io.github.distributedsupervisor.internal.turn.rules.TurnRules.End;
 import io.github.distributedsupervisor.internal.turn.rules.TurnRules.Saved;
 import java.io.IOException;

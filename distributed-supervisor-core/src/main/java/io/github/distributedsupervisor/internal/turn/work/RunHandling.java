@@ -20,7 +20,6 @@ import io.github.distributedsupervisor.internal.turn.instance.InstanceParts;
 import io.github.distributedsupervisor.internal.turn.rules.EndOfTurn;
 import io.github.distributedsupervisor.internal.turn.rules.ExceptionRules;
 import io.github.distributedsupervisor.internal.turn.rules.RunLimit;
-import io.github.distributedsupervisor.internal.turn.rules.TurnRules;
 import io.github.distributedsupervisor.internal.turn.rules.TurnRules.End;
 import io.github.distributedsupervisor.internal.turn.rules.TurnRules.Retry;
 import io.github.distributedsupervisor.internal.turn.rules.TurnRules.WorkKind;
