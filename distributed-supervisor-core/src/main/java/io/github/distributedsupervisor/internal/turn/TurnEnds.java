@@ -166,9 +166,10 @@ public final class TurnEnds {
     }
 
     private End ofFailure(FailedTurn turn) {
-        End ofException = turn.work() == WorkKind.RUN && turn.rules().subject() == Subject.JOB
-                ? JobFailureClassifier.classify(turn)
-                : TurnFailureClassifier.classify(turn);
+        End ofException =
+                turn.work() == WorkKind.RUN && (turn.rules().subject() == Subject.JOB || turn.decisionOfJob() != null)
+                        ? JobFailureClassifier.classify(turn)
+                        : TurnFailureClassifier.classify(turn);
         // lossBy forgets the commit that the classifiers ask about, so it comes after them
         return TurnDamageClassifier.classify(turn, ofException, commits.lossBy(turn.failure()));
     }
