@@ -20,6 +20,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -153,7 +154,7 @@ class SeveralNodesTest {
                 message.run();
                 return;
             } catch (MailboxFullException e) {
-                Thread.onSpinWait();
+                LockSupport.parkNanos(1_000_000); // the child needs the processor
             }
         }
     }

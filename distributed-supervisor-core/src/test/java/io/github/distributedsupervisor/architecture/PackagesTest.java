@@ -274,33 +274,30 @@ class PackagesTest {
                         user.used(CORE).anyMatch(type -> type.getPackageName().equals(used.packageName())));
     }
 
-    /** Compiles a class into this package that uses all other internal packages. */
-    @ParameterizedTest
-    @EnumSource
-    void ruleDetectsEveryForbiddenPackage(InternalPackage internalPackage, @TempDir Path folder) throws IOException {
-        Set<String> others = Stream.of(InternalPackage.values())
-                .filter(other -> other != internalPackage)
-                .map(InternalPackage::packageName)
-                .collect(Collectors.toSet());
-        JavaClasses planted = compile(folder, internalPackage.packageName(), others);
+    @Test
+    void ruleDetectsEveryForbiddenPackage(@TempDir Path folder) throws IOException {
+        JavaClasses planted = plantClassesThatUseAllPackages(folder);
 
-        others.removeAll(internalPackage.mayUse);
-        assertThat(internalPackage.forbidden(planted)).containsExactlyInAnyOrderElementsOf(others);
+        assertThat(InternalPackage.values())
+                .allSatisfy(each -> assertThat(each.forbidden(planted))
+                        .containsExactlyInAnyOrderElementsOf(Stream.of(InternalPackage.values())
+                                .filter(other -> other != each)
+                                .map(InternalPackage::packageName)
+                                .filter(other -> !each.mayUse.contains(other))
+                                .toList()));
     }
 
-    private static JavaClasses compile(Path folder, String internalPackage, Set<String> used) throws IOException {
-        StringBuilder planted = new StringBuilder("package " + internalPackage + "; class Planted {");
+    private static JavaClasses plantClassesThatUseAllPackages(Path folder) throws IOException {
+        String fields = Stream.of(InternalPackage.values())
+                .map(used -> used.packageName() + ".Planted " + used + ";")
+                .collect(Collectors.joining());
         List<String> arguments =
                 Stream.of("-d", folder.toString(), "-proc:none").collect(Collectors.toList());
-        for (String name : used) {
-            planted.append(" ")
-                    .append(name)
-                    .append(".Used u")
-                    .append(used.hashCode() + name.hashCode() & 0xffff)
-                    .append(";");
-            arguments.add(source(folder, name, "Used", "package " + name + "; public class Used {}"));
+        for (InternalPackage each : InternalPackage.values()) {
+            String name = each.packageName();
+            arguments.add(
+                    source(folder, name, "Planted", "package " + name + "; public class Planted {" + fields + "}"));
         }
-        arguments.add(source(folder, internalPackage, "Planted", planted + "}"));
         assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments.toArray(String[]::new)))
                 .isZero();
         return new ClassFileImporter().importPath(folder);
