@@ -7,6 +7,7 @@ import io.github.distributedsupervisor.internal.bridge.CarriedContext.Role;
 import io.github.distributedsupervisor.internal.bridge.CarriedContext.Travel;
 import io.github.distributedsupervisor.internal.codec.DefaultCodec;
 import io.github.distributedsupervisor.internal.support.SizeLimits;
+import io.github.distributedsupervisor.internal.turn.hosting.PlainCodec;
 import io.github.distributedsupervisor.spi.ContextPropagator;
 import io.github.distributedsupervisor.spi.MessageCodec;
 import java.util.ArrayList;
@@ -155,5 +156,33 @@ class CallerContextsTest {
         nodeOf(null, null).restore(headers).run();
 
         assertThat(restored).containsExactly("ann");
+    }
+
+    @Test
+    void aFutureThatCompletesOnTheThreadOfItsCallerLeavesThatThreadItsContext() {
+        ThreadLocal<Object> user = new ThreadLocal<>();
+        ContextPropagator clearing = new ContextPropagator() {
+            @Override
+            public String name() {
+                return "user";
+            }
+
+            @Override
+            public Object capture() {
+                return user.get();
+            }
+
+            @Override
+            public Runnable restore(Object value) {
+                user.set(value);
+                return user::remove;
+            }
+        };
+        CallerContexts ofUser = new CallerContexts(List.of(clearing), new PlainCodec(), SizeLimits.NONE);
+        user.set("ann");
+
+        ofUser.completeFor(ofUser.capture("cart"), () -> {});
+
+        assertThat(user.get()).isEqualTo("ann");
     }
 }
