@@ -41,7 +41,7 @@ public record Announcement(
     private static final int OLDEST_FORMAT = 12;
 
     public static final String REMEDY =
-            "To upgrade from a release before 0.7.0, stop all nodes, and then start the new ones";
+            "To upgrade from a release before 0.7.0, stop all nodes, back up the tables, and then start the new ones";
 
     public boolean isTooOld() {
         return format < OLDEST_FORMAT;

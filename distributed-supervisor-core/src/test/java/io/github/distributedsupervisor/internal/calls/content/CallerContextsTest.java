@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -160,7 +161,7 @@ class CallerContextsTest {
 
     @Test
     void aFutureThatCompletesOnTheThreadOfItsCallerLeavesThatThreadItsContext() {
-        ThreadLocal<Object> user = new ThreadLocal<>();
+        AtomicReference<Object> user = new AtomicReference<>();
         ContextPropagator clearing = new ContextPropagator() {
             @Override
             public String name() {
@@ -175,7 +176,7 @@ class CallerContextsTest {
             @Override
             public Runnable restore(Object value) {
                 user.set(value);
-                return user::remove;
+                return () -> user.set(null);
             }
         };
         CallerContexts ofUser = new CallerContexts(List.of(clearing), new PlainCodec(), SizeLimits.NONE);
