@@ -496,7 +496,6 @@
               <redirectTestOutputToFile>false</redirectTestOutputToFile>
               <systemPropertyVariables>
                 <logging.level.root>error</logging.level.root>
-                <logging.level.io.github.distributedsupervisor.internal.bridge>warn</logging.level.io.github.distributedsupervisor.internal.bridge>
                 <logging.level.io.github.distributedsupervisor.internal.delivery.MessageCounts>warn</logging.level.io.github.distributedsupervisor.internal.delivery.MessageCounts>
                 <logging.level.io.github.distributedsupervisor.boot>warn</logging.level.io.github.distributedsupervisor.boot>
               </systemPropertyVariables>
