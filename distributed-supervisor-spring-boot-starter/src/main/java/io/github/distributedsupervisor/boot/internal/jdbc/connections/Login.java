@@ -34,6 +34,10 @@ final class Login {
     private static final boolean HAS_PROVIDERS =
             ClassUtils.isPresent("com.zaxxer.hikari.HikariCredentialsProvider", Login.class.getClassLoader());
 
+    /** From version 6 on, it changes the user and the password together. */
+    private static final boolean HAS_CREDENTIALS =
+            ClassUtils.isPresent("com.zaxxer.hikari.util.Credentials", Login.class.getClassLoader());
+
     private static final String USES_GETTERS = "com.zaxxer.hikari.legacy.supportUserPassDataSourceOverride";
     private static final int CONNECT_SECONDS = 3;
     private static final int ANSWER_SECONDS = 10;
@@ -111,7 +115,7 @@ final class Login {
     }
 
     private Connection open(HikariDataSource pool) throws SQLException {
-        Credentials credentials = HAS_PROVIDERS ? credentialsOf(pool) : null;
+        Credentials credentials = HAS_CREDENTIALS ? credentialsOf(pool) : null;
         String user = credentials == null ? pool.getUsername() : credentials.getUsername();
         String password = credentials == null ? pool.getPassword() : credentials.getPassword();
         String url = pool.getJdbcUrl();
@@ -126,7 +130,7 @@ final class Login {
 
     /** Asks only once, because a provider may issue another user each time. Null where the getters of the pool count. */
     private static @Nullable Credentials credentialsOf(HikariDataSource pool) {
-        HikariCredentialsProvider provider = pool.getCredentialsProvider();
+        HikariCredentialsProvider provider = HAS_PROVIDERS ? pool.getCredentialsProvider() : null;
         if (provider != null) {
             return provider.getCredentials();
         }
