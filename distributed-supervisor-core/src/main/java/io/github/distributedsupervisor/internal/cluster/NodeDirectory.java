@@ -283,10 +283,8 @@ public class NodeDirectory {
             time.heard(announcement.time());
         }
         Announcement before = known.learn(announcement);
-        if (announcement.isTooOld()
-                && announcement.state() != NodeState.ABSENT
-                && (before == null || before.state() == NodeState.ABSENT)) {
-            // the merge of a split cluster passes no check of settings
+        if (announcement.isTooOld() && (before == null || before.state() != announcement.state())) {
+            // a merge passes no check of settings, and even a drained node keeps this one from asking for a place
             LOG.error(
                     "node '{}' has a release of this library that is too old, and must not run in this cluster. {}",
                     announcement.name(),
