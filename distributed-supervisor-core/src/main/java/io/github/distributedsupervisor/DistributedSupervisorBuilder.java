@@ -8,7 +8,6 @@ import io.github.distributedsupervisor.internal.calls.content.CallRules;
 import io.github.distributedsupervisor.internal.calls.content.DerivedContext;
 import io.github.distributedsupervisor.internal.calls.content.ExceptionClasses;
 import io.github.distributedsupervisor.internal.calls.content.OnceRules;
-import io.github.distributedsupervisor.internal.calls.content.Tenants;
 import io.github.distributedsupervisor.internal.cluster.database.FailoverTime;
 import io.github.distributedsupervisor.internal.codec.DefaultCodec;
 import io.github.distributedsupervisor.internal.node.NodePlan;
@@ -94,7 +93,7 @@ public final class DistributedSupervisorBuilder extends SupervisorTuning<Distrib
     static {
         DatabaseOfBuilder.setWith((builder, database) -> builder.database = database);
         Tenancy.readWith(builder ->
-                Tenants.describe(builder.propagators.values(), !builder.derived.isEmpty(), builder.factories));
+                Tenancy.describe(builder.propagators.values(), !builder.derived.isEmpty(), builder.factories));
     }
 
     private final HazelcastInstance hazelcast;

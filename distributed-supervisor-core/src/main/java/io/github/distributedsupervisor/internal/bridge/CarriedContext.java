@@ -32,6 +32,11 @@ public record CarriedContext(ContextPropagator carrier, Travel travel, Role role
     /** What a value says about the caller. */
     public enum Role {
         NONE,
+        /**
+         * The value may be the tenant, but the application has not said so. It is treated as without this role, except that nothing
+         * may be named while a thread has it.
+         */
+        UNDECIDED,
         /** The retry of a request key must have the same value. */
         CALLER,
         /** Like {@link #CALLER}, and it names the tenant. */
@@ -57,6 +62,13 @@ public record CarriedContext(ContextPropagator carrier, Travel travel, Role role
     /** Whether an entry of the MDC may hold the tenant. A wrong guess only makes batches smaller, so it is generous. */
     public static boolean mayNameTenant(String key) {
         return key.toLowerCase(Locale.ROOT).contains("tenant");
+    }
+
+    /** Whether the retry of a request key must have the same value. An undecided context keeps the rule of its carrier. */
+    public boolean identifiesCaller() {
+        return role == Role.UNDECIDED
+                ? carrier instanceof CarriedContext before && before.identifiesCaller()
+                : role != Role.NONE;
     }
 
     @Override

@@ -1,8 +1,14 @@
 package io.github.distributedsupervisor.internal.bridge;
 
 import io.github.distributedsupervisor.DistributedSupervisorBuilder;
+import io.github.distributedsupervisor.SupervisedEntity;
+import io.github.distributedsupervisor.spi.ChildFactory;
+import io.github.distributedsupervisor.spi.ContextPropagator;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -10,11 +16,11 @@ import org.jspecify.annotations.Nullable;
  * Tells the starter what a builder knows about tenants after the customizers of the application. The builder has no public method
  * for that.
  *
- * @param context the name of the context that carries the tenant; null if none does
+ * @param contexts all that are propagated
  * @param derives whether a context is derived from the ids of children
- * @param ownedTypes the types of the entities that are not shared by tenants
+ * @param entities the classes of the entities, by their types
  */
-public record Tenancy(@Nullable String context, boolean derives, List<String> ownedTypes) {
+public record Tenancy(List<CarriedContext> contexts, boolean derives, Map<String, Class<?>> entities) {
 
     private static volatile @Nullable Function<DistributedSupervisorBuilder, Tenancy> reader;
 
@@ -25,5 +31,38 @@ public record Tenancy(@Nullable String context, boolean derives, List<String> ow
 
     public static Tenancy of(DistributedSupervisorBuilder builder) {
         return Objects.requireNonNull(reader).apply(builder);
+    }
+
+    /** What a supervisor with these settings knows about tenants. */
+    public static Tenancy describe(
+            Collection<ContextPropagator> propagators, boolean derives, Map<String, ChildFactory> types) {
+        Map<String, Class<?>> entities = new TreeMap<>();
+        types.forEach((name, factory) -> factory.childClass()
+                .filter(type -> entityOf(type) != null)
+                .ifPresent(type -> entities.put(name, type)));
+        return new Tenancy(propagators.stream().map(CarriedContext::of).toList(), derives, entities);
+    }
+
+    private static @Nullable SupervisedEntity entityOf(Class<?> type) {
+        SupervisedEntity entity = type.getAnnotation(SupervisedEntity.class);
+        return entity != null || type.getSuperclass() == null ? entity : entityOf(type.getSuperclass());
+    }
+
+    /** The name of the context that carries the tenant; null if none does. */
+    public @Nullable String context() {
+        return contexts.stream()
+                .filter(each -> each.role() == CarriedContext.Role.TENANT)
+                .map(CarriedContext::name)
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** The types of the entities that are not shared by tenants. */
+    public List<String> ownedTypes() {
+        return entities.entrySet().stream()
+                .filter(each ->
+                        !Objects.requireNonNull(entityOf(each.getValue())).sharedByTenants())
+                .map(Map.Entry::getKey)
+                .toList();
     }
 }

@@ -2,7 +2,6 @@ package io.github.distributedsupervisor.internal.calls.content;
 
 import io.github.distributedsupervisor.exception.InvalidMessageException;
 import io.github.distributedsupervisor.internal.bridge.CarriedContext;
-import io.github.distributedsupervisor.internal.bridge.CarriedContext.Role;
 import io.github.distributedsupervisor.internal.bridge.CarriedContext.Travel;
 import io.github.distributedsupervisor.internal.bridge.Outsiders;
 import io.github.distributedsupervisor.internal.support.LogText;
@@ -165,7 +164,7 @@ public final class CallerContexts {
                     : capture(propagator, child);
             if (bytes != null) {
                 headers.put(HEADER + propagator.name(), Base64.getEncoder().encodeToString(bytes));
-            } else if (propagator.role() != Role.NONE) {
+            } else if (propagator.identifiesCaller()) {
                 headers.put(WITHOUT + propagator.name(), "");
             }
         }
@@ -271,7 +270,7 @@ public final class CallerContexts {
     public Map<String, @Nullable Object> identitiesIn(Map<String, String> headers) {
         Map<String, @Nullable Object> identities = new HashMap<>();
         for (CarriedContext propagator : propagators) {
-            if (propagator.role() != Role.NONE
+            if (propagator.identifiesCaller()
                     && (textIn(headers, propagator) != null || headers.containsKey(WITHOUT + propagator.name()))) {
                 Object value = valueIn(headers, propagator);
                 identities.put(propagator.name(), value == null ? null : propagator.identityOf(value));

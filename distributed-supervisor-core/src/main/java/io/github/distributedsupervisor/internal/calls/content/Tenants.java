@@ -3,12 +3,9 @@ package io.github.distributedsupervisor.internal.calls.content;
 import io.github.distributedsupervisor.SupervisedEntity;
 import io.github.distributedsupervisor.internal.bridge.CarriedContext;
 import io.github.distributedsupervisor.internal.bridge.Outsiders;
-import io.github.distributedsupervisor.internal.bridge.Tenancy;
-import io.github.distributedsupervisor.spi.ChildFactory;
 import io.github.distributedsupervisor.spi.ContextPropagator;
 import io.github.distributedsupervisor.spi.MessageCodec;
 import java.util.Base64;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -54,18 +51,6 @@ public final class Tenants {
                 .filter(each -> each.role() == CarriedContext.Role.TENANT)
                 .findFirst()
                 .orElse(null);
-    }
-
-    /** What a supervisor with these settings knows about tenants. */
-    public static Tenancy describe(
-            Collection<ContextPropagator> propagators, boolean derives, Map<String, ChildFactory> types) {
-        ContextPropagator tenant = contextAmong(List.copyOf(propagators));
-        List<String> owned = types.entrySet().stream()
-                .filter(type ->
-                        type.getValue().childClass().filter(Tenants::own).isPresent())
-                .map(Map.Entry::getKey)
-                .toList();
-        return new Tenancy(tenant == null ? null : tenant.name(), derives, owned);
     }
 
     /** Carries the tenant; null in an application without tenants. */
