@@ -3,6 +3,7 @@ package io.github.distributedsupervisor;
 import com.hazelcast.core.HazelcastInstance;
 import io.github.distributedsupervisor.exception.DifferentSettingsException;
 import io.github.distributedsupervisor.exception.UnfitHazelcastException;
+import io.github.distributedsupervisor.internal.bridge.ApplicationClasses;
 import io.github.distributedsupervisor.internal.bridge.Tenancy;
 import io.github.distributedsupervisor.internal.calls.content.CallRules;
 import io.github.distributedsupervisor.internal.calls.content.DerivedContext;
@@ -370,10 +371,16 @@ public final class DistributedSupervisorBuilder extends SupervisorTuning<Distrib
     public DistributedSupervisor build() {
         MessageCodec messageCodec = codec != null ? codec : new DefaultCodec(classLoader, messagePackages);
         Settings settings = database != null ? settingsWith(database) : settings();
+        ExceptionClasses exceptions = new ExceptionClasses(classLoader, messagePackages, exceptionForms);
+        new ApplicationClasses(
+                        classLoader,
+                        exceptions::isOfApplication,
+                        name -> messageCodec instanceof DefaultCodec own ? own.nameOfToday(name) : name)
+                .giveTo(propagators.values());
         CallRules calls = CallRules.of(
                 answers,
                 DerivedContext.combine(propagators, derived),
-                new ExceptionClasses(classLoader, messagePackages, exceptionForms),
+                exceptions,
                 messageCodec,
                 settings.sizeLimits(),
                 OnceRules.of(settings, database != null));

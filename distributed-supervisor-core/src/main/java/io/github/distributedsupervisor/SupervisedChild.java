@@ -15,8 +15,8 @@ import java.lang.annotation.Target;
  *
  * <p>A proxy works for any interface of the child except {@code Child} and {@code Stateful}. A {@code Mono} or
  * {@code Flux} calls the child at each subscription. Propagated values are removed when the method returns, so timers
- * and later steps of a future do not see them. The propagated principal is a copy without passwords and tokens. If none
- * can be made, it is the user's name or a {@code User}.
+ * and later steps of a future do not see them. The propagated user is a copy without passwords and tokens. If no true
+ * copy can be made, its principal throws a {@code PrincipalUnavailableException}.
  *
  * <h2>Scheduled methods and listeners</h2>
  *

@@ -54,6 +54,11 @@ public final class DefaultCodec implements StateCodec, SavedClasses, DurableCode
         return graphs.areSame(one, other);
     }
 
+    /** The name of a class after its renames. */
+    public String nameOfToday(String savedName) {
+        return graphs.classes().renames.nameOfToday(savedName);
+    }
+
     @Override
     public List<String> formerNamesOf(String className) {
         return graphs.classes().renames.formerNamesOf(className);

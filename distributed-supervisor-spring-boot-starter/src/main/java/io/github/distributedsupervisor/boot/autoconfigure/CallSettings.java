@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
 import io.github.distributedsupervisor.DistributedSupervisorBuilder;
+import io.github.distributedsupervisor.boot.internal.context.AuthenticationPropagator;
 import io.github.distributedsupervisor.boot.internal.context.OutsideCallers;
 import io.github.distributedsupervisor.boot.internal.context.PrincipalPropagator;
 import io.github.distributedsupervisor.boot.internal.context.Routers;
@@ -60,6 +61,9 @@ final class CallSettings {
         List.copyOf(excepted).forEach(name -> checks.add(() -> checkExcepted(name, listed, found.keySet())));
         if (excepted.contains(SecurityPropagator.NAME)) {
             excepted.add(PrincipalPropagator.NAME);
+        }
+        if (excepted.contains(PrincipalPropagator.NAME)) {
+            excepted.add(AuthenticationPropagator.NAME);
         }
         String tenant =
                 properties.tenantKey() != null ? properties.tenantKey() : CarriedContext.tenantAmong(found.keySet());
@@ -188,6 +192,7 @@ final class CallSettings {
         if (isPresent(AUTHENTICATION)) {
             found.putIfAbsent(SecurityPropagator.NAME, Security.of(beanFactory));
             found.put(PrincipalPropagator.NAME, Security.principalsOf(beanFactory));
+            found.put(AuthenticationPropagator.NAME, new AuthenticationPropagator(Security.of(beanFactory)));
         }
         found.putIfAbsent(MdcPropagator.NAME, new MdcPropagator(false));
         beans.forEach(each -> found.putIfAbsent(each.name(), each));

@@ -1,10 +1,12 @@
 package io.github.distributedsupervisor.boot.features;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.EntityChild;
 import io.github.distributedsupervisor.SupervisedEntity;
+import io.github.distributedsupervisor.exception.PrincipalUnavailableException;
 import io.github.distributedsupervisor.test.AutoConfigureTestSupervisor;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
@@ -48,7 +50,7 @@ class PrincipalsTest {
 
     record Login(long id, String email, @Nullable String password) {}
 
-    record Client(String name, String key) {}
+    record Client(String name, @Nullable String key) {}
 
     record Wrapper(String kind, Login login) {}
 
@@ -253,11 +255,22 @@ class PrincipalsTest {
     }
 
     @Test
-    void aPrincipalStaysBehindIfItMayHideASecretOrCouldBeSaved() {
-        for (Object principal : List.of(
-                new Client("ann", SECRET), new Wrapper("web", new Login(7, "ann", SECRET)), new Row(7, SECRET))) {
-            assertThat(arrived(principal, String.class)).isEqualTo("ann");
-        }
+    void aWrapperArrivesWithoutThePasswordInIt() {
+        assertThat(arrived(new Wrapper("web", new Login(7, "ann", SECRET)), Wrapper.class))
+                .isEqualTo(new Wrapper("web", new Login(7, "ann", null)));
+    }
+
+    @Test
+    void aFieldWithTheCredentialsOfTheLoginIsEmptyWhateverItsName() {
+        assertThat(arrived(new Client("ann", SECRET), Client.class)).isEqualTo(new Client("ann", null));
+    }
+
+    @Test
+    void aPrincipalThatCouldBeSavedWithoutItsPasswordThrows() {
+        Authentication user = seen(supervisor, ann(new Row(7, SECRET)));
+
+        assertThat(user.getName()).isEqualTo("ann");
+        assertThatThrownBy(user::getPrincipal).isInstanceOf(PrincipalUnavailableException.class);
     }
 
     @Test

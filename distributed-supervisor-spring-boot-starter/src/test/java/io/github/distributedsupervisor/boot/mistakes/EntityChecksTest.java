@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.test.AutoConfigureTestSupervisor;
-import java.util.List;
 import java.util.function.IntSupplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -70,7 +69,7 @@ class EntityChecksTest {
             assertThat(log).doesNotContain("not the principal");
 
             withUser(
-                    List.of("ann"),
+                    Thread.currentThread(),
                     () -> assertThat(call(context, "asking", "a") + call(context, "asking", "b"))
                             .isEqualTo(2));
             assertThat(log).containsOnlyOnce("not the principal");

@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.internal.calls.content;
 
 import io.github.distributedsupervisor.exception.LostTenantException;
+import io.github.distributedsupervisor.exception.PrincipalUnavailableException;
 import io.github.distributedsupervisor.spi.ExceptionForm;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
@@ -72,6 +73,9 @@ public final class ExceptionClasses {
     private @Nullable Class<?> load(String name) {
         if (name.equals(LostTenantException.class.getName())) {
             return LostTenantException.class;
+        }
+        if (name.equals(PrincipalUnavailableException.class.getName())) {
+            return PrincipalUnavailableException.class;
         }
         boolean allowed = LIBRARIES.stream().anyMatch(name::startsWith) || isOfApplication(name);
         try {

@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.internal.turn.rules;
 
 import io.github.distributedsupervisor.exception.ChildReplyException;
 import io.github.distributedsupervisor.exception.LostTenantException;
+import io.github.distributedsupervisor.exception.PrincipalUnavailableException;
 import io.github.distributedsupervisor.exception.RetryLaterException;
 import io.github.distributedsupervisor.exception.SupervisorException;
 import io.github.distributedsupervisor.exception.TooManyRemindersException;
@@ -171,6 +172,8 @@ public record ExceptionRules(Subject subject, ChildClass traits, Set<String> ofS
     /** Recognizes the failure of a nested call. A caller would take it for that of its own call, which has run. */
     private static boolean isOfLibrary(Throwable failure) {
         return failure.getClass().getPackageName().equals(SupervisorException.class.getPackageName())
-                && !(failure instanceof TooManyRemindersException || failure instanceof LostTenantException);
+                && !(failure instanceof TooManyRemindersException
+                        || failure instanceof LostTenantException
+                        || failure instanceof PrincipalUnavailableException);
     }
 }

@@ -40,6 +40,12 @@ public final class Credentials {
     private static final Pattern FORMS =
             Pattern.compile("Bearer \\S{8,}|Basic [A-Za-z0-9+/=]{12,}|eyJ[\\w-]+\\.[\\w.-]+");
 
+    /** A name that ends with the credential itself, unlike tokenType or secretary. */
+    private static final Pattern NAME_OF_ONE = Pattern.compile("(?i).*(passw(or)?d|pwd|secret|token|credential"
+            + "|authorization|jwt|bearer|api_?key|privatekey|cookie|session)s?_?(hash|salt|key|value|id|header)?");
+
+    private static final Pattern WEB_TOKEN = Pattern.compile("eyJ[\\w-]{8,}+\\.[\\w-]*+\\.");
+
     /** A value with more objects is not examined to its end, and counts as a credential. */
     private static final int MOST_OBJECTS = 200;
 
@@ -60,13 +66,30 @@ public final class Credentials {
     private Credentials() {}
 
     public static boolean isNamedBy(String name) {
-        return WORDS.stream().anyMatch(name.toLowerCase(Locale.ROOT)::contains);
+        String lowerCase = name.toLowerCase(Locale.ROOT);
+        for (String word : WORDS) {
+            if (lowerCase.contains(word)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Whether code would expect null under this name in an object without credentials. */
+    static boolean isNameOfOne(String name) {
+        return NAME_OF_ONE.matcher(name).matches();
+    }
+
+    /** Whether a JSON web token is a part of the text. */
+    static boolean occursIn(String text) {
+        return text.contains("eyJ") && WEB_TOKEN.matcher(text).find();
     }
 
     /** Whether the value, or any object in it, may be a credential. */
     public static boolean mayBeIn(Object value) {
         if (value instanceof String text) {
-            return FORMS.matcher(text).matches();
+            return (text.startsWith("B") || text.startsWith("eyJ"))
+                    && FORMS.matcher(text).matches();
         }
         return mayBeIn(value, Collections.newSetFromMap(new IdentityHashMap<>()));
     }

@@ -11,27 +11,21 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeanUtils;
 import org.springframework.core.ResolvableType;
 import org.springframework.objenesis.SpringObjenesis;
+import org.springframework.security.core.Authentication;
 import org.springframework.security.core.GrantedAuthority;
 import org.springframework.security.core.authority.SimpleGrantedAuthority;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * Copies a principal of the application without its passwords and tokens. Any other text or number could be a secret too,
- * so there is a copy only if each of them is named like an id, a name or a role.
+ * Gives a principal of the application the form that release 0.7 sends and reads: an object of simple values, without credentials
+ * and authorities.
  */
 final class OwnPrincipals {
-
-    private static final Pattern HARMLESS = Pattern.compile(
-            "(?i).*(id|name|mail|login|sub|subject|tenant|role|group|permission|scope|language|version)s?");
-
-    /** Code that saves the copy of such an object would erase its password in the database. */
-    private static final Set<String> PERSISTENT = Set.of("Entity", "Table", "Document");
 
     private static final SpringObjenesis OBJECTS = new SpringObjenesis();
 
@@ -41,10 +35,8 @@ final class OwnPrincipals {
         SECRET,
         /** The authorities of the user, which travel as texts. */
         AUTHORITIES,
-        /** A text or number. */
-        HARMLESS,
-        /** Only a flag, a constant or a time. */
-        UNKNOWN
+        /** Its content. */
+        VALUE
     }
 
     private record Part(Field field, Use use) {
@@ -70,10 +62,14 @@ final class OwnPrincipals {
     private OwnPrincipals() {}
 
     /** Null when the principal must stay behind. */
-    static @Nullable Object toSend(Object principal) {
+    static @Nullable Object toSend(Object principal, Authentication user) {
+        Object cleaned = isFit(principal) ? UserCopies.withoutCredentials(principal, user) : null;
+        return cleaned != null && isFit(cleaned) ? copy(cleaned, List.of()) : null;
+    }
+
+    private static boolean isFit(Object principal) {
         List<Part> parts = PARTS.get(principal.getClass());
-        boolean fit = !parts.isEmpty() && parts.stream().allMatch(part -> isFit(part.use(), part.in(principal)));
-        return fit ? copy(principal, List.of()) : null;
+        return !parts.isEmpty() && parts.stream().allMatch(part -> isFit(part.use(), part.in(principal)));
     }
 
     static Object received(Object sent, Collection<? extends GrantedAuthority> authorities) {
@@ -87,9 +83,7 @@ final class OwnPrincipals {
         }
         return (top == Object.class || top == Record.class)
                 && !type.getName().startsWith("org.springframework.")
-                && Stream.of(type.getAnnotations())
-                        .noneMatch(each ->
-                                PERSISTENT.contains(each.annotationType().getSimpleName()));
+                && !UserShape.isMarkedPersistent(type);
     }
 
     private static Use useOf(Field field) {
@@ -100,7 +94,7 @@ final class OwnPrincipals {
         if (Credentials.isNamedBy(field.getName()) && !field.getType().isPrimitive()) {
             return Use.SECRET;
         }
-        return HARMLESS.matcher(field.getName()).matches() ? Use.HARMLESS : Use.UNKNOWN;
+        return Use.VALUE;
     }
 
     private static boolean isFit(Use use, @Nullable Object value) {
@@ -112,7 +106,7 @@ final class OwnPrincipals {
                     && elements.stream().allMatch(element -> isFit(use, element));
         }
         if (value instanceof String || value instanceof Number || value instanceof UUID) {
-            return use == Use.HARMLESS && !Credentials.mayBeIn(value);
+            return !Credentials.mayBeIn(value);
         }
         return value == null || value instanceof Boolean || value instanceof Enum || value instanceof Temporal;
     }
@@ -123,7 +117,7 @@ final class OwnPrincipals {
             case SECRET -> null;
             case AUTHORITIES ->
                 part.field().getType() == Set.class ? new LinkedHashSet<>(authorities) : new ArrayList<>(authorities);
-            case HARMLESS, UNKNOWN -> part.in(principal);
+            case VALUE -> part.in(principal);
         };
         if (type.isRecord()) {
             return BeanUtils.instantiateClass(

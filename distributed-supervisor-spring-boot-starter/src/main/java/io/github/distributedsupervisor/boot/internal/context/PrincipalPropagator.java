@@ -1,29 +1,23 @@
 package io.github.distributedsupervisor.boot.internal.context;
 
-import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.spi.ContextPropagator;
 import java.io.Serial;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
 import org.springframework.security.authentication.RememberMeAuthenticationToken;
 import org.springframework.security.authentication.UsernamePasswordAuthenticationToken;
 import org.springframework.security.core.Authentication;
 import org.springframework.security.core.userdetails.User;
 
 /**
- * Carries a copy of the principal without its credentials, for code that casts it, such as an {@code AuditorAware}. It is
- * restored after the {@link SecurityPropagator}, whose user stays as it is when no copy arrives.
+ * Carries the principal in the form of release 0.7: for the nodes of that release, and from its messages and stored events. It is
+ * restored after the {@link SecurityPropagator}, whose user stays as it is when no principal arrives.
  */
 public final class PrincipalPropagator implements ContextPropagator {
 
     public static final String NAME = "security-principal";
 
-    private static final Logger LOGGER = LogText.logger(PrincipalPropagator.class);
-
     private final SecurityPropagator users;
-    private final AtomicBoolean warned = new AtomicBoolean();
 
     public PrincipalPropagator(SecurityPropagator users) {
         this.users = users;
@@ -37,21 +31,13 @@ public final class PrincipalPropagator implements ContextPropagator {
     /** Returns an object of the application, or a list that describes a principal of OAuth 2. */
     @Override
     public @Nullable Object capture() {
-        Authentication user = users.current();
+        Authentication user = users.described();
         Object principal = user == null ? null : user.getPrincipal();
-        if (principal == null || principal instanceof String || principal.getClass() == User.class) {
+        if (user == null || principal == null || principal instanceof String || principal.getClass() == User.class) {
             return null;
         }
-        Object own = OwnPrincipals.toSend(principal);
-        Object sent = own != null ? own : TokenPrincipals.toSend(principal);
-        if (sent == null && warned.compareAndSet(false, true)) {
-            LOGGER.warn(
-                    "Entities and durable listeners get the name and authorities of a user, but not the principal, which is a"
-                            + " {}. If their code needs more than Authentication.getName(), for example in an AuditorAware,"
-                            + " keep only ids, names and roles in the principal, or pass what it needs as an argument.",
-                    principal.getClass().getName());
-        }
-        return sent;
+        Object own = OwnPrincipals.toSend(principal, user);
+        return own != null ? own : TokenPrincipals.toSend(principal);
     }
 
     @Override
@@ -71,7 +57,7 @@ public final class PrincipalPropagator implements ContextPropagator {
     }
 
     /** Keeps the name of the sender, which Spring would otherwise take from the principal's {@code toString()}. */
-    private static final class NamedUser extends UsernamePasswordAuthenticationToken {
+    static final class NamedUser extends UsernamePasswordAuthenticationToken {
 
         @Serial
         private static final long serialVersionUID = 1L;

@@ -7,6 +7,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.security.core.Authentication;
 import org.springframework.security.core.context.ReactiveSecurityContextHolder;
+import org.springframework.security.core.context.SecurityContextImpl;
 import reactor.adapter.JdkFlowAdapter;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -64,7 +65,7 @@ public final class ReactorUser {
 
         private static Mono<Optional<Authentication>> subscriber() {
             return ReactiveSecurityContextHolder.getContext()
-                    .map(context -> Optional.ofNullable(context.getAuthentication()))
+                    .map(context -> Optional.ofNullable(UnavailableUser.in(context)))
                     .defaultIfEmpty(Optional.empty());
         }
 
@@ -79,7 +80,10 @@ public final class ReactorUser {
 
         static ContextView ofCaller() {
             Authentication user = SecurityPropagator.OF_MESSAGE.get();
-            return user == null ? Context.empty() : ReactiveSecurityContextHolder.withAuthentication(user);
+            return user == null
+                    ? Context.empty()
+                    : ReactiveSecurityContextHolder.withSecurityContext(
+                            Mono.just(UnavailableUser.contextOf(user, SecurityContextImpl::new)));
         }
     }
 }

@@ -20,15 +20,14 @@ import org.springframework.security.core.AuthenticatedPrincipal;
 import org.springframework.security.core.Authentication;
 import org.springframework.security.core.GrantedAuthority;
 import org.springframework.security.core.authority.AuthorityUtils;
-import org.springframework.security.core.context.SecurityContext;
 import org.springframework.security.core.context.SecurityContextHolderStrategy;
 import org.springframework.security.core.userdetails.User;
 import org.springframework.security.core.userdetails.UserDetails;
 import org.springframework.util.StringUtils;
 
 /**
- * Carries the user of Spring Security: the name, the authorities, and how the user has logged in. The credentials and the
- * details stay with the caller, because they can contain a password or a token. {@link PrincipalPropagator} adds the principal.
+ * Carries who the user of Spring Security is: the name, the authorities, and how the user has logged in. Receipts depend on these
+ * texts, and release 0.7 reads them. {@link AuthenticationPropagator} replaces the user that is made of them with a true copy.
  */
 public final class SecurityPropagator implements ContextPropagator {
 
@@ -39,6 +38,9 @@ public final class SecurityPropagator implements ContextPropagator {
 
     /** The user of the message that a child handles on this thread. */
     static final ThreadLocal<Authentication> OF_MESSAGE = new ThreadLocal<>();
+
+    /** The name with which that user has arrived. That of a copy may differ, if it is the text of the principal. */
+    private static final ThreadLocal<String> SENT_NAME = new ThreadLocal<>();
 
     private static final AuthenticationTrustResolver TRUST = new AuthenticationTrustResolverImpl();
 
@@ -64,14 +66,14 @@ public final class SecurityPropagator implements ContextPropagator {
     /** Returns texts: the kind of login, whether the principal is a {@link UserDetails}, the name, the authorities. */
     @Override
     public @Nullable Object capture() {
-        Authentication user = current();
+        Authentication user = described();
         if (user == null) {
             return null;
         }
         List<String> texts = new ArrayList<>();
         texts.add(loginOf(user).name());
         texts.add(String.valueOf(user.getPrincipal() instanceof UserDetails));
-        texts.add(nameOf(user));
+        texts.add(sentNameOf(user));
         Objects.requireNonNullElse(user.getAuthorities(), List.<GrantedAuthority>of()).stream()
                 .map(GrantedAuthority::getAuthority)
                 .filter(StringUtils::hasText)
@@ -86,7 +88,24 @@ public final class SecurityPropagator implements ContextPropagator {
     @Nullable
     Authentication current() {
         Authentication ofSubscriber = OF_SUBSCRIBER.get();
-        return ofSubscriber != null ? ofSubscriber : holder.get().getContext().getAuthentication();
+        return ofSubscriber != null
+                ? ofSubscriber
+                : UnavailableUser.in(holder.get().getContext());
+    }
+
+    /** Like {@link #current}, but for a user without a true copy, it is the one that the texts of its message describe. */
+    @Nullable
+    Authentication described() {
+        Authentication user = current();
+        UnavailableUser unavailable = UnavailableUser.behind(user);
+        return unavailable != null ? unavailable.described() : user;
+    }
+
+    /** The name under which a user travels, which is the same on each hop. */
+    @SuppressWarnings("ReferenceEquality") // equals would run code of the principal
+    static String sentNameOf(Authentication user) {
+        String arrived = user == OF_MESSAGE.get() ? SENT_NAME.get() : null;
+        return arrived != null ? arrived : nameOf(user);
     }
 
     /**
@@ -102,10 +121,8 @@ public final class SecurityPropagator implements ContextPropagator {
             return hashOf(name);
         }
         if (principal == null
-                || principal instanceof String
-                || principal instanceof UserDetails
-                || principal instanceof AuthenticatedPrincipal
-                || principal instanceof Principal
+                || hasName(principal)
+                || isNameOfEntity(name, principal)
                 || !name.equals(principal.toString())) {
             return name;
         }
@@ -118,6 +135,20 @@ public final class SecurityPropagator implements ContextPropagator {
         return fields.stream().anyMatch(field -> field.endsWith("=" + name))
                 ? name
                 : hashOf(fields.isEmpty() ? name : fields.toString());
+    }
+
+    /** Whether Spring takes the name from the principal, and not from its {@code toString()}. */
+    static boolean hasName(Object principal) {
+        return principal instanceof String
+                || principal instanceof UserDetails
+                || principal instanceof AuthenticatedPrincipal
+                || principal instanceof Principal;
+    }
+
+    /** Spares an entity its {@code toString()}, which may load its associations. */
+    private static boolean isNameOfEntity(String name, Object principal) {
+        return UserShape.of(principal.getClass()).persistent()
+                && Credentials.plainFieldsOf(principal).stream().anyMatch(field -> field.endsWith("=" + name));
     }
 
     private static String hashOf(String text) {
@@ -156,10 +187,14 @@ public final class SecurityPropagator implements ContextPropagator {
         if (value == null) {
             strategy.clearContext(); // new threads may inherit an empty context, and would share it
         } else {
-            enter(userOf(((List<?>) value).stream().map(String.class::cast).toList()));
+            List<String> texts =
+                    ((List<?>) value).stream().map(String.class::cast).toList();
+            enter(userOf(texts));
+            SENT_NAME.set(texts.get(2));
         }
         return () -> {
             OF_MESSAGE.remove();
+            SENT_NAME.remove();
             strategy.clearContext();
         };
     }
@@ -167,10 +202,8 @@ public final class SecurityPropagator implements ContextPropagator {
     /** Makes this the user of the message, until the result of {@link #restore} is run. */
     void enter(Authentication user) {
         SecurityContextHolderStrategy strategy = holder.get();
-        SecurityContext context = strategy.createEmptyContext();
-        context.setAuthentication(user);
         OF_MESSAGE.set(user);
-        strategy.setContext(context);
+        strategy.setContext(UnavailableUser.contextOf(user, strategy::createEmptyContext));
     }
 
     private static Authentication userOf(List<String> texts) {

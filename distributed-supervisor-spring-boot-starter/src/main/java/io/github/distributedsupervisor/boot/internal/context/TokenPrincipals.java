@@ -16,15 +16,12 @@ import org.springframework.security.oauth2.core.user.OAuth2User;
 import org.springframework.security.oauth2.jwt.Jwt;
 import org.springframework.util.ClassUtils;
 
-/** Sends the claims of a {@code Jwt}, an {@code OidcUser} or an {@code OAuth2User}, but never the token or its signature. */
+/** Gives a {@code Jwt}, an {@code OidcUser} or an {@code OAuth2User} the form that release 0.7 sends and reads: its claims. */
 final class TokenPrincipals {
 
     private static final String JWT = "jwt";
     private static final String OIDC = "oidc";
     private static final String OAUTH = "oauth2";
-
-    /** Spring refuses a token without a value. */
-    private static final String NO_TOKEN = "not-propagated";
 
     private static final boolean HAS_JWT = isPresent("org.springframework.security.oauth2.jwt.Jwt");
     private static final boolean HAS_USERS = isPresent("org.springframework.security.oauth2.core.user.OAuth2User");
@@ -88,7 +85,7 @@ final class TokenPrincipals {
         }
 
         static Object of(Map<String, Object> claims) {
-            return Jwt.withTokenValue(NO_TOKEN)
+            return Jwt.withTokenValue(UserFormat.NO_CREDENTIAL)
                     .header("alg", "none")
                     .claims(all -> all.putAll(claims))
                     .build();
@@ -118,7 +115,7 @@ final class TokenPrincipals {
             if (!isOidc) {
                 return new DefaultOAuth2User(authorities, claims, nameKey);
             }
-            OidcIdToken token = OidcIdToken.withTokenValue(NO_TOKEN)
+            OidcIdToken token = OidcIdToken.withTokenValue(UserFormat.NO_CREDENTIAL)
                     .claims(all -> all.putAll(claims))
                     .build();
             return new DefaultOidcUser(authorities, token, new OidcUserInfo(claims), nameKey);
