@@ -93,8 +93,7 @@ public final class DistributedSupervisorBuilder extends SupervisorTuning<Distrib
 
     static {
         DatabaseOfBuilder.setWith((builder, database) -> builder.database = database);
-        Tenancy.readWith(builder ->
-                Tenancy.describe(builder.propagators.values(), !builder.derived.isEmpty(), builder.factories));
+        Tenancy.readWith(builder -> Tenancy.describe(builder.propagators.values(), builder.factories));
     }
 
     private final HazelcastInstance hazelcast;

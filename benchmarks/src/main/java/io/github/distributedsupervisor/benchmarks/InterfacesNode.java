@@ -47,7 +47,6 @@ final class InterfacesNode {
     private static final long ROUND_NANOS = 30_000_000;
     private static final int DEAD_LETTERS = 100;
     private static final String SHELF = "shelf:read";
-    private static final ThreadLocal<String> TENANT = new ThreadLocal<>();
 
     /** The processes, in the order of their starts. All children run on the host, or in the test kit. */
     enum Kind {
@@ -67,6 +66,7 @@ final class InterfacesNode {
     @Profile(InterfacesApplication.PROFILE)
     static class Kit {}
 
+    private final ThreadLocal<String> currentTenant = new ThreadLocal<>();
     private final Kind kind;
     private final ConfigurableApplicationContext context;
     private final DistributedSupervisor supervisor;
@@ -78,7 +78,7 @@ final class InterfacesNode {
         this.kind = kind;
         String name = input.name().toLowerCase(Locale.ROOT);
         ThreadLocalAccessor<?> tenant = new ContextRegistry()
-                .registerThreadLocalAccessor("tenant", TENANT)
+                .registerThreadLocalAccessor("tenant", currentTenant)
                 .getThreadLocalAccessors()
                 .get(0);
         context = new SpringApplicationBuilder(InterfacesApplication.class)
@@ -127,7 +127,7 @@ final class InterfacesNode {
         for (Input input : Input.values()) {
             nodes.put(input, new InterfacesNode(Kind.valueOf(arguments[0]), input));
         }
-        TENANT.set("measured");
+        nodes.values().forEach(node -> node.currentTenant.set("measured"));
         MeasuredNode.serve((command, number) -> {
             Cell cell = Cell.ALL.get(number);
             return Command.valueOf(command) == Command.MEASURE

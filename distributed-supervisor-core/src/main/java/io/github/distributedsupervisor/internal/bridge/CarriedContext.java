@@ -1,18 +1,11 @@
 package io.github.distributedsupervisor.internal.bridge;
 
 import io.github.distributedsupervisor.spi.ContextPropagator;
-import java.util.Collection;
-import java.util.Comparator;
 import java.util.Locale;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** A propagator with the rules that the starter has chosen for it. */
 public record CarriedContext(ContextPropagator carrier, Travel travel, Role role) implements ContextPropagator {
-
-    private static final Pattern TENANT = Pattern.compile(
-            "(.*[.$])?(current|x)?[-_]?tenant[-_.]?(id|identifier|key|code|context)?(holder)?((threadlocal)?accessor)?",
-            Pattern.CASE_INSENSITIVE);
 
     /** When a value travels with a message. */
     public enum Travel {
@@ -49,14 +42,6 @@ public record CarriedContext(ContextPropagator carrier, Travel travel, Role role
                 ? carried
                 : new CarriedContext(
                         propagator, Travel.ALWAYS, propagator.name().equals("tenant") ? Role.TENANT : Role.CALLER);
-    }
-
-    /** The name that is most like tenant, tenantId, TENANT_ID or com.example.TenantContext; null if none is. */
-    public static @Nullable String tenantAmong(Collection<String> names) {
-        return names.stream()
-                .filter(TENANT.asMatchPredicate())
-                .min(Comparator.comparing(String::length).thenComparing(Comparator.naturalOrder()))
-                .orElse(null);
     }
 
     /** Whether an entry of the MDC may hold the tenant. A wrong guess only makes batches smaller, so it is generous. */

@@ -17,10 +17,9 @@ import org.jspecify.annotations.Nullable;
  * for that.
  *
  * @param contexts all that are propagated
- * @param derives whether a context is derived from the ids of children
  * @param entities the classes of the entities, by their types
  */
-public record Tenancy(List<CarriedContext> contexts, boolean derives, Map<String, Class<?>> entities) {
+public record Tenancy(List<CarriedContext> contexts, Map<String, Class<?>> entities) {
 
     private static volatile @Nullable Function<DistributedSupervisorBuilder, Tenancy> reader;
 
@@ -34,27 +33,17 @@ public record Tenancy(List<CarriedContext> contexts, boolean derives, Map<String
     }
 
     /** What a supervisor with these settings knows about tenants. */
-    public static Tenancy describe(
-            Collection<ContextPropagator> propagators, boolean derives, Map<String, ChildFactory> types) {
+    public static Tenancy describe(Collection<ContextPropagator> propagators, Map<String, ChildFactory> types) {
         Map<String, Class<?>> entities = new TreeMap<>();
         types.forEach((name, factory) -> factory.childClass()
                 .filter(type -> entityOf(type) != null)
                 .ifPresent(type -> entities.put(name, type)));
-        return new Tenancy(propagators.stream().map(CarriedContext::of).toList(), derives, entities);
+        return new Tenancy(propagators.stream().map(CarriedContext::of).toList(), entities);
     }
 
     private static @Nullable SupervisedEntity entityOf(Class<?> type) {
         SupervisedEntity entity = type.getAnnotation(SupervisedEntity.class);
         return entity != null || type.getSuperclass() == null ? entity : entityOf(type.getSuperclass());
-    }
-
-    /** The name of the context that carries the tenant; null if none does. */
-    public @Nullable String context() {
-        return contexts.stream()
-                .filter(each -> each.role() == CarriedContext.Role.TENANT)
-                .map(CarriedContext::name)
-                .findFirst()
-                .orElse(null);
     }
 
     /** The types of the entities that are not shared by tenants. */

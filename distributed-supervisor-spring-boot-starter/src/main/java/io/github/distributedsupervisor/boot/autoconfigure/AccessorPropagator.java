@@ -9,7 +9,6 @@ import io.micrometer.context.ThreadLocalAccessor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.AopProxyUtils;
@@ -17,56 +16,48 @@ import org.springframework.beans.factory.BeanCreationException;
 import org.springframework.beans.factory.BeanCurrentlyInCreationException;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.core.ResolvableType;
 import org.springframework.util.function.SingletonSupplier;
 
 /** Carries the value of a {@link ThreadLocalAccessor} that is a bean or is in Micrometer's {@link ContextRegistry}. */
 final class AccessorPropagator implements ContextPropagator {
 
-    /** The accessors of these libraries hold the user, the MDC, the locale, the trace and the request. */
-    private static final Pattern OF_LIBRARY =
-            Pattern.compile("(io\\.(micrometer|opentelemetry|sentry)|org\\.springframework|reactor"
-                    + "|io\\.github\\.distributedsupervisor\\.boot\\.internal\\.context)\\..*Accessor");
-
-    /** Whether an accessor is the application's own. */
-    private static final ClassValue<Boolean> TRAVELS = new ClassValue<>() {
-        @Override
-        protected Boolean computeValue(Class<?> type) {
-            return !OF_LIBRARY.matcher(type.getName()).matches();
-        }
-    };
-
     private final String key;
     private final boolean named;
+    private final boolean own;
     private final SingletonSupplier<ThreadLocalAccessor<Object>> accessor;
 
     /** @param named whether the application has asked for this value, whatever it contains */
     @SuppressWarnings("unchecked") // it gets only values that the accessor of the same key has returned
-    private AccessorPropagator(String key, boolean named, Supplier<ThreadLocalAccessor<?>> accessor) {
+    private AccessorPropagator(String key, boolean named, boolean own, Supplier<ThreadLocalAccessor<?>> accessor) {
         this.key = key;
         this.named = named;
+        this.own = own;
         this.accessor = SingletonSupplier.of(() -> (ThreadLocalAccessor<Object>) accessor.get());
     }
 
-    static AccessorPropagator ofKey(String key, BeanFactory beanFactory) {
-        return new AccessorPropagator(key, true, () -> find(key, beanFactory));
+    static AccessorPropagator ofKey(String key, BeanFactory beanFactory, OwnAccessors own) {
+        boolean ofLibrary = ContextRegistry.getInstance().getThreadLocalAccessors().stream()
+                .anyMatch(each -> each.key().toString().equals(key) && !own.include(each.getClass()));
+        return new AccessorPropagator(key, true, !ofLibrary, () -> find(key, beanFactory));
     }
 
     /** One for each accessor of the application that is a bean. */
-    static List<AccessorPropagator> ofBeans(ListableBeanFactory beanFactory) {
+    static List<AccessorPropagator> ofBeans(ListableBeanFactory beanFactory, OwnAccessors own) {
         List<AccessorPropagator> found = new ArrayList<>();
         for (String bean : beanFactory.getBeanNamesForType(ThreadLocalAccessor.class, true, false)) {
             Supplier<ThreadLocalAccessor<?>> accessor = () -> beanFactory.getBean(bean, ThreadLocalAccessor.class);
             try {
                 ThreadLocalAccessor<?> local = accessor.get();
-                if (TRAVELS.get(local.getClass())) {
-                    found.add(new AccessorPropagator(local.key().toString(), false, () -> local));
+                if (own.include(local.getClass())) {
+                    found.add(new AccessorPropagator(local.key().toString(), false, true, () -> local));
                 }
             } catch (BeanCreationException e) {
                 if (!e.contains(BeanCurrentlyInCreationException.class)) {
                     throw e;
                 }
                 // it needs the supervisor, which is being built, so the nodes know it by the name of its bean
-                found.add(new AccessorPropagator(bean, false, accessor));
+                found.add(new AccessorPropagator(bean, false, true, accessor));
             }
         }
         return found;
@@ -76,28 +67,29 @@ final class AccessorPropagator implements ContextPropagator {
      * One for each accessor of the application that is in the registry. That is shared by the JVM, so the accessor may be one
      * of an earlier application context, which this one replaces before its {@link #check}.
      */
-    static List<AccessorPropagator> ofRegistry() {
-        return registered().stream()
-                .map(local -> new AccessorPropagator(local.key().toString(), false, () -> successorOf(local)))
+    static List<AccessorPropagator> ofRegistry(OwnAccessors own) {
+        return registered(own).stream()
+                .map(local ->
+                        new AccessorPropagator(local.key().toString(), false, true, () -> successorOf(local, own)))
                 .toList();
     }
 
-    private static ThreadLocalAccessor<?> successorOf(ThreadLocalAccessor<?> local) {
-        return registered().stream()
+    private static ThreadLocalAccessor<?> successorOf(ThreadLocalAccessor<?> local, OwnAccessors own) {
+        return registered(own).stream()
                 .filter(each -> each.key().equals(local.key()))
                 .findFirst()
                 .orElse(local);
     }
 
     /** The application's accessors in the registry, except one for the whole MDC, which the library carries itself. */
-    static List<ThreadLocalAccessor<?>> registered() {
-        List<ThreadLocalAccessor<?>> own = new ArrayList<>();
+    static List<ThreadLocalAccessor<?>> registered(OwnAccessors own) {
+        List<ThreadLocalAccessor<?>> found = new ArrayList<>();
         for (ThreadLocalAccessor<?> local : ContextRegistry.getInstance().getThreadLocalAccessors()) {
-            if (TRAVELS.get(local.getClass()) && !local.key().toString().equalsIgnoreCase(MdcPropagator.NAME)) {
-                own.add(local);
+            if (own.include(local.getClass()) && !local.key().toString().equalsIgnoreCase(MdcPropagator.NAME)) {
+                found.add(local);
             }
         }
-        return own;
+        return found;
     }
 
     /** The interface has a default for that method, which throws an exception. */
@@ -138,7 +130,7 @@ final class AccessorPropagator implements ContextPropagator {
                 .findFirst()
                 .orElseThrow(() -> new InvalidSupervisorSetupException(
                         "distributed-supervisor.propagate or tenant-key contains '" + key + "', which is not"
-                                + " the key of a ThreadLocalAccessor. The keys are "
+                                + " the key of a ThreadLocalAccessor, and no static ThreadLocal. The keys are "
                                 + all.stream().map(ThreadLocalAccessor::key).toList() + ".",
                         "Write 'mdc' for the entries of the MDC. Otherwise correct the name, or define the accessor as a bean, or register it in Micrometer's"
                                 + " ContextRegistry before the application has started."));
@@ -147,6 +139,24 @@ final class AccessorPropagator implements ContextPropagator {
     /** Chooses the accessor for good, and throws an exception when there is none. */
     void check() {
         accessor.obtain();
+    }
+
+    /** False for the accessor of a library that a property lists. */
+    boolean isOwn() {
+        return own;
+    }
+
+    /** The declared type argument. */
+    Class<?> valueType() {
+        return ResolvableType.forClass(ThreadLocalAccessor.class, AopProxyUtils.ultimateTargetClass(accessor.obtain()))
+                .getGeneric(0)
+                .toClass();
+    }
+
+    /** Unlike {@link #capture}, this checks nothing and passes on an exception. */
+    @Nullable
+    Object read() {
+        return accessor.obtain().getValue();
     }
 
     /** Differs from the name for a bean that needs the supervisor. */

@@ -9,8 +9,12 @@ import io.github.distributedsupervisor.boot.internal.context.SecurityPropagator;
 import io.github.distributedsupervisor.boot.internal.context.TenantCheck;
 import io.github.distributedsupervisor.boot.internal.context.TenantResolvers;
 import io.github.distributedsupervisor.boot.internal.jdbc.transactions.RoutedSql;
+import io.github.distributedsupervisor.boot.internal.listeners.DurableListeners;
 import io.github.distributedsupervisor.boot.internal.setup.InvalidSupervisorSetupException;
 import io.github.distributedsupervisor.boot.internal.setup.SupervisorProperties;
+import io.github.distributedsupervisor.boot.internal.threadlocals.ApplicationPackages;
+import io.github.distributedsupervisor.boot.internal.threadlocals.FieldPropagator;
+import io.github.distributedsupervisor.boot.internal.threadlocals.WithoutDefault;
 import io.github.distributedsupervisor.internal.bridge.CarriedContext;
 import io.github.distributedsupervisor.internal.bridge.CarriedContext.Role;
 import io.github.distributedsupervisor.internal.bridge.CarriedContext.Travel;
@@ -18,18 +22,17 @@ import io.github.distributedsupervisor.internal.bridge.Tenancy;
 import io.github.distributedsupervisor.spi.ContextPropagator;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.springframework.beans.factory.annotation.AnnotatedBeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
-import org.springframework.boot.autoconfigure.AutoConfigurationPackage;
-import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
-import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.security.core.context.SecurityContextHolder;
 import org.springframework.security.core.context.SecurityContextHolderStrategy;
 import org.springframework.util.ClassUtils;
@@ -42,66 +45,111 @@ final class CallSettings {
     private static final String AUTHENTICATION = "org.springframework.security.core.Authentication";
     private static final String REGISTRY = "io.micrometer.context.ContextRegistry";
     private static final String HIBERNATE = "org.hibernate.SessionFactory";
-    private static final String ALL = "all";
+    private static final String MICROMETER = "io.micrometer:context-propagation";
+    static final String ALL = "all";
 
     private final ConfigurableListableBeanFactory beanFactory;
     private final List<Runnable> checks = new ArrayList<>();
     private final UnknownTenant unknownTenant = new UnknownTenant();
+    private final StaticThreadLocals threadLocals;
+
+    /** False if all supervisors leave the routers alone. */
+    private boolean asksRouters;
 
     CallSettings(ConfigurableListableBeanFactory beanFactory) {
         this.beanFactory = beanFactory;
+        this.threadLocals = new StaticThreadLocals(beanFactory);
     }
 
-    void apply(DistributedSupervisorBuilder builder, SupervisorProperties properties) {
-        applicationPackages().stream().filter(StringUtils::hasText).forEach(builder::messagePackage);
+    /** The result chooses the tenant. Run it after the customizers, which may add its propagator. */
+    Runnable apply(DistributedSupervisorBuilder builder, SupervisorProperties properties) {
+        ApplicationPackages.of(beanFactory).names().forEach(builder::messagePackage);
         namesIn(properties.answers()).forEach(name -> builder.answers(exceptionOf(name)));
         Set<String> listed = contextsIn(properties.propagate());
         Set<String> excepted = contextsIn(properties.propagateExcept());
-        Map<String, ContextPropagator> found = findPropagators(listed, properties.tenantKey());
-        List.copyOf(excepted).forEach(name -> checks.add(() -> checkExcepted(name, listed, found.keySet())));
+        String tenantKey = StringUtils.hasText(properties.tenantKey())
+                ? contextOf(properties.tenantKey().strip())
+                : null;
+        Map<String, ContextPropagator> found = findPropagators(listed, tenantKey);
+        excepted.forEach(name -> fieldOf(name).ifPresent(field -> found.putIfAbsent(name, field)));
+        excepted.forEach(name -> checks.add(() -> checkExcepted(name, listed, found.keySet())));
+        Set<String> staying = new HashSet<>(excepted);
         if (excepted.contains(SecurityPropagator.NAME)) {
-            excepted.add(PrincipalPropagator.NAME);
+            staying.add(PrincipalPropagator.NAME);
         }
-        if (excepted.contains(PrincipalPropagator.NAME)) {
-            excepted.add(AuthenticationPropagator.NAME);
+        if (staying.contains(PrincipalPropagator.NAME)) {
+            staying.add(AuthenticationPropagator.NAME);
         }
-        String tenant =
-                properties.tenantKey() != null ? properties.tenantKey() : CarriedContext.tenantAmong(found.keySet());
         found.forEach((name, propagator) -> {
-            Role role =
-                    name.equals(tenant) ? Role.TENANT : name.equals(SecurityPropagator.NAME) ? Role.CALLER : Role.NONE;
-            if (!listed.contains(name) && (excepted.contains(name) || excepted.contains(ALL))) {
+            Role role = name.equals(SecurityPropagator.NAME) ? Role.CALLER : Role.NONE;
+            if (!listed.contains(name) && (staying.contains(name) || staying.contains(ALL))) {
                 builder.propagate(new CarriedContext(propagator, Travel.NEVER, Role.NONE));
             } else {
                 boolean needed = listed.contains(name) || role != Role.NONE;
                 builder.propagate(new CarriedContext(propagator, needed ? Travel.ALWAYS : Travel.IF_POSSIBLE, role));
-                if (propagator instanceof AccessorPropagator accessor) {
-                    checks.add(accessor::requireClearing);
-                    unknownTenant.add(accessor);
-                }
             }
         });
+        builder.propagate(OutsideCallers.propagator(isPresent(AUTHENTICATION) ? Security.of(beanFactory) : null));
+        List<CarriedContext> ofStarter = Tenancy.of(builder).contexts();
+        return () -> chooseTenant(builder, tenantKey, listed, excepted, ofStarter);
+    }
+
+    private void chooseTenant(
+            DistributedSupervisorBuilder builder,
+            @Nullable String tenantKey,
+            Set<String> listed,
+            Set<String> excepted,
+            List<CarriedContext> ofStarter) {
+        Tenancy tenancy = Tenancy.of(builder);
+        List<CarriedContext> all = tenancy.contexts();
+        if (tenantKey != null
+                && !TenantChoice.isNone(tenantKey)
+                && all.stream().noneMatch(each -> each.name().equals(tenantKey))) {
+            require(tenantKey, REGISTRY, MICROMETER);
+        }
+        all.forEach(this::checkAccessor);
+        TenantChoice choice = new TenantChoice(
+                tenantKey,
+                all,
+                all.stream().filter(each -> mayBeTenant(each, ofStarter)).toList());
+        choice.applyTo(builder);
+        unknownTenant.add(tenancy, choice);
+        threadLocals.add(
+                new StaticThreadLocals.Settings(all, listed, excepted, choice),
+                tenancy.entities().values());
+        WithoutDefault tenant = choice.tenant();
         if (tenant != null) {
+            checks.add(tenant::defaults);
             OutsideCallers.watch();
         }
-        builder.propagate(OutsideCallers.propagator(isPresent(AUTHENTICATION) ? Security.of(beanFactory) : null));
-        if (isPresent(Routers.CLASS_NAME) && !excepted.contains(TenantCheck.NAME)) {
-            checks.add(() -> Routers.anyOfTenants(beanFactory).ifPresent(unknownTenant::noteRouter));
-        }
+        asksRouters |= isPresent(Routers.CLASS_NAME) && !excepted.contains(TenantCheck.NAME);
         if (!excepted.contains(ALL)) {
-            refuseLosses(builder, found.values(), excepted, tenant);
+            boolean tenantStays = tenant == null && excepted.stream().anyMatch(choice::names);
+            refuseLosses(builder, all.stream().map(CarriedContext::carrier).toList(), excepted, tenantStays);
         }
     }
 
-    /** Called after the customizers, which may name or derive the tenant. */
-    void noteTenancyOf(DistributedSupervisorBuilder builder) {
-        unknownTenant.add(Tenancy.of(builder));
+    private void checkAccessor(CarriedContext context) {
+        if (context.carrier() instanceof AccessorPropagator accessor) {
+            checks.add(context.travel() == Travel.NEVER ? accessor::check : accessor::requireClearing);
+        }
     }
 
-    /** The name of the context that carries the tenant; null if none does. */
+    /** A field is left out, because the application has listed it as something else than the tenant. */
+    private static boolean mayBeTenant(CarriedContext context, List<CarriedContext> ofStarter) {
+        boolean own = context.carrier() instanceof AccessorPropagator accessor
+                ? accessor.isOwn()
+                : !ofStarter.contains(context);
+        return own
+                && context.travel() != Travel.NEVER
+                && !List.of(SecurityPropagator.NAME, MdcPropagator.NAME, LocalePropagator.NAME)
+                        .contains(context.name());
+    }
+
+    /** Null if no context carries the tenant. */
     @Nullable
-    String tenantKey() {
-        return unknownTenant.context();
+    WithoutDefault tenant() {
+        return unknownTenant.tenant();
     }
 
     private void checkExcepted(String name, Set<String> listed, Set<String> found) {
@@ -113,7 +161,7 @@ final class CallSettings {
                     "distributed-supervisor.propagate-except contains '" + name + "', which "
                             + (listed.contains(name)
                                     ? "distributed-supervisor.propagate contains too."
-                                    : "is not 'all' or one of " + found + "."),
+                                    : "is not 'all', a static ThreadLocal, or one of " + found + "."),
                     "Correct or remove the name.");
         }
     }
@@ -123,13 +171,13 @@ final class CallSettings {
             DistributedSupervisorBuilder builder,
             Collection<ContextPropagator> found,
             Set<String> excepted,
-            @Nullable String tenant) {
+            boolean tenantStays) {
         if (isPresent(REGISTRY)) {
-            LateAccessors late = new LateAccessors(found, excepted);
+            LateAccessors late = new LateAccessors(found, excepted, ownAccessors());
             checks.add(late::check);
             builder.propagate(new CarriedContext(late, Travel.ALWAYS, Role.NONE));
         }
-        if (isPresent(Routers.CLASS_NAME) && !excepted.contains(TenantCheck.NAME) && !excepted.contains(tenant)) {
+        if (isPresent(Routers.CLASS_NAME) && !excepted.contains(TenantCheck.NAME) && !tenantStays) {
             builder.propagate(new CarriedContext(tenantCheck(), Travel.AS_CHECK, Role.NONE));
         }
     }
@@ -151,21 +199,8 @@ final class CallSettings {
         return new TenantCheck(List.of(routers, resolvers::resolvers));
     }
 
-    private List<String> applicationPackages() {
-        List<String> packages = new ArrayList<>();
-        if (AutoConfigurationPackages.has(beanFactory)) {
-            packages.addAll(AutoConfigurationPackages.get(beanFactory));
-        }
-        // A module test of Spring Modulith narrows those packages to its module, which also uses the values of others.
-        for (String name : beanFactory.getBeanDefinitionNames()) {
-            if (beanFactory.getBeanDefinition(name) instanceof AnnotatedBeanDefinition bean
-                    && bean.getFactoryMethodMetadata() == null
-                    && bean.getMetadata().isAnnotated(SpringBootApplication.class.getName())
-                    && !bean.getMetadata().hasAnnotation(AutoConfigurationPackage.class.getName())) {
-                packages.add(ClassUtils.getPackageName(bean.getMetadata().getClassName()));
-            }
-        }
-        return packages;
+    private OwnAccessors ownAccessors() {
+        return new OwnAccessors(ApplicationPackages.of(beanFactory));
     }
 
     /**
@@ -175,17 +210,21 @@ final class CallSettings {
     private Map<String, ContextPropagator> findPropagators(Set<String> listed, @Nullable String tenantKey) {
         Map<String, ContextPropagator> found = new LinkedHashMap<>();
         List<String> named = new ArrayList<>(listed);
-        if (tenantKey != null) {
+        // without Micrometer, a key that is no field may still be the name of a customizer's propagator
+        if (tenantKey != null
+                && !TenantChoice.isNone(tenantKey)
+                && (isPresent(REGISTRY) || fieldOf(tenantKey).isPresent())) {
             named.add(tenantKey);
         }
         named.forEach(name -> found.put(name, propagatorOf(name)));
-        List<AccessorPropagator> beans = isPresent(REGISTRY) ? AccessorPropagator.ofBeans(beanFactory) : List.of();
+        List<AccessorPropagator> beans =
+                isPresent(REGISTRY) ? AccessorPropagator.ofBeans(beanFactory, ownAccessors()) : List.of();
         if (isPresent(REGISTRY)) {
-            for (AccessorPropagator each : AccessorPropagator.ofRegistry()) {
+            for (AccessorPropagator each : AccessorPropagator.ofRegistry(ownAccessors())) {
                 boolean taken = each.name().equals(SecurityPropagator.NAME)
                         || beans.stream().anyMatch(bean -> bean.name().equals(each.name()));
-                if (!taken && found.putIfAbsent(each.name(), each) == null) {
-                    checks.add(each::check);
+                if (!taken) {
+                    found.putIfAbsent(each.name(), each);
                 }
             }
         }
@@ -200,13 +239,20 @@ final class CallSettings {
         return found;
     }
 
-    private static Set<String> contextsIn(List<String> property) {
-        Set<String> names = new LinkedHashSet<>();
-        for (String name : namesIn(property)) {
-            String lowerCase = name.toLowerCase(Locale.ROOT);
-            names.add(List.of(SecurityPropagator.NAME, MdcPropagator.NAME).contains(lowerCase) ? lowerCase : name);
-        }
-        return names;
+    private Set<String> contextsIn(List<String> property) {
+        return namesIn(property).stream().map(this::contextOf).collect(Collectors.toCollection(LinkedHashSet::new));
+    }
+
+    /** The name by which the nodes know a context. */
+    private String contextOf(String name) {
+        String lowerCase = name.toLowerCase(Locale.ROOT);
+        return List.of(SecurityPropagator.NAME, MdcPropagator.NAME).contains(lowerCase)
+                ? lowerCase
+                : fieldOf(name).map(FieldPropagator::name).orElse(name);
+    }
+
+    private Optional<FieldPropagator> fieldOf(String name) {
+        return FieldPropagator.named(name, beanFactory.getBeanClassLoader());
     }
 
     private static List<String> namesIn(List<String> property) {
@@ -216,7 +262,19 @@ final class CallSettings {
     /** Fails for a name that is still unknown. Called when all beans exist, because they may register accessors. */
     void check() {
         checks.forEach(Runnable::run);
-        unknownTenant.check(() -> isPresent(HIBERNATE) && new TenantResolvers(beanFactory).exist());
+        unknownTenant.requireAnswer(listenersWithKeys());
+        threadLocals.check();
+        unknownTenant.requireTenantOfDatabase(
+                () -> isPresent(HIBERNATE) && new TenantResolvers(beanFactory).exist(),
+                () -> asksRouters ? Routers.anyOfTenants(beanFactory) : Optional.empty());
+    }
+
+    private List<String> listenersWithKeys() {
+        return beanFactory.getBeanProvider(DurableListeners.class).stream()
+                .flatMap(listeners -> listeners.all().stream())
+                .filter(listener -> listener.concurrencyPerKey() != 0)
+                .map(listener -> listener.annotation().value())
+                .toList();
     }
 
     private Class<? extends RuntimeException> exceptionOf(String name) {
@@ -235,6 +293,10 @@ final class CallSettings {
     }
 
     private ContextPropagator propagatorOf(String name) {
+        Optional<FieldPropagator> field = fieldOf(name);
+        if (field.isPresent()) {
+            return field.get();
+        }
         if (name.equals(MdcPropagator.NAME)) {
             return new MdcPropagator(true);
         }
@@ -246,10 +308,8 @@ final class CallSettings {
                 && !(isPresent(REGISTRY) && AccessorPropagator.exists(name, beanFactory))) {
             return new LocalePropagator();
         }
-        require(name, REGISTRY, "io.micrometer:context-propagation");
-        AccessorPropagator propagator = AccessorPropagator.ofKey(name, beanFactory);
-        checks.add(propagator::check);
-        return propagator;
+        require(name, REGISTRY, MICROMETER);
+        return AccessorPropagator.ofKey(name, beanFactory, ownAccessors());
     }
 
     private boolean isPresent(String className) {
@@ -261,7 +321,8 @@ final class CallSettings {
             throw new InvalidSupervisorSetupException(
                     "distributed-supervisor.propagate or tenant-key contains '" + name + "', which needs " + library
                             + ".",
-                    "Add that dependency, or correct the property: it takes the keys of Micrometer's ThreadLocalAccessors.");
+                    "Add that dependency, or correct the property: it takes the keys of Micrometer's ThreadLocalAccessors,"
+                            + " and static ThreadLocals such as com.example.TenantContext.CURRENT.");
         }
     }
 

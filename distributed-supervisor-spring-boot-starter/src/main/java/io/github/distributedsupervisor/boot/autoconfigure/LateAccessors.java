@@ -20,11 +20,13 @@ final class LateAccessors implements ContextPropagator {
     private static final String REMEDY = "Define it as a bean, or register it before SpringApplication.run.";
 
     private final List<ContextPropagator> propagators;
+    private final OwnAccessors own;
 
     /** The keys that are propagated or excepted. */
     private final Set<String> known = new CopyOnWriteArraySet<>();
 
-    LateAccessors(Collection<ContextPropagator> propagators, Set<String> excepted) {
+    LateAccessors(Collection<ContextPropagator> propagators, Set<String> excepted, OwnAccessors own) {
+        this.own = own;
         this.propagators = List.copyOf(propagators);
         propagators.forEach(each -> known.add(each.name()));
         known.addAll(excepted);
@@ -37,7 +39,7 @@ final class LateAccessors implements ContextPropagator {
                 known.add(accessor.keyOfAccessor());
             }
         }
-        for (ThreadLocalAccessor<?> local : AccessorPropagator.registered()) {
+        for (ThreadLocalAccessor<?> local : AccessorPropagator.registered(own)) {
             String key = local.key().toString();
             if (!known.contains(key)) {
                 throw new InvalidSupervisorSetupException(
@@ -60,7 +62,7 @@ final class LateAccessors implements ContextPropagator {
 
     @Override
     public @Nullable Object capture() {
-        for (ThreadLocalAccessor<?> local : AccessorPropagator.registered()) {
+        for (ThreadLocalAccessor<?> local : AccessorPropagator.registered(own)) {
             String key = local.key().toString();
             if (!known.contains(key) && AccessorPropagator.valueOf(local) != null) {
                 throw new InvalidMessageException(problemOf(key) + " " + REMEDY, null);

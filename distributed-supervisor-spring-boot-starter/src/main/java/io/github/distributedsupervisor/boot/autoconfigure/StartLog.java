@@ -4,6 +4,7 @@ import com.hazelcast.core.HazelcastInstance;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.SupervisorNode;
 import io.github.distributedsupervisor.boot.internal.jdbc.checks.DatabaseKind;
+import io.github.distributedsupervisor.boot.internal.threadlocals.WithoutDefault;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.operations.NodeRole;
 import java.util.List;
@@ -80,7 +81,10 @@ class StartLog {
                         .orElse(null)
                 : null;
         StartSummary summary = StartSummary.of(application.first(), database);
-        summary.addTenant(calls.tenantKey());
+        WithoutDefault tenant = calls.tenant();
+        if (tenant != null) {
+            summary.addTenant(tenant.name(), tenant.defaults());
+        }
         summary.log();
     }
 }

@@ -5,6 +5,7 @@ import io.github.distributedsupervisor.boot.internal.setup.SupervisorProperties;
 import io.github.distributedsupervisor.internal.support.LogText;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -39,12 +40,13 @@ record StartSummary(List<String> guarantees, List<String> risks) {
         return summary;
     }
 
-    /** @param key null in an application without tenants */
-    void addTenant(@Nullable String key) {
-        if (key != null) {
-            guarantees.add("The accessor '" + key + "' names the tenant (tenant-key). An entity belongs to the tenant"
-                    + " that creates it, unless it is shared or derives its tenant.");
-        }
+    /** @param defaults the values of a thread that has no tenant */
+    void addTenant(String key, Set<Object> defaults) {
+        guarantees.add("The context '" + key + "' names the tenant (tenant-key). Each tenant has its own entities, keys"
+                + " and names, and code without a tenant reaches none of them."
+                + defaults.stream()
+                        .map(value -> " Its default '" + value + "' counts as no tenant.")
+                        .collect(Collectors.joining()));
     }
 
     void log() {

@@ -146,7 +146,7 @@ class SupervisorFactory {
         }
         ChildTypes types = ChildTypes.find(beanFactory);
         types.registerWith(builder);
-        calls.apply(builder, properties);
+        Runnable chooseTenant = calls.apply(builder, properties);
         if (!first.supervisors().containsKey(name)) {
             application.oncePerCluster().ifAvailable(once -> once.registerWith(builder));
             beanFactory
@@ -179,7 +179,7 @@ class SupervisorFactory {
                 .map(bean -> beanFactory.getBean(bean, DistributedSupervisorCustomizer.class))
                 .sorted(AnnotationAwareOrderComparator.INSTANCE)
                 .forEach(customizer -> customizer.customize(builder));
-        calls.noteTenancyOf(builder);
+        chooseTenant.run();
         if (databaseOfTest != null && setUp.isDatabase()) {
             databaseOfTest.installIn(
                     builder,

@@ -2,89 +2,85 @@ package io.github.distributedsupervisor.boot.autoconfigure;
 
 import io.github.distributedsupervisor.boot.internal.context.TenantCheck;
 import io.github.distributedsupervisor.boot.internal.setup.InvalidSupervisorSetupException;
-import io.github.distributedsupervisor.internal.bridge.CarriedContext;
+import io.github.distributedsupervisor.boot.internal.threadlocals.WithoutDefault;
 import io.github.distributedsupervisor.internal.bridge.Tenancy;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Refuses an application that has tenants if the library does not know them. Its entities would have no owner, so each tenant
- * would reach them, and their reminders would run for none.
+ * Refuses an application that has or may have tenants if the library does not know them. They would share its entities and keys,
+ * and reminders would run for none.
  */
 final class UnknownTenant {
 
     private static final String REMEDY =
-            "Set distributed-supervisor.tenant-key to the key of the tenant's accessor, and keep that out of"
-                    + " propagate-except. If there is none, define a ThreadLocalAccessor bean with the key"
-                    + " 'tenant', whose value the resolver or router reads: see docs/reference/tenants.md. If the ids"
-                    + " contain the tenant, deriveContext works too. If all tenants may use the same"
-                    + " entities, set @SupervisedEntity(sharedByTenants = true).";
+            "Set distributed-supervisor.tenant-key to the static ThreadLocal that the resolver or router reads, as in"
+                    + " com.example.TenantContext.CURRENT, or to the key of its ThreadLocalAccessor. Keep that out of"
+                    + " propagate-except. If all tenants may use the same entities, set"
+                    + " @SupervisedEntity(sharedByTenants = true).";
 
-    /** One for each supervisor. All have the same types, but a customizer may be meant for only one. */
-    private final List<Tenancy> supervisors = new CopyOnWriteArrayList<>();
+    /** One for each supervisor. A customizer may be meant for only one. */
+    private final List<TenantChoice> choices = new CopyOnWriteArrayList<>();
 
-    private final List<AccessorPropagator> accessors = new CopyOnWriteArrayList<>();
+    private final Set<String> entities = new ConcurrentSkipListSet<>();
+    private final Set<String> ownedTypes = new ConcurrentSkipListSet<>();
 
-    private volatile @Nullable String router;
-
-    /** @param bean a routing data source that may choose by tenant */
-    void noteRouter(String bean) {
-        router = bean;
+    void add(Tenancy supervisor, TenantChoice choice) {
+        choices.add(choice);
+        entities.addAll(supervisor.entities().keySet());
+        ownedTypes.addAll(supervisor.ownedTypes());
     }
 
-    void add(Tenancy supervisor) {
-        supervisors.add(supervisor);
-    }
-
-    /** @param accessor one whose value travels */
-    void add(AccessorPropagator accessor) {
-        accessors.add(accessor);
-    }
-
-    /** The name of the context that carries the tenant; null if none does. */
+    /** Null if no context carries the tenant. */
     @Nullable
-    String context() {
-        return supervisors.stream()
-                .map(Tenancy::context)
+    WithoutDefault tenant() {
+        return choices.stream()
+                .map(TenantChoice::tenant)
                 .filter(Objects::nonNull)
                 .findFirst()
                 .orElse(null);
     }
 
-    /** Called when all beans exist. */
-    void check(BooleanSupplier hibernateHasTenants) {
-        Set<String> types = new TreeSet<>();
-        supervisors.forEach(each -> types.addAll(each.ownedTypes()));
-        if (types.isEmpty() || context() != null || supervisors.stream().anyMatch(Tenancy::derives)) {
+    /** Asks which context is the tenant, if the answer matters. Called when all beans exist. */
+    void requireAnswer(List<String> listenersWithKeys) {
+        if (!entities.isEmpty()) {
+            choices.forEach(each -> each.requireAnswer("the entities " + entities + " and their request keys"));
+        } else if (!listenersWithKeys.isEmpty()) {
+            choices.forEach(each -> each.requireAnswer("the keys of the durable listeners " + listenersWithKeys));
+        }
+    }
+
+    /**
+     * The answer 'none' does not count here, because the database would still have a tenant that a reminder lacks.
+     *
+     * @param router gives a routing data source that may choose by tenant
+     */
+    void requireTenantOfDatabase(BooleanSupplier hibernateHasTenants, Supplier<Optional<String>> router) {
+        if (ownedTypes.isEmpty() || tenant() != null) {
             return;
         }
         Set<String> keys = new TreeSet<>();
-        accessors.forEach(each -> keys.add(each.keyOfAccessor()));
-        String late = CarriedContext.tenantAmong(keys);
-        String harm = " So any tenant would reach the entities " + types
+        choices.forEach(each -> keys.addAll(each.candidates()));
+        String unknown = ", but no context is known to carry the tenant. The keys of those that travel are " + keys
+                + ". So any tenant would reach the entities " + ownedTypes
                 + ", and their reminders and onStart would run without their tenant.";
-        if (late != null) {
-            throw new InvalidSupervisorSetupException(
-                    "The ThreadLocalAccessor '" + late
-                            + "' needs the supervisor, so its key was unknown when that was built." + harm,
-                    "Set distributed-supervisor.tenant-key=" + late + ".");
-        }
-        String unknown = ", but no ThreadLocalAccessor is known to carry the tenant. The keys of those that travel are "
-                + keys + "." + harm;
         if (hibernateHasTenants.getAsBoolean()) {
             throw new InvalidSupervisorSetupException(
                     "Hibernate has a CurrentTenantIdentifierResolver" + unknown, REMEDY);
         }
-        if (router != null) {
+        router.get().ifPresent(bean -> {
             throw new InvalidSupervisorSetupException(
-                    "The routing DataSource '" + router + "' may choose by tenant" + unknown,
+                    "The routing DataSource '" + bean + "' may choose by tenant" + unknown,
                     REMEDY + " If the router's key is no tenant, add '" + TenantCheck.NAME
                             + "' to distributed-supervisor.propagate-except.");
-        }
+        });
     }
 }

@@ -6,6 +6,7 @@ import io.github.distributedsupervisor.boot.internal.jdbc.checks.DatabaseKind;
 import io.github.distributedsupervisor.boot.internal.setup.InvalidSupervisorSetupException;
 import io.github.distributedsupervisor.boot.internal.setup.SupervisorProperties;
 import java.nio.file.Path;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -87,9 +88,11 @@ class SetUpTest {
     void summaryNamesTheAccessorOfTheTenant() {
         StartSummary summary = StartSummary.of(bind(environment("cluster.name=shop")), DatabaseKind.POSTGRESQL);
 
-        summary.addTenant("clinic");
+        summary.addTenant("clinic", Set.of("public"));
 
-        assertThat(summary.guarantees()).anyMatch(line -> line.contains("'clinic' names the tenant"));
+        assertThat(summary.guarantees())
+                .anyMatch(line ->
+                        line.contains("'clinic' names the tenant") && line.contains("'public' counts as no tenant"));
     }
 
     @ParameterizedTest

@@ -301,7 +301,9 @@ class DefaultContextTest {
     void onlyListedValuesTravelWhenAllAreExcepted() {
         List<Object> nothing = seenBy(counter);
         RUNNER.withPropertyValues(
-                        "distributed-supervisor.propagate-except=all", "distributed-supervisor.propagate=accessToken")
+                        "distributed-supervisor.propagate-except=all",
+                        "distributed-supervisor.propagate=accessToken",
+                        "distributed-supervisor.tenant-key=none")
                 .run(context -> {
                     enter();
                     TOKEN.set("listed");

@@ -155,7 +155,7 @@ class RegisteredAccessorsTest {
                 SecurityContextHolder::setContext,
                 SecurityContextHolder::clearContext);
 
-        RUNNER.run(context -> {
+        RUNNER.withPropertyValues("distributed-supervisor.tenant-key=none").run(context -> {
             SecurityContextHolder.getContext().setAuthentication(new TestingAuthenticationToken("ann", "hunter2"));
 
             assertThat(cartOf(context).user()).contains("ann");

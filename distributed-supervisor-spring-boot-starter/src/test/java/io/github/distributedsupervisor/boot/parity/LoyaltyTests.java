@@ -19,7 +19,10 @@ import org.springframework.transaction.support.TransactionTemplate;
 @ContextConfiguration(classes = Loyalty.class) // in @SpringBootTest, each depth of subclass would get its own context
 @SpringBootTest(
         webEnvironment = SpringBootTest.WebEnvironment.NONE,
-        properties = {"logging.level.io.github.distributedsupervisor.internal.calls.CallerTransactions=warn"})
+        properties = {
+            "logging.level.io.github.distributedsupervisor.internal.calls.CallerTransactions=warn",
+            "distributed-supervisor.propagate-except=io.github.distributedsupervisor.boot.parity.Loyalty.TENANT"
+        })
 abstract class LoyaltyTests {
 
     static final String NO_VALUES = "tenant=null locale=null request=false user=null mdc=";

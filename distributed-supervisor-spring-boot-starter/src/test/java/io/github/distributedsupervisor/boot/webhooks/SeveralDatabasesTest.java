@@ -285,7 +285,7 @@ class SeveralDatabasesTest extends Nodes {
     @ParameterizedTest
     @ValueSource(classes = {ByTenant.class, WithAccessor.class})
     void entitiesBesideARouterWhoseTenantIsUnknownAreRefused(Class<?> application) {
-        assertThatThrownBy(() -> start(application))
+        assertThatThrownBy(() -> start(application, "distributed-supervisor.tenant-key=none"))
                 .hasStackTraceContaining("The routing DataSource 'dataSource'")
                 .hasStackTraceContaining("notebook");
         assertThatThrownBy(() -> start(application, "distributed-supervisor.propagate-except=all"))
@@ -293,9 +293,13 @@ class SeveralDatabasesTest extends Nodes {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"tenant-key=orgId", "propagate-except=database-tenant"})
+    @ValueSource(strings = {"tenant-key=orgId", "tenant-key=none propagate-except=database-tenant"})
     void eachRemedyLetsTheEntitiesRun(String remedy) {
-        node = start(WithAccessor.class, "distributed-supervisor." + remedy);
+        node = start(
+                WithAccessor.class,
+                Stream.of(remedy.split(" "))
+                        .map(line -> "distributed-supervisor." + line)
+                        .toArray(String[]::new));
 
         assertThat(node.getBean(DistributedSupervisor.class)
                         .entity(Notebook.class, "a")

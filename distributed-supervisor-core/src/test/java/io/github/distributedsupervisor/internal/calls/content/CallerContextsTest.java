@@ -148,6 +148,24 @@ class CallerContextsTest {
                 .isNull();
     }
 
+    @ParameterizedTest
+    @CsvSource({"TENANT_ID, com.example.Contexts.CURRENT", "com.example.Contexts.CURRENT, tenant"})
+    void aMessageKeepsItsTenantBetweenAnAccessorAndAField(String before, String after) {
+        CallerContexts sender = ofKey(before, "acme");
+
+        assertThat(ofKey(after, null).tenants().in(sender.capture("a")))
+                .isNotNull()
+                .isEqualTo(sender.currentTenant("a"));
+    }
+
+    @Test
+    void aReceiverWithAnotherKeyTakesNoSimilarNameForTheTenant() {
+        Map<String, String> headers =
+                ofKey("com.example.Contexts.CURRENT", null, "tenantCode").capture("a");
+
+        assertThat(ofKey("tenant", null).tenants().in(headers)).isNull();
+    }
+
     @Test
     void aMessageRunsWithoutAnOptionalValueThatThisNodeCannotRead() {
         Map<String, String> headers = new HashMap<>(nodeOf("ann", "1").capture("account:1"));

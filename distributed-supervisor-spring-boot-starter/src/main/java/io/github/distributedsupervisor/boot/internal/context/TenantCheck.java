@@ -62,9 +62,10 @@ public final class TenantCheck implements ContextPropagator {
         Loss loss = lossOf(resolver, answer);
         if (loss != null) {
             throw new LostTenantException(resolver.subject() + " is '" + answer + "' here, but was '" + loss.ofSender()
-                    + "' for the sender, so it is not used. Keep the tenant's id in a ThreadLocal that the"
-                    + " CurrentTenantIdentifierResolver or the router reads, and define a ThreadLocalAccessor bean with the key"
-                    + " 'tenant' for it. If the difference is intended, add '" + NAME
+                    + "' for the sender, so it is not used. Keep the tenant's id in a static ThreadLocal that the"
+                    + " CurrentTenantIdentifierResolver or the router reads, and name that in distributed-supervisor.tenant-key,"
+                    + " or define a ThreadLocalAccessor bean with the key 'tenant' for it. If the difference is intended, add '"
+                    + NAME
                     + "' to distributed-supervisor.propagate-except");
         }
     }

@@ -66,11 +66,12 @@ import org.springframework.util.unit.DataSize;
  *     application and its children.
  * @param answers Full class names of unchecked exceptions that, with their subclasses, are business exceptions for all
  *     children.
- * @param propagate 'mdc', or keys of ThreadLocalAccessors, whose values must travel
+ * @param propagate 'mdc', keys of ThreadLocalAccessors, or static ThreadLocals, whose values must travel
  *     with each message, even if they are large or look like credentials. A call fails if one cannot.
  * @param propagateExcept Context that stays with the caller: 'security', 'security-principal', 'mdc', 'locale',
- *     'database-tenant', the key of a ThreadLocalAccessor, or 'all' that 'propagate' does not list.
- * @param tenantKey Key of the ThreadLocalAccessor that holds the tenant. By default a key such as 'tenant' or 'tenantId'.
+ *     'database-tenant', the key of a ThreadLocalAccessor, a static ThreadLocal, or 'all' that 'propagate' does not list.
+ * @param tenantKey What holds the tenant: a static ThreadLocal such as 'com.example.TenantContext.CURRENT',
+ *     the key of a ThreadLocalAccessor, the name of a ContextPropagator, or 'none'. By default the key 'tenant' or 'tenantId'.
  * @param children Declared children, which start with the application.
  * @param supervisors Further supervisors by bean name. They inherit the properties of the first one except children,
  *     and share its cluster, store and enabled.

@@ -46,6 +46,7 @@ final class Office implements AutoCloseable {
                         "spring.jpa.properties.hibernate.tenant_identifier_resolver="
                                 + OfficeApplication.TenantResolver.class.getName(),
                         "distributed-supervisor.propagate=tenant",
+                        "distributed-supervisor.propagate-except=" + Script.class.getName() + ".CURRENT",
                         "distributed-supervisor.sweep-interval=200ms",
                         "distributed-supervisor.messages.max-attempts=4",
                         "distributed-supervisor.messages.initial-delay=300ms",

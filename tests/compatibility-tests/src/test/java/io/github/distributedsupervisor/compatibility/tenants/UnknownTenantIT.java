@@ -46,15 +46,19 @@ class UnknownTenantIT {
         }
     }
 
-    private static ApplicationContextRunner runner(Class<? extends Child> entity, boolean hasResolver) {
+    private static SessionFactory hibernate(boolean hasResolver) {
         Configuration hibernate =
                 new Configuration().setProperty("hibernate.connection.url", "jdbc:h2:mem:" + UUID.randomUUID());
         if (hasResolver) {
             hibernate.setProperty("hibernate.tenant_identifier_resolver", TenantsIT.Tenant.class.getName());
         }
+        return hibernate.buildSessionFactory();
+    }
+
+    private static ApplicationContextRunner runner(Class<? extends Child> entity, boolean hasResolver) {
         return new ApplicationContextRunner()
                 .withUserConfiguration(Application.class)
-                .withBean(SessionFactory.class, hibernate::buildSessionFactory)
+                .withBean(SessionFactory.class, () -> hibernate(hasResolver))
                 .withBean(DistributedSupervisorCustomizer.class, () -> builder -> builder.childType(entity));
     }
 
@@ -73,6 +77,10 @@ class UnknownTenantIT {
                 .hasStackTraceContaining("the entities [visit]"));
     }
 
+    private static void assertAsks(ApplicationContextRunner runner) {
+        runner.run(context -> assertThat(context).getFailure().hasStackTraceContaining("tenant-key=clinic"));
+    }
+
     @AfterEach
     void leave() {
         ContextRegistry.getInstance().removeThreadLocalAccessor("clinic");
@@ -87,7 +95,9 @@ class UnknownTenantIT {
     void anUnusualKeyMustBeNamed() {
         register("clinic");
 
-        assertRefused(runner(Visit.class, true), "[clinic]");
+        assertAsks(runner(Visit.class, true));
+        assertRefused(
+                runner(Visit.class, true).withPropertyValues("distributed-supervisor.tenant-key=none"), "[clinic]");
         assertStarts(runner(Visit.class, true).withPropertyValues("distributed-supervisor.tenant-key=clinic"));
     }
 
@@ -96,21 +106,27 @@ class UnknownTenantIT {
     void theTenantMustTravel(String excepted) {
         register("clinic");
 
-        assertRefused(
-                runner(Visit.class, true)
-                        .withPropertyValues(
-                                "distributed-supervisor.tenant-key=clinic",
-                                "distributed-supervisor.propagate-except=" + excepted),
-                "[]");
+        ApplicationContextRunner runner =
+                runner(Visit.class, true).withPropertyValues("distributed-supervisor.propagate-except=" + excepted);
+
+        assertRefused(runner, "[]");
+        runner.withPropertyValues("distributed-supervisor.tenant-key=clinic")
+                .run(context ->
+                        assertThat(context).getFailure().hasStackTraceContaining("keeps that value with the caller"));
     }
 
     @Test
-    void aCustomizerMayDeriveOrCarryTheTenant() {
+    void aCustomizerMayCarryTheTenantButDerivingNamesNone() {
         register("clinic");
         DistributedSupervisorCustomizer derives = builder -> builder.deriveContext("clinic", (type, id) -> id);
         DistributedSupervisorCustomizer carries = builder -> builder.propagate(new OwnTenant("tenant", null));
 
-        assertStarts(runner(Visit.class, true).withBean("own", DistributedSupervisorCustomizer.class, () -> derives));
+        ApplicationContextRunner deriving =
+                runner(Visit.class, true).withBean("own", DistributedSupervisorCustomizer.class, () -> derives);
+
+        assertAsks(deriving);
+        assertRefused(deriving.withPropertyValues("distributed-supervisor.tenant-key=none"), "[clinic]");
+        assertStarts(deriving.withPropertyValues("distributed-supervisor.tenant-key=clinic"));
         assertStarts(runner(Visit.class, true).withBean("own", DistributedSupervisorCustomizer.class, () -> carries));
     }
 

@@ -1,0 +1,71 @@
+package io.github.distributedsupervisor.boot.internal.threadlocals;
+
+import io.github.distributedsupervisor.boot.internal.setup.InvalidSupervisorSetupException;
+import io.github.distributedsupervisor.spi.ContextPropagator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.springframework.util.function.SingletonSupplier;
+
+/** Carries the tenant. What a thread has without setting one, such as "public", is no tenant, or each job would work for it. */
+public final class WithoutDefault implements ContextPropagator {
+
+    private final ContextPropagator carrier;
+    private final SingletonSupplier<Set<Object>> defaults = SingletonSupplier.of(this::findDefaults);
+
+    public WithoutDefault(ContextPropagator carrier) {
+        this.carrier = carrier;
+    }
+
+    /** The values of a new thread, and of one whose tenant has been removed. Throws an exception if they differ by thread. */
+    public Set<Object> defaults() {
+        return defaults.obtain();
+    }
+
+    private Set<Object> findDefaults() {
+        Set<Object> first = ScratchThread.call(name(), this::valuesWithoutTenant);
+        if (!first.equals(ScratchThread.call(name(), this::valuesWithoutTenant))) {
+            throw new InvalidSupervisorSetupException(
+                    "The tenant '" + name() + "' has another value on each new thread, so a thread without a tenant"
+                            + " cannot be recognized.",
+                    "Keep only the tenant's id in it, and let it be null until a tenant is set.");
+        }
+        return first;
+    }
+
+    private Set<Object> valuesWithoutTenant() {
+        Set<Object> values = new HashSet<>();
+        for (Runnable step : List.<Runnable>of(() -> {}, () -> carrier.restore(null))) {
+            try {
+                step.run();
+                Optional.ofNullable(carrier.capture()).ifPresent(values::add);
+            } catch (RuntimeException e) {
+                // a holder that throws an exception has no default
+            }
+        }
+        return values;
+    }
+
+    @Override
+    public String name() {
+        return carrier.name();
+    }
+
+    @Override
+    public @Nullable Object capture() {
+        Object value = carrier.capture();
+        return value == null || defaults().contains(value) ? null : value;
+    }
+
+    @Override
+    public Runnable restore(@Nullable Object value) {
+        return carrier.restore(value);
+    }
+
+    @Override
+    public @Nullable Object identityOf(Object value) {
+        return carrier.identityOf(value);
+    }
+}

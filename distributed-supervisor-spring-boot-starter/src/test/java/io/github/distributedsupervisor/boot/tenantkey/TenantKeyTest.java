@@ -1,0 +1,327 @@
+package io.github.distributedsupervisor.boot.tenantkey;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import io.github.distributedsupervisor.DistributedSupervisor;
+import io.github.distributedsupervisor.DistributedSupervisorBuilder;
+import io.github.distributedsupervisor.EntityChild;
+import io.github.distributedsupervisor.SupervisedEntity;
+import io.github.distributedsupervisor.boot.DistributedSupervisorCustomizer;
+import io.github.distributedsupervisor.boot.DurableEventListener;
+import io.github.distributedsupervisor.internal.bridge.CarriedContext;
+import io.github.distributedsupervisor.internal.bridge.CarriedContext.Role;
+import io.github.distributedsupervisor.internal.bridge.Tenancy;
+import io.github.distributedsupervisor.spi.ContextPropagator;
+import io.github.distributedsupervisor.test.AutoConfigureTestSupervisor;
+import io.micrometer.context.ContextRegistry;
+import io.micrometer.context.ThreadLocalAccessor;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.test.context.FilteredClassLoader;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.context.ApplicationContext;
+
+/** Which accessor or propagator is the tenant. */
+class TenantKeyTest {
+
+    private static final String KEY = "distributed-supervisor.tenant-key=";
+    private static final ThreadLocal<String> ORG = new ThreadLocal<>();
+
+    interface Note {
+        void write(String text);
+
+        String read();
+    }
+
+    @SupervisedEntity("note")
+    static class NoteEntity extends EntityChild<String> implements Note {
+
+        NoteEntity() {
+            super("");
+        }
+
+        @Override
+        public void write(String text) {
+            setState(text + " of " + ORG.get());
+        }
+
+        @Override
+        public String read() {
+            return state();
+        }
+    }
+
+    @SupervisedEntity(value = "price", sharedByTenants = true)
+    static class SharedEntity extends NoteEntity {}
+
+    record Paid(String invoice) {}
+
+    static class KeyedListener {
+        @DurableEventListener(value = "mail", key = "#event.invoice")
+        void on(Paid event) {}
+    }
+
+    static class PlainListener {
+        @DurableEventListener("mail")
+        void on(Paid event) {}
+    }
+
+    record Own(String name) implements ContextPropagator {
+
+        @Override
+        public @Nullable Object capture() {
+            return ORG.get();
+        }
+
+        @Override
+        public Runnable restore(@Nullable Object value) {
+            String before = ORG.get();
+            ORG.set((String) value);
+            return () -> ORG.set(before);
+        }
+    }
+
+    @AutoConfigureTestSupervisor
+    static class Application {}
+
+    private final AtomicReference<DistributedSupervisorBuilder> built = new AtomicReference<>();
+    private final ApplicationContextRunner empty =
+            customized(new ApplicationContextRunner().withUserConfiguration(Application.class), "built", built::set);
+    private final ApplicationContextRunner notes = withEntity(NoteEntity.class);
+
+    private ApplicationContextRunner withEntity(Class<? extends NoteEntity> type) {
+        return customized(empty, "entity", builder -> builder.childType(type));
+    }
+
+    private static ApplicationContextRunner customized(
+            ApplicationContextRunner runner, String bean, DistributedSupervisorCustomizer customizer) {
+        return runner.withBean(bean, DistributedSupervisorCustomizer.class, () -> customizer);
+    }
+
+    private static ApplicationContextRunner withAccessor(ApplicationContextRunner runner, String key) {
+        return withAccessor(runner, key, ORG::get, ORG::remove);
+    }
+
+    private static ApplicationContextRunner withAccessor(
+            ApplicationContextRunner runner, String key, Supplier<String> getter, Runnable remover) {
+        ThreadLocalAccessor<?> accessor = new ContextRegistry()
+                .registerThreadLocalAccessor(key, getter, ORG::set, remover)
+                .getThreadLocalAccessors()
+                .get(0);
+        return runner.withBean(key, ThreadLocalAccessor.class, () -> accessor);
+    }
+
+    private CarriedContext contextOf(String name) {
+        return Tenancy.of(built.get()).contexts().stream()
+                .filter(each -> each.name().equals(name))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private static void assertAsks(ApplicationContextRunner runner, String... keys) {
+        runner.run(context -> Stream.concat(Stream.of(keys), Stream.of("none"))
+                .forEach(key -> assertThat(context).getFailure().hasStackTraceContaining(KEY + key)));
+    }
+
+    private static Note noteOf(ApplicationContext context) {
+        return context.getBean(DistributedSupervisor.class).entity(Note.class, "7");
+    }
+
+    private static void assertIsolates(ApplicationContextRunner runner) {
+        runner.run(context -> {
+            ORG.set("acme");
+            noteOf(context).write("secret");
+
+            ORG.set("globex");
+            List<String> seen = new ArrayList<>();
+            var unused = catchThrowable(() -> seen.add(noteOf(context).read()));
+            unused = catchThrowable(() -> noteOf(context).write("overwritten"));
+
+            ORG.set("acme");
+            assertThat(seen).doesNotContain("secret of acme");
+            assertThat(noteOf(context).read()).isEqualTo("secret of acme");
+        });
+    }
+
+    @AfterEach
+    void leave() {
+        ORG.remove();
+        WRAPPED.remove();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"tenant", "tenantId"})
+    void theUsualKeysNeedNoSetting(String key) {
+        assertIsolates(withAccessor(notes, key));
+        assertIsolates(customized(notes, "own", builder -> builder.propagate(new Own(key))));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"orgId", "TENANT_ID"})
+    void anyOtherKeyIsAskedFor(String key) {
+        assertAsks(withAccessor(notes, key), key);
+        assertIsolates(withAccessor(notes, key).withPropertyValues(KEY + key));
+    }
+
+    @Test
+    void aPropagatorOfACustomizerIsAskedForAlsoWithoutMicrometer() {
+        ApplicationContextRunner runner = customized(notes, "own", builder -> builder.propagate(new Own("orgId")));
+
+        assertAsks(runner, "orgId");
+        assertIsolates(runner.withPropertyValues(KEY + "orgId"));
+        assertIsolates(runner.withPropertyValues(KEY + "orgId")
+                .withClassLoader(new FilteredClassLoader("io.micrometer.context")));
+    }
+
+    @Test
+    void listingOrDerivingAContextIsNoAnswer() {
+        ApplicationContextRunner runner = withAccessor(notes, "orgId");
+
+        assertAsks(runner.withPropertyValues("distributed-supervisor.propagate=orgId"), "orgId");
+        assertAsks(customized(runner, "own", builder -> builder.deriveContext("orgId", (type, id) -> id)), "orgId");
+    }
+
+    @Test
+    void bothUsualKeysAreAskedFor() {
+        ApplicationContextRunner runner = withAccessor(withAccessor(notes, "tenantId"), "tenant", () -> "x", () -> {});
+
+        assertAsks(runner, "tenant", "tenantId");
+        assertIsolates(withAccessor(withAccessor(notes, "tenantId"), "tenant").withPropertyValues(KEY + "tenantId"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"orgId", "tenant"})
+    void withNoneTheValueTravelsAndAllShareAnEntity(String key) {
+        Stream.of(withAccessor(notes, key), customized(notes, "own", builder -> builder.propagate(new Own(key))))
+                .forEach(runner -> runner.withPropertyValues(KEY + "none").run(context -> {
+                    ORG.set("north");
+                    noteOf(context).write("text");
+                    ORG.set("south");
+
+                    assertThat(noteOf(context).read()).isEqualTo("text of north");
+                    assertThat(contextOf(key).role()).isIn(Role.NONE, Role.CALLER);
+                }));
+    }
+
+    @Test
+    void anAccessorThatStaysIsNotAskedFor() {
+        ApplicationContextRunner runner =
+                withAccessor(notes, "orgId").withPropertyValues("distributed-supervisor.propagate-except=orgId");
+
+        runner.run(context -> assertThat(context).hasNotFailed());
+        runner.withPropertyValues(KEY + "orgId")
+                .run(context -> assertThat(context).getFailure().hasStackTraceContaining("keeps that value"));
+    }
+
+    @Test
+    void sharedEntitiesAndListenersWithKeysAreAskedToo() {
+        for (ApplicationContextRunner runner :
+                List.of(withEntity(SharedEntity.class), empty.withBean(KeyedListener.class))) {
+            assertAsks(withAccessor(runner, "orgId"), "orgId");
+            withAccessor(runner, "orgId").withPropertyValues(KEY + "orgId").run(context -> {
+                assertThat(context).hasNotFailed();
+                assertThat(contextOf("orgId").role()).isEqualTo(Role.TENANT);
+            });
+        }
+    }
+
+    @Test
+    void inAnyOtherApplicationTheQuestionStaysOpen() {
+        customized(withAccessor(empty, "orgId"), "own", builder -> builder.propagate(new Own("region")))
+                .withBean(PlainListener.class)
+                .run(context -> {
+                    assertThat(context).hasNotFailed();
+                    assertThat(contextOf("orgId").role()).isEqualTo(Role.UNDECIDED);
+                    assertThat(contextOf("orgId").identifiesCaller()).isFalse();
+                    assertThat(contextOf("region").role()).isEqualTo(Role.UNDECIDED);
+                    assertThat(contextOf("region").identifiesCaller()).isTrue();
+                    assertThat(contextOf("mdc").role()).isEqualTo(Role.NONE);
+                });
+    }
+
+    @Test
+    void theDefaultsOfAnAccessorAreNoTenant() {
+        ApplicationContextRunner runner =
+                withAccessor(notes, "tenant", () -> Objects.requireNonNullElse(ORG.get(), "public"), () -> ORG.set(""));
+
+        runner.run(context -> {
+            assertThat(contextOf("tenant").capture()).isNull();
+            ORG.set("");
+            assertThat(contextOf("tenant").capture()).isNull();
+        });
+        assertIsolates(runner);
+    }
+
+    record OrgId(String id) {}
+
+    record Org(String id, String name) {}
+
+    private static final ThreadLocal<OrgId> WRAPPED = new ThreadLocal<>();
+    private static final ThreadLocal<Org> WHOLE = new ThreadLocal<>();
+
+    static class WholeAccessor implements ThreadLocalAccessor<Org> {
+
+        @Override
+        public Object key() {
+            return "tenant";
+        }
+
+        @Override
+        public Org getValue() {
+            return WHOLE.get();
+        }
+
+        @Override
+        public void setValue(Org org) {
+            WHOLE.set(org);
+        }
+
+        @Override
+        public void setValue() {
+            WHOLE.remove();
+        }
+    }
+
+    @Test
+    void aTenantIsDeclaredAsAnId() {
+        String fields = KEY + TenantKeyTest.class.getName();
+
+        Stream.of(notes.withBean(WholeAccessor.class), notes.withPropertyValues(fields + ".WHOLE"))
+                .forEach(runner -> runner.run(
+                        context -> assertThat(context).getFailure().hasStackTraceContaining("Org, which is no id")));
+        notes.withPropertyValues(
+                        fields + ".WRAPPED",
+                        "distributed-supervisor.propagate=" + TenantKeyTest.class.getName() + ".ORG")
+                .withBean(
+                        "packages",
+                        DistributedSupervisorCustomizer.class,
+                        () -> builder -> builder.messagePackage(OrgId.class.getPackageName()))
+                .run(context -> {
+                    WRAPPED.set(new OrgId("acme"));
+                    ORG.set("north");
+                    noteOf(context).write("text");
+
+                    assertThat(noteOf(context).read()).isEqualTo("text of north");
+                    assertThat(contextOf(TenantKeyTest.class.getName() + ".WRAPPED")
+                                    .role())
+                            .isEqualTo(Role.TENANT);
+                });
+    }
+
+    @Test
+    void aDefaultThatDiffersByThreadIsRefused() {
+        withAccessor(notes, "tenant", () -> UUID.randomUUID().toString(), ORG::remove)
+                .run(context -> assertThat(context).getFailure().hasStackTraceContaining("on each new thread"));
+    }
+}
