@@ -370,16 +370,14 @@ public final class DistributedSupervisorBuilder extends SupervisorTuning<Distrib
     public DistributedSupervisor build() {
         MessageCodec messageCodec = codec != null ? codec : new DefaultCodec(classLoader, messagePackages);
         Settings settings = database != null ? settingsWith(database) : settings();
-        ExceptionClasses exceptions = new ExceptionClasses(classLoader, messagePackages, exceptionForms);
-        new ApplicationClasses(
-                        classLoader,
-                        exceptions::isOfApplication,
-                        name -> messageCodec instanceof DefaultCodec own ? own.nameOfToday(name) : name)
-                .giveTo(propagators.values());
+        ApplicationClasses.giveTo(
+                propagators.values(),
+                () -> (messageCodec instanceof DefaultCodec own ? own : new DefaultCodec(classLoader, messagePackages))
+                        .classesOf(classLoader));
         CallRules calls = CallRules.of(
                 answers,
                 DerivedContext.combine(propagators, derived),
-                exceptions,
+                new ExceptionClasses(classLoader, messagePackages, exceptionForms),
                 messageCodec,
                 settings.sizeLimits(),
                 OnceRules.of(settings, database != null));

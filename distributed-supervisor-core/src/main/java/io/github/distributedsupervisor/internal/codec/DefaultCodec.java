@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.internal.codec;
 
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.exception.InvalidMessageException;
+import io.github.distributedsupervisor.internal.bridge.ApplicationClasses;
 import io.github.distributedsupervisor.internal.codec.Layout.Member;
 import io.github.distributedsupervisor.internal.support.DurableCodec;
 import io.github.distributedsupervisor.internal.support.SavedClasses;
@@ -54,9 +55,10 @@ public final class DefaultCodec implements StateCodec, SavedClasses, DurableCode
         return graphs.areSame(one, other);
     }
 
-    /** The name of a class after its renames. */
-    public String nameOfToday(String savedName) {
-        return graphs.classes().renames.nameOfToday(savedName);
+    /** What this codec allows, and how it reads classes that have changed. */
+    public ApplicationClasses classesOf(ClassLoader loader) {
+        Renames renames = graphs.classes().renames;
+        return new ApplicationClasses(loader, allowed::allows, renames::nameOfToday, new LayoutVersions(renames));
     }
 
     @Override

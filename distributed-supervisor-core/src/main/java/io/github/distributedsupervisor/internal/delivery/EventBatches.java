@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.internal.delivery;
 import io.github.distributedsupervisor.internal.bridge.MessageFailure;
 import io.github.distributedsupervisor.internal.bridge.RetryRules;
 import io.github.distributedsupervisor.internal.bridge.StoredMessage;
+import io.github.distributedsupervisor.internal.bridge.UserHeader;
 import io.github.distributedsupervisor.internal.calls.content.CallerContexts;
 import io.github.distributedsupervisor.internal.calls.content.HandledNames;
 import io.github.distributedsupervisor.internal.calls.content.MdcHeader;
@@ -84,9 +85,10 @@ final class EventBatches {
         Map<String, String> context = new TreeMap<>(headers);
         context.keySet().removeIf(name -> !name.startsWith(CallerContexts.HEADER) || OF_REQUEST.contains(name));
         try {
+            new UserHeader(mdc.codec()).removeTimes(context);
             return new Group(context, mdc.tenantsIn(headers), failure != null, limits.getOrDefault(event.id(), size));
         } catch (RuntimeException | LinkageError e) {
-            return null; // its tenant is unknown
+            return null; // its tenant or its user is unknown
         }
     }
 

@@ -7,6 +7,7 @@ import io.github.distributedsupervisor.internal.bridge.RetryRules;
 import io.github.distributedsupervisor.internal.bridge.StoredMessage;
 import io.github.distributedsupervisor.internal.bridge.Transaction;
 import io.github.distributedsupervisor.internal.bridge.Transactions;
+import io.github.distributedsupervisor.internal.bridge.UserHeader;
 import io.github.distributedsupervisor.internal.calls.content.CallerContexts;
 import io.github.distributedsupervisor.internal.calls.content.HandledNames;
 import io.github.distributedsupervisor.internal.calls.content.MdcHeader;
@@ -166,8 +167,10 @@ public final class Attempt implements Numbered {
      * @param call the attempts that share the call of the method, including this one
      */
     public void enter(CallerContexts contexts, List<Attempt> call) {
-        Map<String, String> common = new MdcHeader(services.codec())
-                .sharedBy(call.stream().map(each -> each.content().headers()).toList());
+        List<Map<String, String>> headers =
+                call.stream().map(each -> each.content().headers()).toList();
+        Map<String, String> common = new MdcHeader(services.codec()).sharedBy(headers);
+        new UserHeader(services.codec()).addOldest(headers, common);
         HandledNames.together(call.stream().map(Attempt::names).toList()).addTo(common);
         Runnable leaveSenders = contexts.restore(common);
         Runnable leaveNames = OwnName.enter(ownNames(call));

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Scope;
@@ -122,6 +123,8 @@ class Office {
 
     record Filed(String label, boolean passedOn) {}
 
+    record Piled(String label) {}
+
     static class Archive {
         private final Auditor auditor;
         private final ApplicationEventPublisher events;
@@ -129,6 +132,11 @@ class Office {
         Archive(Auditor auditor, ApplicationEventPublisher events) {
             this.auditor = auditor;
             this.events = events;
+        }
+
+        @DurableEventListener(value = "pile", batchSize = 10)
+        public void on(List<Piled> pile) {
+            auditor.note(pile.stream().map(Piled::label).collect(Collectors.joining(" ")));
         }
 
         @DurableEventListener("archive")

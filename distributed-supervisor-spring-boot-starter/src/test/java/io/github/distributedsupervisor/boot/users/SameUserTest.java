@@ -36,8 +36,10 @@ import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Import;
 import org.springframework.security.access.AccessDeniedException;
 import org.springframework.security.authentication.TestingAuthenticationToken;
+import org.springframework.security.authentication.UsernamePasswordAuthenticationToken;
 import org.springframework.security.core.Authentication;
 import org.springframework.security.core.GrantedAuthority;
+import org.springframework.security.core.authority.FactorGrantedAuthority;
 import org.springframework.security.core.context.ReactiveSecurityContextHolder;
 import org.springframework.security.core.context.SecurityContextHolder;
 import org.springframework.security.oauth2.jwt.Jwt;
@@ -274,6 +276,32 @@ class SameUserTest {
 
         assertThat(copy.colleagues.iterator().next().colleagues.contains(copy)).isTrue();
         assertThat(copy.plan).isSameAs(Plan.FREE);
+    }
+
+    /** Only the address differs, which the other headers do not show. */
+    private static Authentication resident(String street, int loginMinute) {
+        GrantedAuthority factor = FactorGrantedAuthority.withFactor("BEARER")
+                .issuedAt(Users.ISSUED.plusSeconds(60L * loginMinute))
+                .build();
+        return UsernamePasswordAuthenticationToken.authenticated(
+                new Users.Holder(new Users.Address(street, 7), new char[0], 0), null, List.of(factor));
+    }
+
+    @Test
+    void theRequestsOfOneUserShareABatchWithTheOldestLogin() {
+        bean.seen.clear();
+        List<Authentication> requests =
+                List.of(resident("North", 2), resident("North", 1), resident("North", 3), resident("South", 0));
+        for (int i = 0; i < requests.size(); i++) {
+            logIn(requests.get(i));
+            events.publishEvent(new Office.Piled("e" + i));
+        }
+        SecurityContextHolder.clearContext();
+        kit.deliver();
+
+        assertThat(bean.seen).containsOnlyKeys("e0 e1 e2", "e3");
+        Office.assertSameUser("batch", bean.user("e0 e1 e2"), requests.get(1));
+        Office.assertSameUser("alone", bean.user("e3"), requests.get(3));
     }
 
     @Test

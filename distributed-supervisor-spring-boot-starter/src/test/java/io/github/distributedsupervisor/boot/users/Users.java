@@ -59,6 +59,7 @@ import org.springframework.security.test.web.servlet.request.SecurityMockMvcRequ
 import org.springframework.security.web.authentication.WebAuthenticationDetails;
 import org.springframework.security.web.authentication.preauth.PreAuthenticatedAuthenticationToken;
 import org.springframework.security.web.authentication.switchuser.SwitchUserGrantedAuthority;
+import org.springframework.util.LinkedCaseInsensitiveMap;
 
 /** Users as the logins of Spring Security and of applications create them. Each credential begins with {@link #SECRET}. */
 final class Users {
@@ -90,7 +91,8 @@ final class Users {
             EnumSet<DayOfWeek> days,
             Set<String> tags,
             Instant passwordChangedAt,
-            int tokenVersion) {}
+            int tokenVersion,
+            int maxSessions) {}
 
     record Scope(String area) implements GrantedAuthority {
         @Override
@@ -108,7 +110,8 @@ final class Users {
                 EnumSet.of(DayOfWeek.MONDAY),
                 new TreeSet<>(Set.of("b", "a")),
                 ISSUED,
-                3);
+                3,
+                2);
 
         Employee() {
             super("ann", PASSWORD, true, true, false, true, ROLES);
@@ -365,6 +368,29 @@ final class Users {
         }
     }
 
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    record Holder(Object content, char[] pin, long secret) implements AuthenticatedPrincipal {
+        @Override
+        public String getName() {
+            return "ann";
+        }
+    }
+
+    /** Its credential is a primitive number. */
+    static class CodeToken extends UsernamePasswordAuthenticationToken {
+        private final int code;
+
+        CodeToken(int code) {
+            super("ann", null, ROLES);
+            this.code = code;
+        }
+
+        @Override
+        public Object getCredentials() {
+            return code;
+        }
+    }
+
     /** The name of each is a part of its reason. */
     static Stream<Named<Authentication>> uncopyable() {
         return Stream.of(
@@ -373,6 +399,12 @@ final class Users {
                 named("saving a copy would erase", loggedIn(new AccountUser(new Account(PASSWORD)))),
                 named("secretary may hold a credential", loggedIn(new Manager("ann", SECRET))),
                 named("would still know its password", loggedIn(new Split(SECRET, "-half"))),
+                named("pin may hold a credential", loggedIn(new Holder("", SECRET.toCharArray(), 0))),
+                named("secret may hold a credential", loggedIn(new Holder("", new char[0], 471_108))),
+                named("CodeToken would still know", new CodeToken(471_108)),
+                named(
+                        "would not find the same keys",
+                        loggedIn(new Holder(new LinkedCaseInsensitiveMap<>(), new char[0], 0))),
                 named("no plain value", new ShopToken(new Connected(), "main")),
                 named(
                         "8 KB",

@@ -1,6 +1,8 @@
 package io.github.distributedsupervisor.boot.internal.context;
 
+import io.github.distributedsupervisor.boot.internal.context.UserCopies.Arrival;
 import io.github.distributedsupervisor.internal.bridge.ApplicationClasses;
+import io.github.distributedsupervisor.internal.bridge.UserHeader;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.spi.ContextPropagator;
 import java.util.Objects;
@@ -20,15 +22,12 @@ import org.springframework.security.core.authority.SimpleGrantedAuthority;
  */
 public final class AuthenticationPropagator implements ContextPropagator, ApplicationClasses.Aware {
 
-    public static final String NAME = "security-authentication";
+    public static final String NAME = UserHeader.CONTEXT;
 
     private static final Logger LOGGER = LogText.logger(AuthenticationPropagator.class);
 
     /** What has arrived with the message that a child handles on this thread. */
     private static final ThreadLocal<Arrival> ARRIVAL = new ThreadLocal<>();
-
-    @SuppressWarnings("ArrayRecordComponent") // never compared
-    private record Arrival(Authentication user, byte[] bytes) {}
 
     private final SecurityPropagator users;
     private final AtomicBoolean warned = new AtomicBoolean();
@@ -59,10 +58,13 @@ public final class AuthenticationPropagator implements ContextPropagator, Applic
         if (user == null || isDescribedByTexts(user)) {
             return null;
         }
+        Arrival arrival = ARRIVAL.get();
+        if (arrival != null && arrival.user() == user && arrival.ofOtherVersion()) {
+            return arrival.bytes(); // the next node may have the fields that this one has skipped
+        }
         try {
             return Objects.requireNonNull(copies).write(user);
         } catch (RuntimeException | LinkageError e) {
-            Arrival arrival = ARRIVAL.get();
             if (!(e instanceof NoTrueCopy) && arrival != null && arrival.user() == user) {
                 return arrival.bytes(); // its eraseCredentials() does not expect that they are gone
             }
@@ -94,9 +96,9 @@ public final class AuthenticationPropagator implements ContextPropagator, Applic
         if (value == null || described == null) {
             return () -> {};
         }
-        Authentication user = Objects.requireNonNull(copies).read((byte[]) value, described);
-        users.enter(user);
-        ARRIVAL.set(new Arrival(user, (byte[]) value));
+        Arrival arrival = Objects.requireNonNull(copies).read((byte[]) value, described);
+        users.enter(arrival.user());
+        ARRIVAL.set(arrival);
         return ARRIVAL::remove;
     }
 }

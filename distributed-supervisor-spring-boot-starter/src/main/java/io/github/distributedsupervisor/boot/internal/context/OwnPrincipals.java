@@ -11,21 +11,27 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeanUtils;
 import org.springframework.core.ResolvableType;
 import org.springframework.objenesis.SpringObjenesis;
-import org.springframework.security.core.Authentication;
 import org.springframework.security.core.GrantedAuthority;
 import org.springframework.security.core.authority.SimpleGrantedAuthority;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * Gives a principal of the application the form that release 0.7 sends and reads: an object of simple values, without credentials
- * and authorities.
+ * Gives a principal of the application the form that release 0.7 sends and reads: a copy without its passwords and tokens, and
+ * only if each other text or number in it is named like an id, a name or a role.
  */
 final class OwnPrincipals {
+
+    private static final Pattern HARMLESS = Pattern.compile(
+            "(?i).*(id|name|mail|login|sub|subject|tenant|role|group|permission|scope|language|version)s?");
+
+    /** Code that saves the copy of such an object would erase its password in the database. */
+    private static final Set<String> PERSISTENT = Set.of("Entity", "Table", "Document");
 
     private static final SpringObjenesis OBJECTS = new SpringObjenesis();
 
@@ -35,8 +41,10 @@ final class OwnPrincipals {
         SECRET,
         /** The authorities of the user, which travel as texts. */
         AUTHORITIES,
-        /** Its content. */
-        VALUE
+        /** A text or number. */
+        HARMLESS,
+        /** Only a flag, a constant or a time. */
+        UNKNOWN
     }
 
     private record Part(Field field, Use use) {
@@ -62,14 +70,10 @@ final class OwnPrincipals {
     private OwnPrincipals() {}
 
     /** Null when the principal must stay behind. */
-    static @Nullable Object toSend(Object principal, Authentication user) {
-        Object cleaned = isFit(principal) ? UserCopies.withoutCredentials(principal, user) : null;
-        return cleaned != null && isFit(cleaned) ? copy(cleaned, List.of()) : null;
-    }
-
-    private static boolean isFit(Object principal) {
+    static @Nullable Object toSend(Object principal) {
         List<Part> parts = PARTS.get(principal.getClass());
-        return !parts.isEmpty() && parts.stream().allMatch(part -> isFit(part.use(), part.in(principal)));
+        boolean fit = !parts.isEmpty() && parts.stream().allMatch(part -> isFit(part.use(), part.in(principal)));
+        return fit ? copy(principal, List.of()) : null;
     }
 
     static Object received(Object sent, Collection<? extends GrantedAuthority> authorities) {
@@ -83,7 +87,9 @@ final class OwnPrincipals {
         }
         return (top == Object.class || top == Record.class)
                 && !type.getName().startsWith("org.springframework.")
-                && !UserShape.isMarkedPersistent(type);
+                && Stream.of(type.getAnnotations())
+                        .noneMatch(each ->
+                                PERSISTENT.contains(each.annotationType().getSimpleName()));
     }
 
     private static Use useOf(Field field) {
@@ -94,7 +100,7 @@ final class OwnPrincipals {
         if (Credentials.isNamedBy(field.getName()) && !field.getType().isPrimitive()) {
             return Use.SECRET;
         }
-        return Use.VALUE;
+        return HARMLESS.matcher(field.getName()).matches() ? Use.HARMLESS : Use.UNKNOWN;
     }
 
     private static boolean isFit(Use use, @Nullable Object value) {
@@ -106,7 +112,7 @@ final class OwnPrincipals {
                     && elements.stream().allMatch(element -> isFit(use, element));
         }
         if (value instanceof String || value instanceof Number || value instanceof UUID) {
-            return !Credentials.mayBeIn(value);
+            return use == Use.HARMLESS && !Credentials.mayBeIn(value);
         }
         return value == null || value instanceof Boolean || value instanceof Enum || value instanceof Temporal;
     }
@@ -117,7 +123,7 @@ final class OwnPrincipals {
             case SECRET -> null;
             case AUTHORITIES ->
                 part.field().getType() == Set.class ? new LinkedHashSet<>(authorities) : new ArrayList<>(authorities);
-            case VALUE -> part.in(principal);
+            case HARMLESS, UNKNOWN -> part.in(principal);
         };
         if (type.isRecord()) {
             return BeanUtils.instantiateClass(

@@ -33,10 +33,10 @@ public final class PrincipalPropagator implements ContextPropagator {
     public @Nullable Object capture() {
         Authentication user = users.described();
         Object principal = user == null ? null : user.getPrincipal();
-        if (user == null || principal == null || principal instanceof String || principal.getClass() == User.class) {
+        if (principal == null || principal instanceof String || principal.getClass() == User.class) {
             return null;
         }
-        Object own = OwnPrincipals.toSend(principal, user);
+        Object own = OwnPrincipals.toSend(principal);
         return own != null ? own : TokenPrincipals.toSend(principal);
     }
 

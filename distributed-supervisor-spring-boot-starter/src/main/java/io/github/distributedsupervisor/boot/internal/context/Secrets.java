@@ -101,6 +101,9 @@ final class Secrets {
             add(tokenValueOf(credential));
         } else {
             objects.add(credential);
+            if (credential instanceof Number) {
+                texts.add(credential.toString()); // a primitive field has no identity
+            }
         }
     }
 

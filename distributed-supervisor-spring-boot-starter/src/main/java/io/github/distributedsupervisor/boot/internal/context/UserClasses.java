@@ -1,16 +1,17 @@
 package io.github.distributedsupervisor.boot.internal.context;
 
 import io.github.distributedsupervisor.internal.bridge.ApplicationClasses;
+import io.github.distributedsupervisor.internal.bridge.ClassVersions.Conversion;
 import java.io.Serializable;
+import java.lang.reflect.Field;
 import java.security.Principal;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.springframework.security.core.AuthenticatedPrincipal;
-import org.springframework.security.core.GrantedAuthority;
-import org.springframework.security.core.userdetails.UserDetails;
 import org.springframework.util.ClassUtils;
 
 /** Decides which classes a user may consist of. Their names come from the network and the store, so no other is instantiated. */
@@ -18,9 +19,9 @@ final class UserClasses {
 
     static final String SPRING_SECURITY = "org.springframework.security.";
 
-    /** A class that implements one of these is part of a user, in whatever package it is. */
+    /** A class of Spring Security that implements one of these may be part of a user. */
     private static final List<Class<?>> OF_USER =
-            List.of(Principal.class, AuthenticatedPrincipal.class, UserDetails.class, GrantedAuthority.class);
+            List.of(Serializable.class, Principal.class, AuthenticatedPrincipal.class);
 
     /** The libraries whose maps and collections have all their elements in memory. Two of them parse claims. */
     private static final List<String> WITH_PLAIN_CONTAINERS = List.of(
@@ -35,7 +36,8 @@ final class UserClasses {
 
     private final ApplicationClasses application;
     private final Map<String, Class<?>> loaded = new ConcurrentHashMap<>();
-    private final Map<Class<?>, Boolean> allowed = new ConcurrentHashMap<>();
+    private final Map<Class<?>, String> descriptions = new ConcurrentHashMap<>();
+    private final Map<List<Object>, Conversion> conversions = new ConcurrentHashMap<>();
 
     UserClasses(ApplicationClasses application) {
         this.application = application;
@@ -68,12 +70,66 @@ final class UserClasses {
         return value.getClass().getName().startsWith("org.hibernate.");
     }
 
+    static boolean isDeclaredBySpring(Field field) {
+        return isOfSpring(field.getDeclaringClass());
+    }
+
     boolean allows(Class<?> type) {
-        return allowed.computeIfAbsent(
-                type,
-                unknown -> application.allowed().test(type.getName())
-                        || (isOfSpring(type) && Serializable.class.isAssignableFrom(type))
-                        || OF_USER.stream().anyMatch(each -> each.isAssignableFrom(type)));
+        return (isOfSpring(type) && OF_USER.stream().anyMatch(each -> each.isAssignableFrom(type)))
+                || application.allowed().test(type.getName());
+    }
+
+    /** Like {@link #load}, for a class that is going to be initialized. */
+    Class<?> loadAllowed(String savedName) {
+        Class<?> type = load(savedName);
+        if (!allows(type)) {
+            throw refusalOf(type);
+        }
+        return type;
+    }
+
+    /** Tells another version of the application which fields this one has. */
+    String descriptionOf(Class<?> type) {
+        return descriptions.computeIfAbsent(
+                type, unknown -> application.versions().describe(type, UserClasses::isDeclaredBySpring));
+    }
+
+    /** Null if the class is as it was described. */
+    @Nullable
+    Conversion conversionOf(String description, Class<?> type) {
+        if (description.equals(descriptionOf(type))) {
+            return null;
+        }
+        List<Object> key = List.of(type, description);
+        Conversion conversion = conversions.get(key);
+        if (conversion == null) {
+            conversion = application
+                    .versions()
+                    .compare(
+                            description,
+                            type,
+                            UserClasses::isDeclaredBySpring,
+                            value -> new UserReader(this, contentOf(value)).whole(),
+                            this::haveSameContent);
+            if (conversions.size() < MANY) {
+                conversions.put(key, conversion);
+            }
+        }
+        return conversion;
+    }
+
+    private boolean haveSameContent(@Nullable Object one, @Nullable Object other) {
+        try {
+            return Arrays.equals(contentOf(one), contentOf(other));
+        } catch (NoTrueCopy e) {
+            return false;
+        }
+    }
+
+    private byte[] contentOf(@Nullable Object value) {
+        UserWriter writer = new UserWriter(this, new Secrets("", ""), true);
+        writer.value(value);
+        return writer.bytes();
     }
 
     Class<?> load(String savedName) {

@@ -7,7 +7,6 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.springframework.security.core.Authentication;
 import org.springframework.security.core.CredentialsContainer;
@@ -29,14 +28,9 @@ final class UserCopies {
     /** The copy must have a principal. */
     private static final int WITH_PRINCIPAL = 2;
 
-    /** For the copy of a single object, which stays on this node. */
-    private static final ClassValue<UserCopies> LOCAL = new ClassValue<>() {
-        @Override
-        protected UserCopies computeValue(Class<?> type) {
-            return new UserCopies(
-                    new ApplicationClasses(type.getClassLoader(), type.getName()::equals, UnaryOperator.identity()));
-        }
-    };
+    /** A user as it was read, and whether one of its classes differs from that of the sender. */
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    record Arrival(Authentication user, byte[] bytes, boolean ofOtherVersion) {}
 
     private final UserClasses classes;
 
@@ -44,25 +38,14 @@ final class UserCopies {
         this.classes = new UserClasses(application);
     }
 
-    /** A copy of a principal, in which all is null that may be a credential or cannot be copied. */
-    static @Nullable Object withoutCredentials(Object principal, Authentication user) {
-        UserCopies copies = LOCAL.get(principal.getClass());
-        Secrets secrets = secretsOf(user);
-        Object erased = copies.erased(principal, secrets, true);
-        UserWriter writer = new UserWriter(copies.classes, secrets, false, true);
-        writer.value(erased);
-        copies.requireNoPassword(writer, secrets, false);
-        return new UserReader(copies.classes, writer.bytes()).whole();
-    }
-
     /** Throws an exception if no true copy is possible. */
     byte[] write(Authentication user) {
         Secrets secrets = secretsOf(user);
-        Authentication erased = (Authentication) erased(user, secrets, false);
+        Authentication erased = (Authentication) erased(user, secrets);
         UserWriter writer = begin(user, secrets, "");
         writer.value(authoritiesOf(erased));
         writer.value(erased);
-        requireNoPassword(writer, secrets, true);
+        requireNoPassword(writer, secrets);
         return writer.bytes();
     }
 
@@ -72,7 +55,7 @@ final class UserCopies {
         try {
             secrets.add(user.getPrincipal() == null ? null : Secrets.declaredBy(user.getPrincipal()));
             UserWriter writer = begin(user, secrets, reason);
-            writer.value(erased(authoritiesOf(user), secrets, false));
+            writer.value(erased(authoritiesOf(user), secrets));
             return writer.bytes();
         } catch (RuntimeException | LinkageError e) {
             UserWriter writer = begin(user, secrets, reason);
@@ -86,7 +69,7 @@ final class UserCopies {
      *
      * @param described the user that the other contexts of the message describe
      */
-    Authentication read(byte[] bytes, Authentication described) {
+    Arrival read(byte[] bytes, Authentication described) {
         List<String> types = new ArrayList<>();
         List<GrantedAuthority> authorities = authoritiesOf(described);
         String reason;
@@ -98,12 +81,14 @@ final class UserCopies {
                 authorities = sent.stream().map(GrantedAuthority.class::cast).toList();
             }
             if (reason.isEmpty()) {
-                return checked((Authentication) Objects.requireNonNull(reader.whole()), described, expected);
+                Authentication copy = (Authentication) Objects.requireNonNull(reader.whole());
+                return new Arrival(checked(copy, described, expected), bytes, reader.hasConverted());
             }
         } catch (RuntimeException | LinkageError e) {
             reason = NoTrueCopy.reasonOf(e);
         }
-        return new UnavailableUser(described, authorities, reason, bytes).as(presentAmong(types));
+        return new Arrival(
+                new UnavailableUser(described, authorities, reason, bytes).as(presentAmong(types)), bytes, false);
     }
 
     private static Secrets secretsOf(Authentication user) {
@@ -118,7 +103,7 @@ final class UserCopies {
     }
 
     private UserWriter begin(Authentication user, Secrets secrets, String reason) {
-        UserWriter writer = new UserWriter(classes, secrets, false, false);
+        UserWriter writer = new UserWriter(classes, secrets, false);
         List<String> types = new ArrayList<>();
         Class<?> type = user.getClass();
         for (; Authentication.class.isAssignableFrom(type); type = type.getSuperclass()) {
@@ -150,16 +135,16 @@ final class UserCopies {
     }
 
     /** Finds the secrets in an object. If the application declares some by erasing them, it does so in the copy that is returned. */
-    private Object erased(Object original, Secrets secrets, boolean lenient) {
-        UserWriter before = survey(original, secrets, lenient);
+    private Object erased(Object original, Secrets secrets) {
+        UserWriter before = survey(original, secrets);
         if (before.shapes().stream().noneMatch(type -> UserShape.of(type).erases())) {
             return original;
         }
         UserReader reader = new UserReader(classes, before.bytes());
         Object copy = Objects.requireNonNull(reader.whole());
-        byte[] unerased = survey(copy, secrets, lenient).bytes();
+        byte[] unerased = survey(copy, secrets).bytes();
         erase(reader.objects(), secrets);
-        if (!lenient && !Arrays.equals(unerased, survey(copy, secrets, false).bytes())) {
+        if (!Arrays.equals(unerased, survey(copy, secrets).bytes())) {
             for (Class<?> type : before.shapes()) {
                 if (UserShape.of(type).persistent()) {
                     throw UserWriter.entityWithCredential(type);
@@ -169,8 +154,8 @@ final class UserCopies {
         return copy;
     }
 
-    private UserWriter survey(Object value, Secrets secrets, boolean lenient) {
-        UserWriter writer = new UserWriter(classes, secrets, true, lenient);
+    private UserWriter survey(Object value, Secrets secrets) {
+        UserWriter writer = new UserWriter(classes, secrets, true);
         writer.value(value);
         return writer;
     }
@@ -203,19 +188,18 @@ final class UserCopies {
     }
 
     /** A class of the application may compute its password from fields in which it was not recognized. */
-    private void requireNoPassword(UserWriter writer, Secrets secrets, boolean withHead) {
+    private void requireNoPassword(UserWriter writer, Secrets secrets) {
         if (secrets.isEmpty() || writer.shapes().stream().allMatch(UserClasses::isOfSpring)) {
             return;
         }
         UserReader reader = new UserReader(classes, writer.bytes());
-        if (withHead) {
-            readHead(reader, new ArrayList<>());
-            reader.text();
-            reader.whole();
-        }
+        readHead(reader, new ArrayList<>());
+        reader.text();
+        reader.whole();
         reader.whole();
         for (Object copy : reader.objects()) {
-            String shown = Secrets.textOf(Secrets.declaredBy(copy));
+            Object declared = Secrets.declaredBy(copy);
+            String shown = declared instanceof Number ? declared.toString() : Secrets.textOf(declared);
             boolean isName = copy instanceof Authentication && secrets.isSentName(shown);
             if (secrets.isKnown(shown) && !isName && !isConstantOf(copy.getClass(), shown)) {
                 throw new NoTrueCopy("a copy of " + copy.getClass().getName() + " would still know its password. Clear"

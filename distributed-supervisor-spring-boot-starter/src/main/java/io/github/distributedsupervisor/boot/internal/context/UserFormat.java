@@ -75,7 +75,9 @@ final class UserFormat {
         /** The place of a credential. */
         WITHHELD,
         /** A container that has stayed behind. */
-        UNAVAILABLE
+        UNAVAILABLE,
+        /** The next of the times that precede the user in its header. */
+        LOGIN_TIME
     }
 
     /** An immutable class of the JDK, or one that is used as such. */

@@ -1,22 +1,32 @@
 package io.github.distributedsupervisor.boot.internal.context;
 
+import io.github.distributedsupervisor.FormerName;
 import io.github.distributedsupervisor.boot.internal.context.UserFormat.Tag;
 import io.github.distributedsupervisor.boot.internal.context.UserShape.Part;
+import io.github.distributedsupervisor.exception.InvalidMessageException;
+import io.github.distributedsupervisor.internal.bridge.ClassVersions.Conversion;
+import io.github.distributedsupervisor.internal.bridge.UserHeader;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
 import java.lang.reflect.RecordComponent;
 import java.nio.ByteBuffer;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeanInstantiationException;
@@ -24,7 +34,7 @@ import org.springframework.beans.BeanUtils;
 import org.springframework.objenesis.SpringObjenesis;
 import org.springframework.util.ReflectionUtils;
 
-/** Creates the objects that a {@link UserWriter} has written. No constructor runs, except that of a record. */
+/** Creates the objects that a {@link UserWriter} has written. No constructor runs, except for a record or a class that has changed. */
 final class UserReader {
 
     private static final SpringObjenesis OBJECTS = new SpringObjenesis();
@@ -35,27 +45,44 @@ final class UserReader {
 
     private static final Object WITHHELD = new Object();
 
-    /** The fields of today's class in the order of the saved ones; null for one that it no longer has. */
-    private record SavedShape(Class<?> type, List<@Nullable Part> parts) {}
+    /** Takes the place of a value that this node cannot create. That does no harm in a field that it lacks too. */
+    private record Unreadable(NoTrueCopy reason) {}
+
+    /**
+     * How to read the objects of one class.
+     *
+     * @param parts the fields of today's class in the order of the saved ones; null for one that it lacks
+     * @param conversion null if the sender has the same version of the class
+     * @param start gives an object to fill, {@link #UNFINISHED} for a record, or an {@link Unreadable}
+     */
+    private record SavedShape(
+            Class<?> type,
+            List<@Nullable Part> parts,
+            @Nullable Conversion conversion,
+            Supplier<Object> start) {}
 
     private final UserClasses classes;
     private final ByteBuffer bytes;
+    private final ByteBuffer times;
     private final List<String> texts = new ArrayList<>(UserFormat.KNOWN_TEXTS);
     private final List<Object> objects = new ArrayList<>();
     private final List<SavedShape> shapes = new ArrayList<>();
 
     /** The positions of the objects whose fields are being read. */
-    private final List<Integer> open = new ArrayList<>();
+    private final BitSet open = new BitSet();
+
+    /** The positions of the objects that a part of their own refers to. */
+    private final BitSet inCycle = new BitSet();
 
     /** Fill the sets and maps again, whose elements may have been unfinished in a cycle. */
     private final List<Runnable> refills = new ArrayList<>();
 
-    private boolean hasCycle;
     private int depth;
 
     UserReader(UserClasses classes, byte[] bytes) {
         this.classes = classes;
-        this.bytes = ByteBuffer.wrap(bytes);
+        this.bytes = UserHeader.userIn(bytes);
+        this.times = UserHeader.timesIn(bytes);
     }
 
     /** An object whose fields are all empty. */
@@ -66,6 +93,11 @@ final class UserReader {
     /** The objects and containers that were created. */
     List<Object> objects() {
         return objects;
+    }
+
+    /** Whether one of the classes differs from that of the sender. */
+    boolean hasConverted() {
+        return shapes.stream().anyMatch(shape -> shape.conversion() != null);
     }
 
     int number() {
@@ -105,7 +137,10 @@ final class UserReader {
     @Nullable
     Object whole() {
         Object value = value();
-        if (hasCycle) {
+        if (value instanceof Unreadable unreadable) {
+            throw unreadable.reason();
+        }
+        if (!inCycle.isEmpty()) {
             refills.forEach(Runnable::run);
         }
         return value;
@@ -121,53 +156,113 @@ final class UserReader {
             case FALSE -> false;
             case TEXT -> text();
             case VALUE -> UserFormat.VALUES.get(number()).parse().apply(text());
-            case CONSTANT -> constant(classes.load(text()), text());
+            case CONSTANT -> constant(text(), text());
             case OBJECT -> object();
             case REPEATED -> repeated(number());
             case ARRAY -> array();
-            case OPTIONAL -> Optional.ofNullable(value());
+            case OPTIONAL -> optional(value());
             case COLLECTION -> collection(emptyContainer());
-            case ENUM_SET -> collection(emptyEnumSet(classes.load(text())));
+            case ENUM_SET -> collection(emptyEnumSet(text()));
             case MAP -> map();
             case WITHHELD -> WITHHELD;
             case UNAVAILABLE -> WithheldParts.container(interfaceOf(number()), text());
+            case LOGIN_TIME -> Instant.ofEpochSecond(times.getLong(), times.getInt());
         };
         depth--;
         return value;
     }
 
-    private Object constant(Class<?> type, String name) {
-        if (type.isEnum()) {
-            for (Object constant : type.getEnumConstants()) {
-                if (((Enum<?>) constant).name().equals(name)) {
-                    return constant;
-                }
-            }
-        } else {
-            for (Field constant : shapeOf(type).constants()) {
-                if (constant.getName().equals(name)) {
-                    return Objects.requireNonNull(ReflectionUtils.getField(constant, null));
-                }
-            }
+    private static Object attempt(Supplier<Object> creation) {
+        try {
+            return creation.get();
+        } catch (RuntimeException | LinkageError e) {
+            return unreadable(e);
         }
-        throw changed(type.getName() + "." + name + " is gone");
+    }
+
+    private static Unreadable unreadable(Throwable failure) {
+        return new Unreadable(
+                failure instanceof InvalidMessageException
+                        ? changed(String.valueOf(failure.getMessage()))
+                        : new NoTrueCopy(NoTrueCopy.reasonOf(failure)));
+    }
+
+    /** Gives an object its position, before its contents are read. */
+    private int begin(Object object) {
+        objects.add(object);
+        open.set(objects.size() - 1);
+        return objects.size() - 1;
+    }
+
+    /** Completes an object, unless it or one of its contents is unreadable. */
+    private Object end(int position, Collection<@Nullable Object> contents, Supplier<Object> completion) {
+        Object result = objects.get(position);
+        for (Object content : contents) {
+            result = content instanceof Unreadable && !(result instanceof Unreadable) ? content : result;
+        }
+        result = result instanceof Unreadable ? result : attempt(completion);
+        if (result instanceof Unreadable unreadable && inCycle.get(position)) {
+            throw unreadable.reason(); // another object already has the unfinished one
+        }
+        open.clear(position);
+        objects.set(position, result);
+        return result;
+    }
+
+    private static Object optional(@Nullable Object content) {
+        return content instanceof Unreadable ? content : Optional.ofNullable(content);
+    }
+
+    private Object constant(String className, String name) {
+        return attempt(() -> {
+            Class<?> type = classes.loadAllowed(className);
+            List<Field> constants = type.isEnum()
+                    ? Stream.of(type.getFields()).filter(Field::isEnumConstant).toList()
+                    : shapeOf(type).constants();
+            Field constant = constants.stream()
+                    .filter(each -> each.getName().equals(name))
+                    .findFirst()
+                    .or(() -> constants.stream()
+                            .filter(each -> hadName(each, name))
+                            .findFirst())
+                    .orElseThrow(() -> changed("this node lacks " + type.getName() + "." + name));
+            return type.isEnum()
+                    ? Stream.of(type.getEnumConstants())
+                            .filter(each -> ((Enum<?>) each).name().equals(constant.getName()))
+                            .findFirst()
+                            .orElseThrow()
+                    : Objects.requireNonNull(ReflectionUtils.getField(constant, null));
+        });
+    }
+
+    private static boolean hadName(Field constant, String saved) {
+        FormerName former = constant.getAnnotation(FormerName.class);
+        return former != null && List.of(former.value()).contains(saved);
     }
 
     private Object repeated(int position) {
-        if (objects.get(position) == UNFINISHED) {
-            throw new NoTrueCopy("a record in it contains itself.");
+        Object object = objects.get(position);
+        if (object == UNFINISHED) {
+            return new Unreadable(new NoTrueCopy("a record in it contains itself."));
         }
-        hasCycle |= open.contains(position);
-        return objects.get(position);
+        if (open.get(position) && !(object instanceof Unreadable)) {
+            inCycle.set(position);
+        }
+        return object;
     }
 
     private Object array() {
-        Object array = Array.newInstance(classes.load(text()), count());
-        objects.add(array);
-        for (int i = 0; i < Array.getLength(array); i++) {
-            Array.set(array, i, value());
-        }
-        return array;
+        String component = text();
+        int length = count();
+        Object array = attempt(() -> Array.newInstance(classes.load(component), length));
+        int position = begin(array);
+        List<@Nullable Object> elements = values(length);
+        return end(position, elements, () -> {
+            for (int i = 0; i < length; i++) {
+                Array.set(array, i, elements.get(i));
+            }
+            return array;
+        });
     }
 
     private Object emptyContainer() {
@@ -175,8 +270,8 @@ final class UserReader {
     }
 
     @SuppressWarnings({"unchecked", "rawtypes"}) // EnumSet checks the class
-    private static Object emptyEnumSet(Class<?> type) {
-        return EnumSet.noneOf((Class) type);
+    private Object emptyEnumSet(String className) {
+        return attempt(() -> EnumSet.noneOf((Class) classes.loadAllowed(className)));
     }
 
     private static Class<?> interfaceOf(int kind) {
@@ -185,15 +280,16 @@ final class UserReader {
 
     @SuppressWarnings("unchecked") // it is new and empty
     private Object collection(Object empty) {
-        Collection<@Nullable Object> collection = (Collection<@Nullable Object>) empty;
-        objects.add(collection);
+        int position = begin(empty);
         List<@Nullable Object> elements = values(count());
-        collection.addAll(elements);
-        refills.add(() -> {
-            collection.clear();
-            collection.addAll(elements);
-        });
-        return collection;
+        return end(
+                position,
+                elements,
+                () -> filled(empty, () -> {
+                    Collection<@Nullable Object> collection = (Collection<@Nullable Object>) empty;
+                    collection.clear();
+                    collection.addAll(elements);
+                }));
     }
 
     @SuppressWarnings("unchecked") // it is new and empty
@@ -202,18 +298,24 @@ final class UserReader {
         int withheldKeys = count();
         Set<@Nullable Object> withheld = new LinkedHashSet<>();
         Object map = withheldKeys == 0 ? entries : WithheldParts.map(entries, withheld);
-        objects.add(map);
+        int position = begin(map);
         withheld.addAll(values(withheldKeys));
         List<@Nullable Object> pairs = values(2 * count());
-        Runnable fill = () -> {
-            entries.clear();
-            for (int i = 0; i < pairs.size(); i += 2) {
-                entries.put(pairs.get(i), pairs.get(i + 1));
-            }
-        };
+        return end(
+                position,
+                pairs,
+                () -> filled(map, () -> {
+                    entries.clear();
+                    for (int i = 0; i < pairs.size(); i += 2) {
+                        entries.put(pairs.get(i), pairs.get(i + 1));
+                    }
+                }));
+    }
+
+    private Object filled(Object container, Runnable fill) {
         fill.run();
         refills.add(fill);
-        return map;
+        return container;
     }
 
     private List<@Nullable Object> values(int count) {
@@ -227,43 +329,77 @@ final class UserReader {
     private Object object() {
         int known = number();
         SavedShape shape = known > 0 ? shapes.get(known - 1) : newShape();
-        int position = objects.size();
-        if (shape.type().isRecord()) {
-            objects.add(UNFINISHED);
-            objects.set(position, recordOf(shape));
-            return objects.get(position);
-        }
-        Object object = blank(shape.type());
-        objects.add(object);
-        open.add(position);
+        Object object = attempt(shape.start());
+        int position = begin(object);
+        Conversion conversion = shape.conversion();
+        Map<Field, @Nullable Object> contents = new LinkedHashMap<>();
         for (Part part : shape.parts()) {
             Object content = value();
-            if (part != null && content != WITHHELD) {
-                try {
-                    part.field().set(object, content);
-                } catch (IllegalArgumentException | IllegalAccessException e) {
-                    throw new NoTrueCopy("the copy of its value does not fit " + part
-                            + ". The field has changed its type, or needs an interface such as List or Map.");
-                }
+            if (part != null) {
+                contents.put(part.field(), give(object, part.field(), content, conversion));
             }
         }
-        open.remove(open.size() - 1);
-        return object;
+        return end(position, contents.values(), () -> {
+            Map<Field, @Nullable Object> added =
+                    conversion == null ? Map.of() : conversion.addedTo(forConstructor(contents));
+            if (object == UNFINISHED) {
+                contents.putAll(added);
+                return recordOf(shape.type(), contents);
+            }
+            added.forEach((field, content) -> set(object, field, content));
+            return object;
+        });
     }
 
-    private Object recordOf(SavedShape shape) {
-        Map<String, @Nullable Object> contents = new HashMap<>();
-        for (Part part : shape.parts()) {
-            contents.put(part == null ? "" : part.name(), value());
+    /** Sets a field at once, because a set in a cycle may ask the object for its hash code. Returns what the field gets. */
+    private static @Nullable Object give(
+            Object object, Field field, @Nullable Object saved, @Nullable Conversion conversion) {
+        if (saved instanceof Unreadable || object instanceof Unreadable) {
+            return saved;
         }
+        try {
+            Object content = conversion == null || saved == WITHHELD ? saved : conversion.fitted(field, saved);
+            if (object != UNFINISHED) {
+                set(object, field, content == WITHHELD ? null : content);
+            }
+            return content;
+        } catch (RuntimeException e) {
+            return unreadable(e);
+        }
+    }
+
+    private static void set(Object object, Field field, @Nullable Object content) {
+        try {
+            field.setAccessible(true);
+            field.set(object, content);
+        } catch (IllegalArgumentException | IllegalAccessException e) {
+            throw new NoTrueCopy("the copy of its value does not fit " + nameOf(field)
+                    + ". The field needs an interface such as List or Map.");
+        }
+    }
+
+    /** A constructor that gives a new field its value may insist on a password, as that of Spring's {@code User} does. */
+    private static Map<Field, @Nullable Object> forConstructor(Map<Field, @Nullable Object> contents) {
+        Map<Field, @Nullable Object> arguments = new HashMap<>(contents);
+        contents.forEach((field, content) -> {
+            if (content == WITHHELD || (content == null && Credentials.isNameOfOne(field.getName()))) {
+                arguments.put(field, field.getType() == String.class ? UserFormat.NO_CREDENTIAL : null);
+            }
+        });
+        return arguments;
+    }
+
+    private static Object recordOf(Class<?> type, Map<Field, @Nullable Object> contents) {
+        Map<String, @Nullable Object> components = new HashMap<>();
+        contents.forEach((field, content) -> components.put(field.getName(), content));
         Object copy;
         try {
-            copy = construct(shape.type(), contents, null);
+            copy = construct(type, components, null);
         } catch (BeanInstantiationException e) {
-            copy = construct(shape.type(), contents, UserFormat.NO_CREDENTIAL); // it may insist on a password
+            copy = construct(type, components, UserFormat.NO_CREDENTIAL); // it may insist on a password
         }
-        for (Part part : UserShape.of(shape.type()).parts()) {
-            Object given = contents.get(part.name());
+        for (Part part : UserShape.of(type).parts()) {
+            Object given = components.get(part.name());
             if ((given instanceof String || given instanceof Number) && !given.equals(part.in(copy))) {
                 throw new NoTrueCopy("the constructor of its record changes " + part + ".");
             }
@@ -286,34 +422,52 @@ final class UserReader {
         }
     }
 
-    /** Nobody knows the value of a field that is new. Spring's classes expect that, as they do in a stored HTTP session. */
     private SavedShape newShape() {
-        Class<?> type = classes.load(text());
-        List<Part> missing = new ArrayList<>(shapeOf(type).parts());
-        List<@Nullable Part> parts = new ArrayList<>();
+        String className = text();
+        List<String> names = new ArrayList<>();
         for (int left = count(); left > 0; left--) {
-            parts.add(take(missing, text()));
+            names.add(text());
         }
-        for (Part part : missing) {
-            if (!part.isOfSpring()) {
-                throw changed(part + " is new");
-            }
+        String description = className.startsWith(UserClasses.SPRING_SECURITY) ? null : text();
+        SavedShape shape;
+        try {
+            shape = matched(classes.loadAllowed(className), names, description);
+        } catch (RuntimeException | LinkageError e) {
+            shape = new SavedShape(Object.class, Collections.nCopies(names.size(), null), null, () -> unreadable(e));
         }
-        shapes.add(new SavedShape(type, parts));
-        return shapes.get(shapes.size() - 1);
+        shapes.add(shape);
+        return shape;
     }
 
-    private static @Nullable Part take(List<Part> parts, String savedName) {
-        for (int i = 0; i < parts.size(); i++) {
-            if (parts.get(i).name().equals(savedName) || parts.get(i).hadName(savedName)) {
-                return parts.remove(i);
+    /** Spring's classes expect that a new field is empty, as in a stored HTTP session. Those of the application follow the codec. */
+    private SavedShape matched(Class<?> type, List<String> names, @Nullable String description) {
+        UserShape today = shapeOf(type);
+        Conversion conversion = description == null ? null : classes.conversionOf(description, type);
+        List<@Nullable Part> parts = new ArrayList<>();
+        for (String name : names) {
+            parts.add(partFor(name, today, conversion));
+        }
+        Supplier<Object> start =
+                type.isRecord() ? () -> UNFINISHED : conversion == null ? () -> blank(type) : conversion::newObject;
+        return new SavedShape(type, parts, conversion, start);
+    }
+
+    private static @Nullable Part partFor(String savedName, UserShape today, @Nullable Conversion conversion) {
+        Field converted = conversion == null ? null : conversion.fieldFor(savedName);
+        for (Part part : today.parts()) {
+            boolean byName =
+                    conversion == null || Modifier.isTransient(part.field().getModifiers());
+            if (converted != null
+                    ? part.field().equals(converted)
+                    : byName && part.name().equals(savedName)) {
+                return part;
             }
         }
         return null;
     }
 
-    private UserShape shapeOf(Class<?> type) {
-        if (type.isInterface() || !classes.allows(type)) {
+    private static UserShape shapeOf(Class<?> type) {
+        if (type.isInterface()) {
             throw UserClasses.refusalOf(type);
         }
         UserShape shape = UserShape.of(type);
@@ -321,6 +475,10 @@ final class UserReader {
             throw new NoTrueCopy(shape.problem());
         }
         return shape;
+    }
+
+    private static String nameOf(Field field) {
+        return field.getDeclaringClass().getName() + "." + field.getName();
     }
 
     private static NoTrueCopy changed(String change) {

@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.boot.internal.context;
 
-import io.github.distributedsupervisor.FormerName;
 import io.github.distributedsupervisor.boot.internal.context.Secrets.Verdict;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Field;
@@ -56,12 +55,7 @@ record UserShape(
         }
 
         boolean isOfSpring() {
-            return UserClasses.isOfSpring(field.getDeclaringClass());
-        }
-
-        boolean hadName(String saved) {
-            FormerName former = field.getAnnotation(FormerName.class);
-            return former != null && List.of(former.value()).contains(saved);
+            return UserClasses.isDeclaredBySpring(field);
         }
 
         @Override
@@ -75,7 +69,7 @@ record UserShape(
     }
 
     /** Recognizes the annotations of JPA and of Spring Data's modules, none of which need be present. */
-    static boolean isMarkedPersistent(AnnotatedElement element) {
+    private static boolean isMarkedPersistent(AnnotatedElement element) {
         return Stream.of(element.getAnnotations())
                 .anyMatch(each -> PERSISTENT.contains(each.annotationType().getSimpleName()));
     }
@@ -116,14 +110,21 @@ record UserShape(
         return new UserShape(List.copyOf(parts), constantsOf(type, parts), persistent, erases, problem);
     }
 
-    /** A class may keep a secret in a transient text, so that it is never stored. */
+    /**
+     * A class may keep a secret in a transient text, so that it is never stored, or in characters, so that it can be overwritten. A
+     * primitive number cannot become null, and is no secret if it counts or identifies something, like maxSessions or sessionId.
+     */
     private static Verdict verdictOf(Field field) {
         Class<?> type = field.getType();
-        Verdict byName = type.isPrimitive() ? Verdict.PLAIN : Secrets.ofName(field.getName());
-        boolean isText = type == String.class || type == char[].class || type == byte[].class;
-        return byName == Verdict.PLAIN && isText && Modifier.isTransient(field.getModifiers())
-                ? Verdict.DOUBTFUL
-                : byName;
+        String name = field.getName();
+        if (type.isPrimitive()) {
+            boolean doubtful = type != boolean.class && Credentials.isNameOfOne(name) && !name.matches("(?i).*(s|id)");
+            return doubtful ? Verdict.DOUBTFUL : Verdict.PLAIN;
+        }
+        Verdict byName = Secrets.ofName(name);
+        boolean isGuarded = type == char[].class
+                || ((type == String.class || type == byte[].class) && Modifier.isTransient(field.getModifiers()));
+        return byName == Verdict.PLAIN && isGuarded ? Verdict.DOUBTFUL : byName;
     }
 
     private static boolean isSimple(Class<?> type) {

@@ -3,8 +3,12 @@ package io.github.distributedsupervisor.boot.internal.context;
 import io.github.distributedsupervisor.boot.internal.context.Secrets.Verdict;
 import io.github.distributedsupervisor.boot.internal.context.UserFormat.Tag;
 import io.github.distributedsupervisor.boot.internal.context.UserShape.Part;
+import io.github.distributedsupervisor.internal.bridge.UserHeader;
+import java.io.ByteArrayOutputStream;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
+import java.nio.ByteBuffer;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -24,6 +28,7 @@ import org.springframework.security.core.Authentication;
 import org.springframework.security.core.GrantedAuthority;
 import org.springframework.security.core.authority.FactorGrantedAuthority;
 import org.springframework.security.core.authority.SimpleGrantedAuthority;
+import org.springframework.util.LinkedCaseInsensitiveMap;
 import org.springframework.util.ReflectionUtils;
 
 /** Writes the objects of a user field by field. It changes none of them, and throws {@link NoTrueCopy} when it cannot go on. */
@@ -44,10 +49,10 @@ final class UserWriter {
     private final UserClasses classes;
     private final Secrets secrets;
     private final boolean surveys;
-    private final boolean lenient;
     private final Map<String, Integer> texts = new HashMap<>();
     private final IdentityHashMap<Object, Integer> objects = new IdentityHashMap<>();
     private final List<Class<?>> shapes = new ArrayList<>();
+    private final ByteArrayOutputStream times = new ByteArrayOutputStream(0);
     private byte[] bytes = new byte[512];
     private int size;
     private int depth;
@@ -61,17 +66,15 @@ final class UserWriter {
      * Creates a writer.
      *
      * @param surveys true to write the credentials too, and to add them to the secrets; false to withhold the secrets
-     * @param lenient true to write null for what cannot be copied
      */
-    UserWriter(UserClasses classes, Secrets secrets, boolean surveys, boolean lenient) {
+    UserWriter(UserClasses classes, Secrets secrets, boolean surveys) {
         this.classes = classes;
         this.secrets = secrets;
         this.surveys = surveys;
-        this.lenient = lenient;
     }
 
     byte[] bytes() {
-        return Arrays.copyOf(bytes, size);
+        return UserHeader.valueOf(times.toByteArray(), Arrays.copyOf(bytes, size));
     }
 
     /** The classes of the objects that were written. */
@@ -88,7 +91,7 @@ final class UserWriter {
             bytes[size++] = (byte) (rest | 0x80);
         }
         bytes[size++] = (byte) rest;
-        if (size > (surveys || lenient ? MOST_LOCAL_BYTES : MOST_BYTES)) {
+        if (size + times.size() > (surveys ? MOST_LOCAL_BYTES : MOST_BYTES)) {
             throw new NoTrueCopy("it is larger than 8 KB.");
         }
     }
@@ -177,6 +180,9 @@ final class UserWriter {
         if ((value instanceof SortedSet<?> set && set.comparator() != null)
                 || (value instanceof SortedMap<?, ?> sorted && sorted.comparator() != null)) {
             refuse(new NoTrueCopy("it contains a sorted set or map with a comparator."));
+        } else if (value instanceof LinkedCaseInsensitiveMap || value instanceof IdentityHashMap) {
+            refuse(new NoTrueCopy(
+                    "it contains a " + value.getClass().getName() + ", whose copy would not find the same keys."));
         } else if (value instanceof Map<?, ?> map) {
             map(map);
         } else {
@@ -261,6 +267,9 @@ final class UserWriter {
             text(type.getName());
             number(shape.parts().size());
             shape.parts().forEach(part -> text(part.name()));
+            if (!UserClasses.isOfSpring(type)) {
+                text(classes.descriptionOf(type));
+            }
         }
         if (surveys) {
             secrets.add(Secrets.declaredBy(value));
@@ -279,7 +288,13 @@ final class UserWriter {
             tag(Tag.NULL); // the details describe the request, and have the id of its session
         } else if (part.field().getName().equals("keyHash") && part.isOfSpring()) {
             judged(0); // the hash of a secret of the application
-        } else if (part.field().getType().isPrimitive()
+        } else if (owner instanceof FactorGrantedAuthority && content instanceof Instant time) {
+            tag(Tag.LOGIN_TIME);
+            times.writeBytes(ByteBuffer.allocate(Long.BYTES + Integer.BYTES)
+                    .putLong(time.getEpochSecond())
+                    .putInt(time.getNano())
+                    .array());
+        } else if ((part.field().getType().isPrimitive() && (part.byName() == Verdict.PLAIN || isZero(content)))
                 || owner instanceof SimpleGrantedAuthority
                 || owner instanceof FactorGrantedAuthority) {
             judged(content);
@@ -298,6 +313,10 @@ final class UserWriter {
                 withhold(part, content, verdict);
             }
         }
+    }
+
+    private static boolean isZero(Object content) {
+        return content instanceof Number number && number.doubleValue() == 0;
     }
 
     /** A token whose principal was a key keeps the hash of that key on later hops, in a field that is named like the key. */
@@ -324,7 +343,7 @@ final class UserWriter {
         if (INTERFACES.contains(part.field().getType())) {
             unavailable(part.field().getType(), part + " may hold a credential.");
         } else if (verdict == Verdict.DOUBTFUL) {
-            refuse(new NoTrueCopy(part + " may hold a credential, as its name, its value or 'transient' suggests. If it"
+            refuse(new NoTrueCopy(part + " may hold a credential, as its declaration or its value suggests. If it"
                     + " does, clear it in eraseCredentials() of CredentialsContainer. Otherwise change the field."));
         } else if (content instanceof Optional) {
             judged(Optional.empty());
@@ -336,7 +355,7 @@ final class UserWriter {
     }
 
     private void requireNoEntity() {
-        if (entity != null && !lenient) {
+        if (entity != null) {
             throw entityWithCredential(entity.getClass());
         }
     }
@@ -359,7 +378,7 @@ final class UserWriter {
     }
 
     private void refuse(NoTrueCopy refusal) {
-        if (!lenient && !inCredential) {
+        if (!inCredential) {
             throw refusal;
         }
         tag(Tag.NULL);
