@@ -1,11 +1,13 @@
 package io.github.distributedsupervisor;
 
 import io.github.distributedsupervisor.exception.InvalidNameException;
+import io.github.distributedsupervisor.internal.bridge.TenantNames;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
@@ -18,13 +20,16 @@ import java.util.regex.Pattern;
  *
  * <p>Operations, logs and spans show the {@linkplain #readable id as it was written}, as in {@code room:living room}.
  * Methods that look a child up {@linkplain #stored take either form}.
+ *
+ * <p>In an application with tenants, {@code cart:42} means the cart of the current tenant. Operators and listeners see it with
+ * {@linkplain #ofTenant its tenant}, as {@code cart:~(acme)42}.
  */
 public final class EntityName {
 
     private static final String PACKED = "~~";
 
     /** What a reader could not see, or could take for another id. */
-    private static final Pattern MISLEADING = Pattern.compile("\\p{C}|[\\p{Z}&&[^ ]]| $| {2}|~~|~[0-9A-F]{2}");
+    private static final Pattern MISLEADING = Pattern.compile("\\p{C}|[\\p{Z}&&[^ ]]| $| {2}|~~|~[0-9A-F]{2}|^~\\(");
 
     private EntityName() {}
 
@@ -59,6 +64,35 @@ public final class EntityName {
         return type + ":" + written;
     }
 
+    /**
+     * The name under which an operator reaches a tenant's entity, such as {@code cart:~(acme)42}.
+     *
+     * @param tenant the tenant's id as a text
+     * @param name the type and the id, in either form
+     * @return the name
+     * @throws InvalidNameException when that is no name of an entity, or has a tenant already
+     * @since 0.8.0
+     */
+    public static String ofTenant(String tenant, String name) {
+        String plain = stored(name);
+        if (plain.indexOf(':') < 1 || TenantNames.hasTenant(plain)) {
+            throw new InvalidNameException("'" + ChildName.excerpt(name)
+                    + "' cannot get a tenant: give only the type and the id of an entity, as in 'cart:42'");
+        }
+        return TenantNames.of(Objects.requireNonNull(tenant, "tenant"), plain);
+    }
+
+    /**
+     * The tenant in a name that an operation or an event has given.
+     *
+     * @param name a name in either form
+     * @return its id as a text, or a hash for one with more than 40 characters; empty if the name has no tenant
+     * @since 0.8.0
+     */
+    public static Optional<String> tenantOf(String name) {
+        return Optional.ofNullable(TenantNames.tenantIn(name));
+    }
+
     private static InvalidNameException invalid(String type, String id, int room) {
         return new InvalidNameException("invalid id '" + ChildName.excerpt(id) + "' for the type '" + type
                 + "': use a text of 1 to " + (room - PACKED.length()) * 3 / 4 + " bytes in UTF-8");
@@ -86,10 +120,11 @@ public final class EntityName {
      * The id in the name of a child.
      *
      * @param name a name in either form
-     * @return the text after the first colon, as it was given to {@link #of}; the whole name if it has no colon
+     * @return the id as it was given to {@link #of}, without a tenant; the whole name if it has no colon
      */
     public static String idOf(String name) {
-        return name.indexOf('~') >= 0 && isCanonical(name) ? decoded(name) : name.substring(name.indexOf(':') + 1);
+        String plain = TenantNames.plainOf(name);
+        return plain.indexOf('~') >= 0 && isOfId(plain) ? decoded(plain) : plain.substring(plain.indexOf(':') + 1);
     }
 
     private static String decoded(String name) {
@@ -108,11 +143,13 @@ public final class EntityName {
      * @since 0.7.0
      */
     public static String readable(String name) {
-        if (name.indexOf('~') < 0) {
+        if (name.indexOf('~') < 0 || TenantNames.isShortened(name)) {
             return name;
         }
         String id = idOf(name);
-        return MISLEADING.matcher(id).find() ? name : name.substring(0, name.indexOf(':') + 1) + id;
+        int beforeId =
+                Math.max(name.indexOf(':') + 1, TenantNames.prefixIn(name).length());
+        return MISLEADING.matcher(id).find() ? name : name.substring(0, beforeId) + id;
     }
 
     /**
@@ -129,13 +166,29 @@ public final class EntityName {
             return name;
         }
         int colon = name.indexOf(':');
+        String ofTenant = TenantNames.prefixIn(name);
+        if (!ofTenant.isEmpty()) {
+            String plain = TenantNames.plainOf(name);
+            return TenantNames.joined(
+                    ofTenant,
+                    isValidWithoutTenant(plain) ? plain : of(name.substring(0, colon), plain.substring(colon + 1)));
+        }
         return colon > 0 && ChildName.isPlain(name.substring(0, colon))
                 ? of(name.substring(0, colon), name.substring(colon + 1))
                 : ChildName.check(name);
     }
 
-    /** Whether {@link #of} returns this name for some id. No other spelling is valid, or an id would have two children. */
+    /** No other spelling is valid, or an id would have two children. */
     static boolean isCanonical(String name) {
+        return TenantNames.isShortened(name) || isValidWithoutTenant(TenantNames.plainOf(name));
+    }
+
+    private static boolean isValidWithoutTenant(String name) {
+        return (ChildName.isPlain(name) && name.length() <= ChildName.LONGEST) || isOfId(name);
+    }
+
+    /** Whether {@link #of} returns this name for some id. */
+    private static boolean isOfId(String name) {
         int colon = name.indexOf(':');
         try {
             return colon > 0 && of(name.substring(0, colon), decoded(name)).equals(name);

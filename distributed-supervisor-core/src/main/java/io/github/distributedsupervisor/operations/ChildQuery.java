@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param node id, name or address of the node they run on; null for all, including those that are not running
  * @param limit the size of a page, from 1 to {@value #LARGEST_LIMIT}
  * @param after the {@link ChildPage#after} of the previous page; null for the first page
+ * @param tenant the id of their tenant as a text; null for that of the thread, or for all if it has none
  */
 public record ChildQuery(
         String prefix,
@@ -24,13 +25,14 @@ public record ChildQuery(
         @Nullable String type,
         @Nullable String node,
         int limit,
-        @Nullable String after) {
+        @Nullable String after,
+        @Nullable String tenant) {
 
     /** The largest page. */
     public static final int LARGEST_LIMIT = 1_000;
 
     /** The first 50 of all children. */
-    public static final ChildQuery ALL = new ChildQuery("", "", null, null, null, 50, null);
+    public static final ChildQuery ALL = new ChildQuery("", "", null, null, null, 50, null, null);
 
     private static final int LONGEST_TEXT = 1_000;
 
@@ -54,7 +56,7 @@ public record ChildQuery(
      * @return a changed copy
      */
     public ChildQuery prefix(String newPrefix) {
-        return new ChildQuery(newPrefix, contains, status, type, node, limit, after);
+        return new ChildQuery(newPrefix, contains, status, type, node, limit, after, tenant);
     }
 
     /**
@@ -64,7 +66,7 @@ public record ChildQuery(
      * @return a changed copy
      */
     public ChildQuery contains(String part) {
-        return new ChildQuery(prefix, part, status, type, node, limit, after);
+        return new ChildQuery(prefix, part, status, type, node, limit, after, tenant);
     }
 
     /**
@@ -74,7 +76,7 @@ public record ChildQuery(
      * @return a changed copy
      */
     public ChildQuery status(@Nullable ChildStatus newStatus) {
-        return new ChildQuery(prefix, contains, newStatus, type, node, limit, after);
+        return new ChildQuery(prefix, contains, newStatus, type, node, limit, after, tenant);
     }
 
     /**
@@ -84,7 +86,7 @@ public record ChildQuery(
      * @return a changed copy
      */
     public ChildQuery type(@Nullable String newType) {
-        return new ChildQuery(prefix, contains, status, newType, node, limit, after);
+        return new ChildQuery(prefix, contains, status, newType, node, limit, after, tenant);
     }
 
     /**
@@ -94,7 +96,18 @@ public record ChildQuery(
      * @return a changed copy
      */
     public ChildQuery node(@Nullable String newNode) {
-        return new ChildQuery(prefix, contains, status, type, newNode, limit, after);
+        return new ChildQuery(prefix, contains, status, type, newNode, limit, after, tenant);
+    }
+
+    /**
+     * Selects the children of a tenant, for code that has none.
+     *
+     * @param newTenant its id as a text; null for all
+     * @return a changed copy
+     * @since 0.8.0
+     */
+    public ChildQuery tenant(@Nullable String newTenant) {
+        return new ChildQuery(prefix, contains, status, type, node, limit, after, newTenant);
     }
 
     /**
@@ -104,7 +117,7 @@ public record ChildQuery(
      * @return a changed copy
      */
     public ChildQuery limit(int newLimit) {
-        return new ChildQuery(prefix, contains, status, type, node, newLimit, after);
+        return new ChildQuery(prefix, contains, status, type, node, newLimit, after, tenant);
     }
 
     /**
@@ -114,6 +127,6 @@ public record ChildQuery(
      * @return a changed copy
      */
     public ChildQuery after(@Nullable String newAfter) {
-        return new ChildQuery(prefix, contains, status, type, node, limit, newAfter);
+        return new ChildQuery(prefix, contains, status, type, node, limit, newAfter, tenant);
     }
 }

@@ -13,6 +13,7 @@ import io.github.distributedsupervisor.SupervisorNode;
 import io.github.distributedsupervisor.exception.ChildNotFoundException;
 import io.github.distributedsupervisor.exception.ChildUnavailableException;
 import io.github.distributedsupervisor.exception.NodeUnavailableException;
+import io.github.distributedsupervisor.exception.OtherTenantException;
 import io.github.distributedsupervisor.exception.StateNotReplacedException;
 import io.github.distributedsupervisor.exception.SupervisorException;
 import java.util.Collection;
@@ -31,6 +32,9 @@ import java.util.function.Consumer;
  *
  * <p>Names have the id of an entity as it was written, such as {@code subscription:acme/17}. The methods also take the
  * {@linkplain EntityName stored name}, unless it could be mistaken for another entity that exists.
+ *
+ * <p>In an application with tenants, a thread with a tenant reaches and lists only that tenant's entities. A thread without one lists
+ * all, and reaches an entity by {@linkplain EntityName#ofTenant a name with its tenant}. Counts are always those of all tenants.
  *
  * <p>Methods that change a child wait until the change is made. After the {@linkplain
  * DistributedSupervisorBuilder#startTimeout start timeout} they throw a {@link ChildUnavailableException}, but the
@@ -376,4 +380,17 @@ public interface SupervisorOperations {
      * @throws SupervisorException when the child is unreadable and the records are in memory
      */
     boolean purge(String name);
+
+    /**
+     * Gives an entity that was saved without a tenant to one, with its receipts, reminders and waiting messages. Such an entity comes
+     * from a job of an earlier release, or from before the application had tenants. Until then, no tenant reaches it or can use its id.
+     *
+     * @param name the type and the id, as in {@code cart:42}
+     * @param tenant the value that a thread of that tenant has
+     * @return false when there is neither such an entity nor a message to it, as after an earlier assignment
+     * @throws OtherTenantException when the entity has another tenant
+     * @throws ChildUnavailableException when this was not done in time, for example because a node of release 0.7.0 still runs
+     * @since 0.8.0
+     */
+    boolean assignTenant(String name, Object tenant);
 }

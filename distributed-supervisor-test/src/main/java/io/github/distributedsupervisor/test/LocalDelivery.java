@@ -109,7 +109,7 @@ record LocalDelivery(LocalChildren children, ChildTypes types, MessageRows rows,
         }
         KeyRows keys = table().events().keys();
         return !keys.adopt(receiver)
-                && keys.after(KeyRows.Scope.of(listener), KeyRows.NONE, Integer.MAX_VALUE).rows().stream()
+                && keys.after(KeyRows.Scope.of(listener), Long.MIN_VALUE, Integer.MAX_VALUE).rows().stream()
                         .allMatch(KeyRows.First::follows);
     }
 

@@ -8,8 +8,9 @@ import io.github.distributedsupervisor.SupervisorNode;
 import io.github.distributedsupervisor.exception.ChildNotFoundException;
 import io.github.distributedsupervisor.exception.NodeUnavailableException;
 import io.github.distributedsupervisor.internal.bridge.DurableListener;
+import io.github.distributedsupervisor.internal.bridge.OperatorAccess;
 import io.github.distributedsupervisor.internal.bridge.StoredMessage;
-import io.github.distributedsupervisor.internal.calls.Ownership;
+import io.github.distributedsupervisor.internal.calls.TenantScope;
 import io.github.distributedsupervisor.internal.delivery.DefaultMessages;
 import io.github.distributedsupervisor.internal.delivery.SentRows;
 import io.github.distributedsupervisor.internal.host.ChildDescriptions;
@@ -18,6 +19,8 @@ import io.github.distributedsupervisor.internal.node.Cursor;
 import io.github.distributedsupervisor.internal.node.NameSearch;
 import io.github.distributedsupervisor.internal.node.Purge;
 import io.github.distributedsupervisor.internal.node.StateForms;
+import io.github.distributedsupervisor.internal.node.TenantAssignment;
+import io.github.distributedsupervisor.internal.node.TenantView;
 import io.github.distributedsupervisor.internal.node.WrittenNames;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
@@ -56,16 +59,21 @@ record LocalOperations(LocalSupervisor supervisor, LocalNode node) implements Su
     private static final SupervisorNode NODE = ProbedLife.NODE;
     private static final OpenStreams NO_STREAMS = new OpenStreams(0, 0, 0);
 
-    /** Returns the stored name. */
+    /** Returns the stored name, if the current thread may reach that child. */
     String resolve(String name) {
-        return WrittenNames.resolve(name, other -> supervisor.whereis(other).isPresent());
+        TenantScope scope = node.scope();
+        TenantScope.Address child = WrittenNames.resolve(
+                name, scope, other -> recordOf(other.name()).isPresent());
+        scope.requireAccess(child, () -> recordOf(child.name()));
+        return child.name();
     }
 
-    /** Like {@link #resolve}, but throws an exception if the current thread works for another tenant than the child. */
-    String accessible(String name) {
-        String child = resolve(name);
-        new Ownership(node.types(), node.contexts()).requireAccess(child, () -> with(child, ProbedLife::record));
-        return child;
+    Optional<ChildRecord> recordOf(String stored) {
+        return node.threads.get(() -> node.children().find(stored).map(ProbedLife::record));
+    }
+
+    TenantView view() {
+        return TenantView.of(node.scope(), name -> node.children().known(name).map(ProbedLife::record));
     }
 
     private <T> Optional<T> with(String name, Function<ProbedLife, T> function) {
@@ -100,7 +108,9 @@ record LocalOperations(LocalSupervisor supervisor, LocalNode node) implements Su
 
     @Override
     public SupervisorOverview overview() {
-        long running = children(ChildQuery.ALL.node(NODE.id()).limit(1)).total();
+        long running = OperatorAccess.get(
+                        () -> children(ChildQuery.ALL.node(NODE.id()).limit(1)))
+                .total();
         return new SupervisorOverview(Map.of(NODE, running), Map.of(), counts(), List.of());
     }
 
@@ -111,19 +121,20 @@ record LocalOperations(LocalSupervisor supervisor, LocalNode node) implements Su
             throw new NodeUnavailableException("there is no node '" + query.node() + "'");
         }
         node.threads.run(() -> node.children().startDeclared());
-        return node.threads.get(() -> page(query, after));
+        TenantView view = view();
+        return node.threads.get(() -> page(query, after, view));
     }
 
-    private ChildPage page(ChildQuery query, String after) {
+    private ChildPage page(ChildQuery query, String after, TenantView view) {
         Roster roster = node.children().world.roster();
-        NameSearch search =
-                NameSearch.of(query, literal -> roster.find(query, literal, "").total() > 0);
+        NameSearch search = NameSearch.of(
+                query, view, literal -> roster.find(query, literal, "").total() > 0);
         Roster.Found found = roster.find(query, search, after);
         return new ChildPage(
                 found.names().stream()
                         .limit(query.limit())
                         .flatMap(name -> node.children().known(name).stream())
-                        .map(life -> WrittenNames.in(LocalSupervisor.describe(life.record())))
+                        .map(life -> view.readable(life.record(), LocalSupervisor.describe(life.record())))
                         .toList(),
                 found.names().size() > query.limit() ? Cursor.at(found.names().get(query.limit() - 1)) : null,
                 found.total(),
@@ -132,13 +143,14 @@ record LocalOperations(LocalSupervisor supervisor, LocalNode node) implements Su
 
     @Override
     public Optional<ChildReport> child(String name) {
+        TenantView view = view();
         return with(name, life -> {
             ChildRecord record = life.record();
             RestartIntensity intensity = record.spec().intensity();
             long begin = node.time().epochMillis() - intensity.within().toMillis();
             HostedChild hosted = life.host.find(life.name());
             return new ChildReport(
-                    WrittenNames.in(LocalSupervisor.describe(record)),
+                    view.readable(record, LocalSupervisor.describe(record)),
                     (int) record.history().recent().stream()
                             .filter(time -> time > begin)
                             .count(),
@@ -347,13 +359,12 @@ record LocalOperations(LocalSupervisor supervisor, LocalNode node) implements Su
 
     @Override
     public Optional<SavedState> state(String name) {
-        return with(
-                accessible(name), life -> forms().describe(life.record(), ChildDescriptions.statusOf(life.record())));
+        return with(name, life -> forms().describe(life.record(), ChildDescriptions.statusOf(life.record())));
     }
 
     @Override
     public void replaceState(String name, String version, Object state) {
-        boolean found = change(accessible(name), life -> {
+        boolean found = change(name, life -> {
             life.replace(forms().replaced(life.record(), ChildDescriptions.statusOf(life.record()), version, state));
             return true;
         });
@@ -364,7 +375,7 @@ record LocalOperations(LocalSupervisor supervisor, LocalNode node) implements Su
 
     @Override
     public boolean purge(String name) {
-        String child = accessible(name);
+        String child = resolve(name);
         Purge.requireOtherThread(child);
         return node.threads.get(() -> {
             boolean found = eraseSent(child);
@@ -379,9 +390,16 @@ record LocalOperations(LocalSupervisor supervisor, LocalNode node) implements Su
         });
     }
 
+    /** No entity of a test is saved without its tenant. */
+    @Override
+    public boolean assignTenant(String name, Object tenant) {
+        var unused = TenantAssignment.tenantOf(node.scope(), EntityName.stored(name), tenant);
+        return false;
+    }
+
     /** A node waits for the messages that the child has sent and that are due, so they are delivered here. */
     private boolean eraseSent(String child) {
-        SentRows sent = new SentRows(node.table(), node.types(), child);
+        SentRows sent = new SentRows(node.table(), node.scope(), child, child);
         if (!sent.inTheWay().isEmpty() && sent.goSoon(node.time().epochMillis())) {
             Set<String> receivers =
                     sent.inTheWay().stream().map(StoredMessage::receiver).collect(Collectors.toSet());

@@ -15,7 +15,7 @@ import io.github.distributedsupervisor.SupervisorNode;
 import io.github.distributedsupervisor.exception.ChildAlreadyStartedException;
 import io.github.distributedsupervisor.exception.ChildNotFoundException;
 import io.github.distributedsupervisor.exception.DifferentArgumentsException;
-import io.github.distributedsupervisor.internal.calls.Ownership;
+import io.github.distributedsupervisor.internal.calls.TenantScope;
 import io.github.distributedsupervisor.internal.delivery.MessageSender;
 import io.github.distributedsupervisor.internal.host.ChildDescriptions;
 import io.github.distributedsupervisor.internal.node.NodePlan;
@@ -30,7 +30,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -68,13 +67,18 @@ final class LocalSupervisor implements DistributedSupervisor {
         return spec.name().orElseGet(() -> UUID.randomUUID().toString());
     }
 
-    private boolean startIfMissing(String name, ChildSpec spec) {
-        CurrentChild.requireNoTransaction(name, false);
-        String tenant = node.contexts().currentTenant(name);
+    private boolean startIfMissing(String given, ChildSpec spec) {
+        CurrentChild.requireNoTransaction(given, false);
+        TenantScope scope = node.scope();
+        String tenant = scope.current();
+        TenantScope.Address address = scope.addressOf(given, tenant);
+        scope.requireStart(tenant, address, spec.type());
+        String name = address.name();
         return node.threads.get(() -> {
             boolean missing = node.children().find(name).isEmpty();
             if (missing) {
-                node.children().start(Ownership.createdBy(tenant, node.types().stored(spec, name), node.types()));
+                node.children()
+                        .start(scope.startedBy(tenant, address, node.types().stored(spec, name)));
             }
             return missing;
         });
@@ -107,8 +111,9 @@ final class LocalSupervisor implements DistributedSupervisor {
     public ChildRef getOrStart(String name, ChildSpec spec) {
         ChildRef ref = ref(name);
         startIfMissing(name, spec);
-        Optional<byte[]> present = node.threads.get(() ->
-                node.children().find(name).map(life -> life.record().spec().arguments()));
+        Optional<byte[]> present = operations()
+                .recordOf(node.scope().addressOfOperation(name).name())
+                .map(record -> record.spec().arguments());
         SameArguments arguments = new SameArguments(node.types().codec());
         if (present.isPresent()
                 && arguments.contradict(node.types().stored(spec, name).arguments(), present.get())) {
@@ -124,13 +129,13 @@ final class LocalSupervisor implements DistributedSupervisor {
 
     @Override
     public boolean terminateChild(String name) {
-        return change(operations().accessible(name), life -> true, ProbedLife::end);
+        return change(operations().resolve(name), life -> true, ProbedLife::end);
     }
 
     @Override
     public boolean terminateChild(ChildId id) {
         return change(
-                operations().accessible(EntityName.stored(id.name())),
+                operations().resolve(EntityName.stored(id.name())),
                 life -> life.incarnation() == id.incarnation(),
                 ProbedLife::end);
     }
@@ -139,10 +144,8 @@ final class LocalSupervisor implements DistributedSupervisor {
     public ChildRef update(ChildSpec spec) {
         String name =
                 spec.name().orElseThrow(() -> new IllegalArgumentException("an update needs the name of its child"));
-        if (!change(
-                operations().accessible(name),
-                life -> true,
-                life -> life.update(node.types().stored(spec, name)))) {
+        String stored = operations().resolve(name);
+        if (!change(stored, life -> true, life -> life.update(node.types().stored(spec, stored)))) {
             throw new ChildNotFoundException("there is no child '" + name + "'");
         }
         return ref(name);
@@ -168,7 +171,7 @@ final class LocalSupervisor implements DistributedSupervisor {
     @Override
     public ChildRef ref(String name) {
         return new ProbedRef(
-                new LocalTarget(node, EntityName.stored(name), node.settings().callTimeout(), true));
+                new LocalTarget(node, EntityName.stored(name), node.settings().callTimeout(), true, null));
     }
 
     @Override
@@ -193,8 +196,10 @@ final class LocalSupervisor implements DistributedSupervisor {
 
     @Override
     public Optional<ChildInfo> whereis(String name) {
-        return node.threads.get(
-                () -> node.children().find(EntityName.stored(name)).map(life -> describe(life.record())));
+        TenantScope.Address child = node.scope().addressOfOperation(EntityName.stored(name));
+        Optional<ChildRecord> found = operations().recordOf(child.name());
+        node.scope().requireAccess(child, () -> found);
+        return found.map(record -> operations().view().named(record, describe(record)));
     }
 
     static ChildInfo describe(ChildRecord record) {
@@ -213,13 +218,12 @@ final class LocalSupervisor implements DistributedSupervisor {
     }
 
     private Map<String, ChildInfo> childrenWhere(Predicate<ChildRecord> condition) {
-        Map<String, ChildInfo> found = new TreeMap<>();
         node.threads.run(() -> node.children().startDeclared());
-        node.threads.run(() -> node.children().all().stream()
+        List<ChildRecord> records = node.threads.get(() -> node.children().all().stream()
                 .map(ProbedLife::record)
                 .filter(condition)
-                .forEach(record -> found.put(record.name(), describe(record))));
-        return found;
+                .toList());
+        return operations().view().describeAll(records, LocalSupervisor::describe);
     }
 
     @Override

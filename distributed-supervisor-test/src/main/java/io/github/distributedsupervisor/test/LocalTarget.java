@@ -5,7 +5,7 @@ import io.github.distributedsupervisor.exception.CallCycleException;
 import io.github.distributedsupervisor.exception.ChildCallTimeoutException;
 import io.github.distributedsupervisor.exception.ChildNotFoundException;
 import io.github.distributedsupervisor.exception.OutcomeUnknownException;
-import io.github.distributedsupervisor.internal.calls.Ownership;
+import io.github.distributedsupervisor.internal.calls.TenantScope;
 import io.github.distributedsupervisor.internal.calls.content.Envelope;
 import io.github.distributedsupervisor.internal.calls.content.Reply;
 import io.github.distributedsupervisor.internal.support.CurrentChild;
@@ -20,19 +20,37 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/** Finds its child for each message, because a bean can keep a reference from one test to the next. */
-record LocalTarget(LocalNode node, String name, Duration timeout, boolean creates) implements ProbedTarget {
+/**
+ * Finds its child for each message, because a bean can keep a reference from one test, and from one tenant, to the next.
+ *
+ * @param tenant null unless it is the reference of a tenant's child to itself
+ */
+record LocalTarget(
+        LocalNode node,
+        String name,
+        Duration timeout,
+        boolean creates,
+        @Nullable String tenant) implements ProbedTarget {
 
     private static final Duration STEP = Duration.ofMillis(10);
 
     @Override
     public ProbedLife life() {
-        return lifeFor(node.contexts().capture(name));
+        return lifeFor(context());
+    }
+
+    private Map<String, String> context() {
+        return node.scope().contextFor(name, tenant);
+    }
+
+    private TenantScope.Address addressFor(Map<String, String> headers) {
+        return node.scope().addressOf(name, node.contexts().tenants().in(headers));
     }
 
     private ProbedLife lifeFor(Map<String, String> headers) {
         return node.threads
-                .get(() -> receiver(headers).or(() -> node.children().ended(name))) // which has its receipts
+                .get(() -> receiver(headers)
+                        .or(() -> node.children().ended(addressFor(headers).name()))) // which has its receipts
                 .orElseThrow(() -> new ChildNotFoundException("there is no child '" + name
                         + "'. Each test begins without children from other tests or from the start of the application,"
                         + " and its context has the types "
@@ -45,11 +63,11 @@ record LocalTarget(LocalNode node, String name, Duration timeout, boolean create
     }
 
     private Optional<ProbedLife> receiver(Map<String, String> headers) {
-        String tenant = node.contexts().tenants().in(headers);
+        TenantScope.Address child = addressFor(headers);
         return node.children()
-                .find(name)
-                .or(() -> Optional.ofNullable(creates ? node.types().onDemand(name) : null)
-                        .map(spec -> node.children().startOnDemand(Ownership.createdBy(tenant, spec, node.types()))));
+                .find(child.name())
+                .or(() -> Optional.ofNullable(creates ? node.types().onDemand(child.name()) : null)
+                        .map(spec -> node.children().startOnDemand(node.scope().startedBy(null, child, spec))));
     }
 
     @Override
@@ -57,7 +75,8 @@ record LocalTarget(LocalNode node, String name, Duration timeout, boolean create
             Envelope.Kind kind, Object message, List<Class<?>> declared, Map<String, String> headers) {
         requireNoTransaction(kind, message);
         Map<String, String> all = new HashMap<>(headers);
-        all.putAll(node.contexts().capture(name));
+        all.putAll(context());
+        var unused = addressFor(all); // a node refuses at once too
         try {
             return node.threads.get(() -> {
                 ProbedLife life = lifeFor(all);
@@ -88,7 +107,7 @@ record LocalTarget(LocalNode node, String name, Duration timeout, boolean create
         CurrentChild.requireNoTransaction(name, true);
         if (node.threads.isInTurn()
                 && node.children()
-                        .find(name)
+                        .find(addressFor(context()).name())
                         .filter(life -> life.thread.isRunning())
                         .isPresent()) {
             throw new CallCycleException(
@@ -112,7 +131,7 @@ record LocalTarget(LocalNode node, String name, Duration timeout, boolean create
     @Override
     public boolean tell(Envelope.Kind kind, Object message) {
         requireNoTransaction(kind, message);
-        Map<String, String> context = node.contexts().capture(name);
+        Map<String, String> context = context();
         return node.threads.get(() -> {
             Optional<ProbedLife> found = receiver(context).filter(ProbedLife::takesMessages);
             found.ifPresent(node.children().restores::beforeTurn);
@@ -128,11 +147,16 @@ record LocalTarget(LocalNode node, String name, Duration timeout, boolean create
 
     @Override
     public ProbedTarget withTimeout(Duration other) {
-        return new LocalTarget(node, name, other, creates);
+        return new LocalTarget(node, name, other, creates, tenant);
     }
 
     @Override
     public ProbedTarget existing() {
-        return new LocalTarget(node, name, timeout, false);
+        return new LocalTarget(node, name, timeout, false, tenant);
+    }
+
+    @Override
+    public ProbedTarget boundTo(String owner) {
+        return new LocalTarget(node, name, timeout, creates, owner);
     }
 }

@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.test;
 
 import io.github.distributedsupervisor.ChildRef;
 import io.github.distributedsupervisor.exception.CallCycleException;
+import io.github.distributedsupervisor.internal.bridge.TenantRef;
 import io.github.distributedsupervisor.internal.calls.content.Envelope.Kind;
 import io.github.distributedsupervisor.internal.support.CurrentChild;
 import java.time.Duration;
@@ -9,7 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** The reference to a child that runs without a cluster. */
-record ProbedRef(ProbedTarget target) implements ChildRef {
+record ProbedRef(ProbedTarget target) implements ChildRef, TenantRef {
 
     @Override
     public String name() {
@@ -54,6 +55,11 @@ record ProbedRef(ProbedTarget target) implements ChildRef {
     @Override
     public boolean send(Object message) {
         return target.tell(Kind.SEND, message);
+    }
+
+    @Override
+    public ChildRef boundTo(String tenant) {
+        return new ProbedRef(target.boundTo(tenant));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.test;
 
+import io.github.distributedsupervisor.internal.bridge.TenantNames;
 import io.github.distributedsupervisor.internal.calls.content.CallNumber;
 import io.github.distributedsupervisor.internal.calls.content.Envelope;
 import io.github.distributedsupervisor.internal.calls.content.OnceMethod;
@@ -82,7 +83,12 @@ final class ProbedRepeats {
                         world.codec());
         return call == null || remains == null || life.record().live()
                 ? null
-                : call.replyAfterEnd(remains, null, life.name(), world.time().epochMillis());
+                : call.replyAfterEnd(
+                        remains,
+                        null,
+                        life.name(),
+                        TenantNames.plainOf(life.name()),
+                        world.time().epochMillis());
     }
 
     private void attempt(Sent sent, int attempt, Consumer<Reply> replyTo) {

@@ -44,6 +44,10 @@ interface ProbedTarget {
         return this;
     }
 
+    default ProbedTarget boundTo(String tenant) {
+        return this;
+    }
+
     default ProbedTarget existing() {
         return this;
     }

@@ -78,7 +78,7 @@ final class Roster {
     }
 
     private static NavigableSet<String> matching(NavigableSet<String> group, NameSearch search) {
-        if (search.prefix().isEmpty() && search.contains().isEmpty()) {
+        if (search.matchesAll()) {
             return group;
         }
         return search.candidates().stream()

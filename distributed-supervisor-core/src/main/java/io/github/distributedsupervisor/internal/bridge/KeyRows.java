@@ -2,12 +2,14 @@ package io.github.distributedsupervisor.internal.bridge;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /** The events of a listener that has a key, as its table gives them out. Any thread; the methods block. */
 public interface KeyRows {
 
-    /** Stands for the key of a message that has none. All keys are above it. */
+    /** Stands for the key of a message that has none. All plain keys are above it, and those with a tenant below. */
     long NONE = 0;
 
     long HIGHEST = Long.MAX_VALUE;
@@ -55,6 +57,24 @@ public interface KeyRows {
         UUID digest = UUID.nameUUIDFromBytes(key.getBytes(StandardCharsets.UTF_8));
         return Math.max(NONE + 1, (digest.getMostSignificantBits() ^ digest.getLeastSignificantBits()) >>> 1);
     }
+
+    /**
+     * Returns what the table has in place of a plain key in an application with tenants. Its sign tells it from a plain one.
+     *
+     * @param tenant its text; null for none
+     */
+    static long ofTenant(long plain, @Nullable String tenant) {
+        return Long.MIN_VALUE + (tenant == null ? plain : hashOf(plain + "/" + tenant));
+    }
+
+    /** The beginning of an event, and its key. */
+    record Keyed(StoredMessage event, long key) {}
+
+    /** Some events with plain keys that are due, or hold back others until their retry. */
+    List<Keyed> withPlainKeys(String receiver, int limit);
+
+    /** Gives events other keys, by their ids. */
+    void replaceKeys(Map<Long, Long> keys);
 
     /** Has up to {@link Scope#perKey} rows for each of the next keys. It may have fewer keys than asked for. */
     Page after(Scope scope, long key, int keys);

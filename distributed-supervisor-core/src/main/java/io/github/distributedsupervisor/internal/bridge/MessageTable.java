@@ -260,6 +260,26 @@ public interface MessageTable {
      */
     List<StoredMessage> search(byte[] text, byte[] markOfEvents, long after, int limit);
 
+    /** The beginnings of a receiver's messages with the lowest ids above an id, also of those that are delayed or have failed. */
+    default List<StoredMessage> addressedTo(String receiver, long after, int limit) {
+        return List.of();
+    }
+
+    /** Gives messages of one receiver to another. They keep their ids, and so their order. */
+    default void forward(List<StoredMessage> messages, String receiver) {
+        throw new UnsupportedOperationException("this table has no messages to plain names");
+    }
+
+    /** Replaces the content of a message, unless it is gone or has another receiver. */
+    default void rewrite(StoredMessage message, byte[] content) {
+        throw new UnsupportedOperationException("this table has no messages to plain names");
+    }
+
+    /** Reads the rest of a message in any state; empty if it is gone. */
+    default Optional<StoredMessage> complete(StoredMessage beginning) {
+        return Optional.of(beginning);
+    }
+
     /** Deletes all messages of a receiver, also those that are delayed or have failed. Returns whether there was one. */
     boolean deleteAll(String receiver);
 

@@ -10,4 +10,8 @@ import java.util.UUID;
  * @param content the receipt as the child's record has it
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
-public record StoredReceipt(UUID key, long expiresAt, byte[] content) {}
+public record StoredReceipt(UUID key, long expiresAt, byte[] content) {
+
+    /** A request key of one child. */
+    public record Key(String child, UUID hash) {}
+}

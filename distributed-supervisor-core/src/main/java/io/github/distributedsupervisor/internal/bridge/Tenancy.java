@@ -41,7 +41,7 @@ public record Tenancy(List<CarriedContext> contexts, Map<String, Class<?>> entit
         return new Tenancy(propagators.stream().map(CarriedContext::of).toList(), entities);
     }
 
-    private static @Nullable SupervisedEntity entityOf(Class<?> type) {
+    public static @Nullable SupervisedEntity entityOf(Class<?> type) {
         SupervisedEntity entity = type.getAnnotation(SupervisedEntity.class);
         return entity != null || type.getSuperclass() == null ? entity : entityOf(type.getSuperclass());
     }

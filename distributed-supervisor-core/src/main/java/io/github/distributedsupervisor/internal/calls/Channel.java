@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.internal.calls;
 
 import io.github.distributedsupervisor.exception.SupervisorException;
 import io.github.distributedsupervisor.internal.calls.content.Envelope;
+import io.github.distributedsupervisor.internal.calls.content.OwnerNote;
 import io.github.distributedsupervisor.internal.calls.content.Reply;
 import io.github.distributedsupervisor.internal.support.BackOff;
 import io.github.distributedsupervisor.internal.support.SharedSpace;
@@ -55,7 +56,10 @@ final class Channel {
     private boolean creating;
 
     /** The tenant of that message. */
-    private @Nullable String creator;
+    private @Nullable OwnerNote creator;
+
+    /** The name that the child has on its node. During an upgrade, it may lack the tenant. */
+    private String storedName;
 
     /** The numbers of the open calls that take effect once; null before the first. */
     private @Nullable NavigableSet<Long> open;
@@ -86,6 +90,7 @@ final class Channel {
 
     Channel(String name, Channels channels) {
         this.name = name;
+        this.storedName = name;
         this.channels = channels;
         this.reachedNanos = channels.time.nanos();
         this.session = channels.nextSession();
@@ -204,6 +209,7 @@ final class Channel {
             // not directly after a refusal, because the mailbox on this node may be sealed
             if (pauseMillis == 0 && hint == null && channels.whereabouts.isHere(name)) {
                 route = channels.self.get();
+                storedName = name;
             } else {
                 search();
             }
@@ -214,7 +220,7 @@ final class Channel {
     private void search() {
         searching = true;
         creating = waiting.element().creates;
-        creator = waiting.element().tenant;
+        creator = waiting.element().owner;
         arrived = 0;
         String hinted = hint;
         hint = null;
@@ -228,7 +234,7 @@ final class Channel {
 
     private CompletableFuture<Whereabouts.Found> find() {
         try {
-            return creating ? channels.whereabouts.find(name, creator) : channels.whereabouts.findExisting(name);
+            return channels.whereabouts.find(name, creator, creating);
         } catch (RuntimeException e) {
             return CompletableFuture.failedFuture(
                     e); // too much load, or the node is shutting down: treat this like any failed search
@@ -256,6 +262,7 @@ final class Channel {
                 pauseMillis = Math.max(pauseMillis, delayed.pauseMillis());
             } else {
                 route = found.node();
+                storedName = Objects.requireNonNullElse(found.storedName(), storedName);
                 delay = delay.isDelayedByStore() ? Whereabouts.Found.ON_ITS_WAY : delay;
             }
             flush();
@@ -275,9 +282,9 @@ final class Channel {
         }
     }
 
-    /** What {@code onStart} has answered to one tenant does not hold for another. */
+    /** The search for a hint cannot start an entity that needs its caller's tenant. */
     private boolean wasSearchedFor(Pending pending) {
-        return !pending.creates || (creating && Objects.equals(creator, pending.tenant));
+        return !pending.creates || (creating && (creator != null || pending.owner == null));
     }
 
     private void pauseLonger() {
@@ -294,7 +301,7 @@ final class Channel {
         underWay.add(pending);
         channels.requests.countSent(pending, 1);
         pending.sentNanos = channels.time.nanos();
-        Envelope envelope = pending.envelope(name, channels.self.get(), session);
+        Envelope envelope = pending.envelope(storedName, channels.self.get(), session);
         try {
             channels.wire.transmit(Objects.requireNonNull(route), envelope, reply -> replied(pending, reply));
         } catch (RuntimeException e) {

@@ -59,6 +59,11 @@ public final class Messenger {
     /** The interface whose calls this view sends; null for plain messages. */
     private final @Nullable Class<?> api;
 
+    private final TenantScope scope;
+
+    /** The only tenant for which this view sends, also from a thread without one; null for that of each thread. */
+    private final @Nullable String tenant;
+
     /** The bytes of the answers that wait for a thread to complete their futures. */
     private final AtomicLong answerBytes;
 
@@ -76,7 +81,10 @@ public final class Messenger {
             @Nullable Observing observing,
             CallRules calls,
             TimeoutCauses causes,
-            CallerTransactions transactions) {
+            CallerTransactions transactions,
+            TenantScope scope) {
+        this.scope = scope;
+        this.tenant = null;
         this.causes = causes;
         this.transactions = transactions;
         this.droppedCasts = new DroppedCasts(time);
@@ -95,7 +103,9 @@ public final class Messenger {
         this.api = null;
     }
 
-    private Messenger(Messenger base, boolean creates, @Nullable Class<?> api) {
+    private Messenger(Messenger base, boolean creates, @Nullable Class<?> api, @Nullable String tenant) {
+        this.scope = base.scope;
+        this.tenant = tenant;
         this.causes = base.causes;
         this.transactions = base.transactions;
         this.streams = base.streams;
@@ -116,7 +126,25 @@ public final class Messenger {
 
     /** A view of this messenger whose messages start no child of an on-demand type. */
     public Messenger toExisting() {
-        return new Messenger(this, false, api);
+        return new Messenger(this, false, api, tenant);
+    }
+
+    /** A view of this messenger for the reference of a tenant's child to itself. */
+    public Messenger forTenant(String owner) {
+        return new Messenger(this, creates, api, owner);
+    }
+
+    public TenantScope scope() {
+        return scope;
+    }
+
+    /** The child that a message of the current thread would reach. */
+    public TenantScope.Address addressOf(String name) {
+        return addressOf(name, contextFor(name));
+    }
+
+    private TenantScope.Address addressOf(String name, Map<String, String> context) {
+        return scope.addressOf(name, scope.tenants().in(context));
     }
 
     public boolean creates() {
@@ -125,7 +153,7 @@ public final class Messenger {
 
     /** A view of this messenger for the methods of an interface. */
     public Messenger forInterface(Class<?> type) {
-        return new Messenger(this, creates, type);
+        return new Messenger(this, creates, type, tenant);
     }
 
     /** Encodes a message, unless it is immutable. */
@@ -156,7 +184,7 @@ public final class Messenger {
 
     /** The context of the current thread, for a message that is sent later. */
     Map<String, String> contextFor(String name) {
-        return calls.contexts().capture(name);
+        return scope.contextFor(name, tenant);
     }
 
     /** Sends a call and waits for the answer. */
@@ -175,7 +203,8 @@ public final class Messenger {
     Object call(Call call) throws Exception {
         String name = call.name();
         List<String> waiting = CurrentChild.waiting();
-        if (waiting.contains(name)) {
+        if (!waiting.isEmpty()
+                && addressOf(name, merged(call.context(), contextFor(name))).isAmong(waiting)) {
             throw new CallCycleException("child '" + name + "' would wait for itself: " + String.join(" -> ", waiting)
                     + " -> " + name + "; use cast or callAsync for one of these calls");
         }
@@ -259,10 +288,11 @@ public final class Messenger {
             CompletableFuture<@Nullable Object> answer,
             CompletableFuture<?> observed,
             BiConsumer<@Nullable Reply, Runnable> completer) {
-        String name = call.name();
+        Map<String, String> context = merged(call.context(), contextFor(call.name()));
+        TenantScope.Address address = addressOf(call.name(), context);
+        String name = address.name();
         Payload sent = prepared(name, call.message());
         channels.requests.beforeCall();
-        Map<String, String> context = merged(call.context(), contextFor(name));
         RepeatableCall repeatable = repeatableOf(call, context);
         MessageObserver.Sending sending = observe(name, call.kind(), sent);
         // the observer gets every exception of a child as text, whatever the caller gets
@@ -282,7 +312,7 @@ public final class Messenger {
                     if (sending != null && reply instanceof Reply.Failed) {
                         asText.set(failureOf(name, reply));
                     }
-                    Runnable completion = () -> complete(call, repeatable, answer, reply, failure, waiting);
+                    Runnable completion = () -> complete(call, address, repeatable, answer, reply, failure, waiting);
                     if (blocks == Pending.Blocks.NOBODY) { // a callback that is added too late has this context too
                         calls.contexts().completeFor(context, completion);
                     } else {
@@ -291,7 +321,7 @@ public final class Messenger {
                 }));
         pending.repeatable = repeatable;
         pending.blocks = blocks;
-        send(name, pending, sending);
+        send(address, pending, sending);
     }
 
     private @Nullable RepeatableCall repeatableOf(Call call, Map<String, String> context) {
@@ -327,13 +357,14 @@ public final class Messenger {
         return sending == null ? Map.of() : sending.headers();
     }
 
-    private void send(String name, Pending pending, MessageObserver.@Nullable Sending sending) {
+    private void send(TenantScope.Address address, Pending pending, MessageObserver.@Nullable Sending sending) {
+        String name = address.name();
         try {
             CurrentChild.requireNoTransaction(name, !pending.callers.isEmpty());
             transactions.check(name, pending.kind, api, pending.payload::signature);
             channels.whereabouts.requireAccess();
             pending.creates = creates;
-            pending.tenant = calls.contexts().tenants().in(pending.headers);
+            pending.owner = address.owner();
             channels.send(name, pending);
         } catch (RuntimeException e) {
             RuntimeException failure = e instanceof HazelcastInstanceNotActiveException
@@ -349,13 +380,14 @@ public final class Messenger {
 
     private void complete(
             Call call,
+            TenantScope.Address address,
             @Nullable RepeatableCall repeatable,
             CompletableFuture<@Nullable Object> answer,
             @Nullable Reply given,
             @Nullable RuntimeException failure,
             List<String> waiting) {
         try {
-            Reply kept = repeatable == null || !repeatable.foundNoChild ? null : lastReply(call, repeatable);
+            Reply kept = repeatable == null || !repeatable.foundNoChild ? null : lastReply(call, address, repeatable);
             Reply reply = kept != null ? kept : given;
             if (reply instanceof Reply.Answer answered) {
                 answer.complete(answered.payload().value(codec));
@@ -364,7 +396,7 @@ public final class Messenger {
             RuntimeException unanswered =
                     reply instanceof Reply.Lost ? failureOf(call.name(), reply) : reply == null ? failure : null;
             Exception thrown = unanswered != null
-                    ? causes.explain(unanswered, call.name(), waiting)
+                    ? causes.explain(unanswered, address.name(), waiting)
                     : failureOf(call.name(), reply, call.declared());
             answer.completeExceptionally(repeatable == null ? thrown : repeatable.explain(thrown, reply, call.name()));
         } catch (Throwable e) {
@@ -373,11 +405,16 @@ public final class Messenger {
     }
 
     /** The reply that the child has given before it ended; null when there is none. Runs user code, and blocks. */
-    private @Nullable Reply lastReply(Call call, RepeatableCall repeatable) throws Exception {
+    private @Nullable Reply lastReply(Call call, TenantScope.Address address, RepeatableCall repeatable)
+            throws Exception {
         OnceCall once = repeatable.identify(call.message(), calls, codec);
         try {
             return once.replyAfterEnd(
-                    repeatable.remains, channels.whereabouts.receipts(), call.name(), time.receiptMillis());
+                    repeatable.remains,
+                    channels.whereabouts.receipts(),
+                    address.name(),
+                    address.plain(),
+                    time.receiptMillis());
         } catch (ChildUnavailableException e) {
             throw repeatable.explain(e, null, call.name());
         }
@@ -411,9 +448,11 @@ public final class Messenger {
     }
 
     /** Sends a message that has no answer. The message is dropped when there is no such child. */
-    public void tell(String name, Envelope.Kind kind, Payload message) {
+    public void tell(String given, Envelope.Kind kind, Payload message) {
+        Map<String, String> context = contextFor(given);
+        TenantScope.Address address = addressOf(given, context);
+        String name = address.name();
         Payload sent = prepared(name, message);
-        Map<String, String> context = contextFor(name);
         MessageObserver.Sending sending = observe(name, kind, sent);
         long deadline = time.nanos() + Pending.CAST_NANOS;
         Map<String, String> headers = merged(headersOf(sending), context);
@@ -428,6 +467,6 @@ public final class Messenger {
             }
         });
         pending.lasting = true;
-        send(name, pending, sending);
+        send(address, pending, sending);
     }
 }

@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.internal.calls;
 
 import io.github.distributedsupervisor.internal.calls.content.Envelope;
+import io.github.distributedsupervisor.internal.calls.content.OwnerNote;
 import io.github.distributedsupervisor.internal.calls.content.Payload;
 import io.github.distributedsupervisor.internal.calls.content.Reply;
 import java.util.Iterator;
@@ -47,9 +48,9 @@ final class Pending {
     /** Whether it may start a child of an on-demand type. Set before it is sent. */
     boolean creates = true;
 
-    /** Owns the entity that this message creates; null for a message without a tenant. Set before it is sent. */
+    /** Null unless a caller means the entity of its tenant. Set before it is sent. */
     @Nullable
-    String tenant;
+    OwnerNote owner;
 
     /** Which thread waits for the result. */
     enum Blocks {

@@ -1,7 +1,11 @@
 package io.github.distributedsupervisor.internal.calls;
 
 import io.github.distributedsupervisor.ChildFailure;
+import io.github.distributedsupervisor.exception.ChildUnavailableException;
+import io.github.distributedsupervisor.internal.bridge.TenantUpgrade;
+import io.github.distributedsupervisor.internal.calls.content.OwnerNote;
 import io.github.distributedsupervisor.internal.calls.content.Reply;
+import io.github.distributedsupervisor.internal.calls.content.Tenants;
 import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
 import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
@@ -17,6 +21,7 @@ import io.github.distributedsupervisor.internal.support.Timer;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -42,6 +47,8 @@ public final class RegistryWhereabouts implements Whereabouts {
     private final Supplier<CompletableFuture<@Nullable Void>> leaseRound;
     private final BiFunction<String, @Nullable StoredSpec, CompletableFuture<NodeReply>> wake;
     private final Timer timer;
+    private final Tenants tenants;
+    private final Executor blocking;
 
     public RegistryWhereabouts(
             NodeDirectory directory,
@@ -51,7 +58,11 @@ public final class RegistryWhereabouts implements Whereabouts {
             BooleanSupplier cutOff,
             Supplier<CompletableFuture<@Nullable Void>> leaseRound,
             BiFunction<String, @Nullable StoredSpec, CompletableFuture<NodeReply>> wake,
-            Timer timer) {
+            Timer timer,
+            Tenants tenants,
+            Executor blocking) {
+        this.tenants = tenants;
+        this.blocking = blocking;
         this.directory = directory;
         this.records = records;
         this.host = host;
@@ -94,18 +105,61 @@ public final class RegistryWhereabouts implements Whereabouts {
 
     @Override
     public CompletableFuture<Found> find(String name) {
-        return find(name, null);
+        return find(name, null, true);
     }
 
     @Override
-    public CompletableFuture<Found> find(String name, @Nullable String tenant) {
-        StoredSpec template = types.onDemand(name);
-        return search(name, template == null ? null : Ownership.createdBy(tenant, template, types));
+    public CompletableFuture<Found> find(String name, @Nullable OwnerNote owner, boolean creates) {
+        return tenants.upgrade.concerns(name)
+                ? CompletableFuture.completedFuture(name)
+                        .thenComposeAsync(same -> findDuringUpgrade(name, owner, creates), blocking)
+                : findUnder(name, owner, creates);
+    }
+
+    private CompletableFuture<Found> findUnder(String name, @Nullable OwnerNote owner, boolean creates) {
+        StoredSpec template = creates ? types.onDemand(name) : null;
+        return search(name, template == null || owner == null ? template : template.ownedBy(owner.textFor(name)))
+                .thenApplyAsync(found -> found.storedAs(name), Runnable::run);
+    }
+
+    /** Finds an entity that may still have its plain name. Blocks. */
+    private CompletableFuture<Found> findDuringUpgrade(String name, @Nullable OwnerNote owner, boolean creates) {
+        TenantUpgrade upgrade = tenants.upgrade;
+        String stored;
+        try {
+            stored = upgrade.locate(name, owner == null ? null : owner.plain());
+        } catch (ChildUnavailableException e) {
+            return CompletableFuture.completedFuture(Found.refused("is not created, because " + e.getMessage()));
+        }
+        if (stored == null) {
+            return CompletableFuture.completedFuture(Found.ON_ITS_WAY);
+        }
+        return findUnder(stored, owner, creates)
+                .thenComposeAsync(
+                        found -> {
+                            if (found.exists() || owner == null) {
+                                return CompletableFuture.completedFuture(found);
+                            }
+                            if (!stored.equals(name)) { // it may have been renamed meanwhile
+                                return CompletableFuture.completedFuture(
+                                        upgrade.isPendingNow() ? found : Found.ON_ITS_WAY);
+                            }
+                            return found.remains() == null && found.answer() == null && upgrade.isRecent()
+                                    ? findEnded(owner.plain())
+                                    : CompletableFuture.completedFuture(found);
+                        },
+                        blocking);
+    }
+
+    /** A call may have ended its entity under the plain name, and lost its answer. */
+    private CompletableFuture<Found> findEnded(String plain) {
+        return records.read(plain)
+                .thenComposeAsync(record -> ended(record == null || record.live() ? null : record), Runnable::run);
     }
 
     @Override
     public CompletableFuture<Found> findExisting(String name) {
-        return search(name, null);
+        return find(name, null, false);
     }
 
     /** @param creates the child to start if there is none */

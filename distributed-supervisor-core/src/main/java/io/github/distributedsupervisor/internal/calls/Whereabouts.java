@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.calls;
 
+import io.github.distributedsupervisor.internal.calls.content.OwnerNote;
 import io.github.distributedsupervisor.internal.calls.content.Reply;
 import io.github.distributedsupervisor.internal.records.ReceiptStore;
 import java.util.concurrent.CompletableFuture;
@@ -37,9 +38,14 @@ interface Whereabouts {
     /** Looks for the child in the records of the cluster. */
     CompletableFuture<Found> find(String name);
 
-    /** Like {@link #find(String)}, for a message of a tenant, which owns an entity that the search creates. */
-    default CompletableFuture<Found> find(String name, @Nullable String tenant) {
-        return find(name);
+    /**
+     * Like {@link #find(String)}, for one message.
+     *
+     * @param owner null unless a caller means the entity of its tenant
+     * @param creates whether it may create a child of an on-demand type
+     */
+    default CompletableFuture<Found> find(String name, @Nullable OwnerNote owner, boolean creates) {
+        return creates ? find(name) : findExisting(name);
     }
 
     /** Like {@link #find(String)}, but creates no child of an on-demand type. */
@@ -58,6 +64,7 @@ interface Whereabouts {
      * @param answer what {@code onStart} has thrown instead of letting the child exist, or null
      * @param pauseMillis the least time until the next search
      * @param waitMillis for how long the child is known to have no node, or 0
+     * @param storedName the name that it has on its node; null for the same as before
      */
     record Found(
             boolean exists,
@@ -67,7 +74,8 @@ interface Whereabouts {
             byte @Nullable [] remains,
             Reply.@Nullable Failed answer,
             long pauseMillis,
-            long waitMillis) {
+            long waitMillis,
+            @Nullable String storedName) {
 
         private static final long REFUSED_MILLIS = 400;
 
@@ -75,23 +83,27 @@ interface Whereabouts {
         static final Found ON_ITS_WAY = delayed("it is starting, moving or failing over");
 
         static Found ended(byte @Nullable [] remains) {
-            return new Found(false, null, null, "", remains, null, 0, 0);
+            return new Found(false, null, null, "", remains, null, 0, 0, null);
         }
 
         Found answering(Reply.Failed thrown) {
-            return exists ? this : new Found(false, null, null, "", remains, thrown, 0, 0);
+            return exists ? this : new Found(false, null, null, "", remains, thrown, 0, 0, null);
         }
 
         static Found at(String node) {
-            return new Found(true, node, null, "", null, null, 0, 0);
+            return new Found(true, node, null, "", null, null, 0, 0, null);
+        }
+
+        Found storedAs(String name) {
+            return new Found(exists, node, refusal, delay, remains, answer, pauseMillis, waitMillis, name);
         }
 
         static Found refused(String why) {
-            return new Found(true, null, why, "", null, null, 0, 0);
+            return new Found(true, null, why, "", null, null, 0, 0, null);
         }
 
         static Found delayedByStore(String why) {
-            return new Found(true, null, null, why, null, null, REFUSED_MILLIS, 0);
+            return new Found(true, null, null, why, null, null, REFUSED_MILLIS, 0, null);
         }
 
         boolean isDelayedByStore() {
@@ -103,7 +115,7 @@ interface Whereabouts {
         }
 
         static Found delayedFor(long millis, String why) {
-            return new Found(true, null, null, why, null, null, 0, millis);
+            return new Found(true, null, null, why, null, null, 0, millis, null);
         }
     }
 }

@@ -6,6 +6,10 @@ import io.github.distributedsupervisor.internal.bridge.DelayedMessages;
 import io.github.distributedsupervisor.internal.bridge.DurableListener;
 import io.github.distributedsupervisor.internal.bridge.MessageTable;
 import io.github.distributedsupervisor.internal.bridge.StoredMessage;
+import io.github.distributedsupervisor.internal.bridge.TenantNames;
+import io.github.distributedsupervisor.internal.calls.TenantScope;
+import io.github.distributedsupervisor.internal.calls.content.MessageContent;
+import io.github.distributedsupervisor.internal.calls.content.Tenants;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.operations.FailedMessage;
 import io.github.distributedsupervisor.operations.FailedPage;
@@ -14,6 +18,7 @@ import io.github.distributedsupervisor.operations.MessageOperations;
 import io.github.distributedsupervisor.operations.TypeBacklog;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -24,6 +29,7 @@ import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -53,13 +59,13 @@ public record DefaultMessages(
 
     @Override
     public MessageBacklog backlogOf(String receiver) {
-        String stored = EntityName.stored(receiver);
+        String stored = storedName(receiver);
         return ask(() -> parts.table().backlogOf(stored, parts.time().epochMillis()), MessageBacklog.NONE);
     }
 
     @Override
     public List<FailedMessage> failedOf(String receiver) {
-        String stored = EntityName.stored(receiver);
+        String stored = storedName(receiver);
         Map<Long, StoredMessage> rows = new TreeMap<>();
         ask(() -> parts.table().failedOf(stored), List.<StoredMessage>of()).forEach(row -> rows.put(row.id(), row));
         if (stored.endsWith(":" + DurableListener.ID)) { // a failed event is not due until its retry
@@ -68,11 +74,73 @@ public record DefaultMessages(
                     .forEach(row -> rows.put(row.id(), row));
         }
         return rows.values().stream()
-                .filter(row -> row.receiver().equals(stored))
-                .map(row -> MessageParts.describe(parts.types(), row, Objects.requireNonNull(row.failure())))
+                .filter(row -> row.receiver().equals(stored) && isShown(row))
+                .map(this::describe)
                 .filter(message -> message.status() != FailedMessage.Status.REFUSED)
                 .limit(OF_RECEIVER)
                 .toList();
+    }
+
+    private String storedName(String receiver) {
+        TenantScope.Address address = parts.scope().addressOfOperation(EntityName.stored(receiver));
+        return ask(parts.contexts().tenants().upgrade::isPending) ? address.plain() : address.name();
+    }
+
+    /** A thread with a tenant sees and changes only what was sent for that tenant. */
+    private boolean isShown(StoredMessage row) {
+        String current = parts.scope().current();
+        if (current == null) {
+            return true;
+        }
+        Tenants tenants = parts.contexts().tenants();
+        String sender = tenants.in(Objects.requireNonNullElse(MessageContent.headersOf(row), Map.of()));
+        try {
+            return sender != null && tenants.areEqual(sender, current);
+        } catch (RuntimeException unreadable) {
+            return false;
+        }
+    }
+
+    private FailedMessage describe(StoredMessage row) {
+        StoredMessage shown = parts.scope().current() == null
+                ? row
+                : new StoredMessage(
+                        row.id(), TenantNames.plainOf(row.receiver()), row.dueSince(), row.content(), row.failure());
+        return MessageParts.describe(parts.types(), shown, Objects.requireNonNull(row.failure()));
+    }
+
+    /** The next failed messages that are shown. */
+    private List<StoredMessage> failedRows(@Nullable String type, MessageTable.Position first, int limit) {
+        List<StoredMessage> shown = new ArrayList<>();
+        int atOnce = parts.scope().current() == null ? limit : MOST_AT_ONCE;
+        MessageTable.Position after = first;
+        while (true) {
+            MessageTable.Position from = after;
+            List<StoredMessage> rows = ask(() -> parts.table().failed(type, from, atOnce), List.of());
+            rows.stream().filter(this::isShown).limit(limit - shown.size()).forEach(shown::add);
+            if (rows.size() < atOnce || shown.size() == limit) {
+                return shown;
+            }
+            after = MessageTable.Position.of(rows.get(atOnce - 1));
+        }
+    }
+
+    /** Tells whether the current thread may change the message with an id. */
+    private Predicate<Long> changeable(@Nullable String type) {
+        if (parts.scope().current() == null) {
+            return id -> true;
+        }
+        return failedRows(type, MessageTable.Position.FIRST, Integer.MAX_VALUE).stream()
+                .map(StoredMessage::id)
+                .collect(Collectors.toSet())::contains;
+    }
+
+    /** Forgets the failures of a receiver's due messages, whose cause has gone. */
+    public void retryOf(String receiver) {
+        List<Long> ids = ask(() -> parts.table().failedOf(receiver), List.<StoredMessage>of()).stream()
+                .map(StoredMessage::id)
+                .toList();
+        var unused = change(ids, parts.table()::repeat);
     }
 
     private Map<String, MessageBacklog> count() {
@@ -124,13 +192,10 @@ public record DefaultMessages(
             throw new IllegalArgumentException("limit must be from 1 to " + MOST_AT_ONCE + ", but is " + limit);
         }
         MessageTable.Position after = cursor == null ? MessageTable.Position.FIRST : positionOf(cursor);
-        List<StoredMessage> rows = ask(() -> parts.table().failed(type, after, limit + 1), List.of());
+        List<StoredMessage> rows = failedRows(type, after, limit + 1);
         MessageTable.Position last = rows.size() > limit ? MessageTable.Position.of(rows.get(limit - 1)) : null;
         return new FailedPage(
-                rows.stream()
-                        .limit(limit)
-                        .map(row -> MessageParts.describe(parts.types(), row, Objects.requireNonNull(row.failure())))
-                        .toList(),
+                rows.stream().limit(limit).map(this::describe).toList(),
                 last == null ? null : last.rank() + "-" + last.id());
     }
 
@@ -204,12 +269,12 @@ public record DefaultMessages(
 
     @Override
     public boolean repeat(long id) {
-        return change(List.of(id), parts.table()::repeat) > 0;
+        return changeable(null).test(id) && change(List.of(id), parts.table()::repeat) > 0;
     }
 
     @Override
     public boolean discard(long id) {
-        return change(List.of(id), parts.table()::deleteByIds) > 0;
+        return changeable(null).test(id) && change(List.of(id), parts.table()::deleteByIds) > 0;
     }
 
     @Override
@@ -227,12 +292,13 @@ public record DefaultMessages(
     /** Goes by the ids, so a message that fails again at once is not taken twice. */
     private long changeAll(String type, boolean alsoNoted, ToIntFunction<List<Long>> statement) {
         Objects.requireNonNull(type, "type");
+        Predicate<Long> changeable = changeable(type);
         long count = 0;
         List<Long> ids = List.of(0L);
         do {
             long after = ids.get(ids.size() - 1);
             ids = ask(() -> parts.table().failedIds(type, alsoNoted, after, MOST_AT_ONCE), List.of());
-            count += ids.isEmpty() ? 0 : change(ids, statement);
+            count += ids.isEmpty() ? 0 : change(ids.stream().filter(changeable).toList(), statement);
         } while (ids.size() == MOST_AT_ONCE);
         return count;
     }
@@ -243,7 +309,7 @@ public record DefaultMessages(
     }
 
     private int change(List<Long> ids, ToIntFunction<List<Long>> statement) {
-        int count = ask(() -> statement.applyAsInt(ids), 0);
+        int count = ids.isEmpty() ? 0 : ask(() -> statement.applyAsInt(ids), 0);
         changed.run();
         return count;
     }

@@ -60,7 +60,7 @@ final class EventSupply implements RemoteDispatcher.Reader {
         this.changes = changes;
         this.source = parts.listener().concurrencyPerKey() == 0
                 ? new OldestFirst(rows, parts.name())
-                : new KeysInTurn(rows.keys(), KeyRows.Scope.of(parts.listener()), parts.time()::nanos);
+                : new KeysInTurn(TenantKeyRows.of(parts), KeyRows.Scope.of(parts.listener()), parts.time()::nanos);
         this.batches = new EventBatches(
                 parts.listener().batchSize(),
                 parts.type().concurrency(),

@@ -11,7 +11,9 @@ import io.github.distributedsupervisor.internal.bridge.DurableListener;
 import io.github.distributedsupervisor.internal.bridge.KeyRows;
 import io.github.distributedsupervisor.internal.bridge.MessageTable;
 import io.github.distributedsupervisor.internal.bridge.NameRules;
+import io.github.distributedsupervisor.internal.bridge.TenantNames;
 import io.github.distributedsupervisor.internal.calls.Messenger;
+import io.github.distributedsupervisor.internal.calls.TenantScope;
 import io.github.distributedsupervisor.internal.calls.content.CallerContexts;
 import io.github.distributedsupervisor.internal.calls.content.ChildMethods;
 import io.github.distributedsupervisor.internal.calls.content.Envelope;
@@ -70,12 +72,17 @@ public record MessageSender(
             NodeContext context,
             ChildTypes types,
             ChildHost host,
-            CallerContexts contexts,
+            TenantScope scope,
             @Nullable Observing observing,
             MessageTable table,
             PostOffice office,
             Borrower borrower)
             implements SendingNode {
+
+        @Override
+        public CallerContexts contexts() {
+            return scope.contexts();
+        }
 
         @Override
         public Settings settings() {
@@ -188,8 +195,18 @@ public record MessageSender(
                 new Object[] {event},
                 null,
                 Map.of(MessageContent.PUBLISHER, owner()),
-                to.key() == null ? KeyRows.NONE : KeyRows.hashOf(to.key()),
+                to.key() == null ? KeyRows.NONE : keyOf(to),
                 with);
+    }
+
+    private long keyOf(DurableListener.Selected event) {
+        long plain = KeyRows.hashOf(Objects.requireNonNull(event.key()));
+        Tenants tenants = parts.contexts().tenants();
+        if (!tenants.exist() || tenants.upgrade.isPending()) {
+            return plain;
+        }
+        String tenant = parts.contexts().currentTenant(event.listener());
+        return KeyRows.ofTenant(plain, tenant == null ? null : tenants.textOf(tenant));
     }
 
     @Override
@@ -216,15 +233,7 @@ public record MessageSender(
         return api.cast(Proxy.newProxyInstance(
                 api.getClassLoader(), new Class<?>[] {api}, (proxy, method, arguments) -> {
                     if (method.getDeclaringClass() != Object.class) {
-                        String owner = owner();
-                        send(
-                                receiver,
-                                method,
-                                arguments == null ? new Object[0] : arguments,
-                                onlyFor(receiver, creates),
-                                owner.isEmpty() ? Map.of() : Map.of(MessageContent.SENDER, owner),
-                                KeyRows.NONE,
-                                null);
+                        sendTo(receiver, method, arguments == null ? new Object[0] : arguments, creates);
                         return null;
                     }
                     return switch (method.getName()) {
@@ -233,6 +242,20 @@ public record MessageSender(
                         default -> "messages to " + receiver;
                     };
                 }));
+    }
+
+    /** The receiver depends on the tenant of each send, because a bean can keep the proxy. */
+    private void sendTo(String plain, Method method, @Nullable Object[] arguments, boolean creates) {
+        TenantScope.Address address =
+                parts.scope().addressOf(plain, parts.contexts().currentTenant(plain));
+        String receiver =
+                address.owner() != null && parts.contexts().tenants().upgrade.isPending() ? plain : address.name();
+        String owner = owner();
+        Map<String, String> headers = new HashMap<>(owner.isEmpty() ? Map.of() : Map.of(MessageContent.SENDER, owner));
+        if (TenantNames.isShortened(receiver)) {
+            headers.put(MessageContent.RECEIVER, plain);
+        }
+        send(receiver, method, arguments, onlyFor(address, creates), headers, KeyRows.NONE, null);
     }
 
     @SuppressWarnings("ReferenceEquality") // a proxy equals only itself
@@ -272,8 +295,9 @@ public record MessageSender(
     }
 
     /** See {@link MessageContent#onlyFor()}. */
-    private @Nullable UUID onlyFor(String receiver, boolean creates) {
-        HostedChild self = receiver.equals(CurrentChild.name()) ? parts.find(receiver) : null;
+    private @Nullable UUID onlyFor(TenantScope.Address receiver, boolean creates) {
+        String current = CurrentChild.name();
+        HostedChild self = receiver.isAmong(List.of(current)) ? parts.find(current) : null;
         if (self != null) {
             return self.record().startId();
         }
@@ -318,7 +342,7 @@ public record MessageSender(
                 headers.remove(HandledNames.HEADER); // it is no part of the work that is due now
             }
             if (isEvent || receiver.equals(CurrentChild.name())) {
-                headers.remove(Tenants.OF_OUTSIDER); // it is the work of a listener, or the child's own
+                headers.remove(Tenants.MISSING); // it is the work of a listener, or the child's own
             }
             if (rows.name != null) {
                 headers.put(MessageContent.NAME, rows.name);

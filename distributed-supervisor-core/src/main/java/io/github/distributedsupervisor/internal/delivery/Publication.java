@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.delivery;
 
+import io.github.distributedsupervisor.exception.OtherTenantException;
 import io.github.distributedsupervisor.internal.bridge.MessageTable.NewMessage;
 import io.github.distributedsupervisor.internal.bridge.NameRules;
 import io.github.distributedsupervisor.internal.calls.content.HandledNames;
@@ -37,7 +38,8 @@ final class Publication {
     }
 
     /**
-     * Outdates the name for the tenant of this thread, and the name without a tenant, which belongs to everybody. Runs user code.
+     * Outdates the name for the tenant of this thread, and the name without a tenant, which belongs to everybody. In an application
+     * with tenants, only a shared entity may use a name without one. Runs user code.
      */
     Publication(SendingNode node, String kind, String given, String receiver) {
         String tenant = node.contexts().currentTenant(receiver);
@@ -46,6 +48,11 @@ final class Publication {
         String ofEverybody = NameRules.stored(kind, null, given);
         mark(receiver, ofEverybody);
         if (tenant == null) {
+            node.contexts().requireKnownTenant();
+            if (node.contexts().tenants().exist() && !runsSharedEntity(node)) {
+                throw new OtherTenantException("nothing is sent or cancelled under the name '" + LogText.of(given)
+                        + "', because each tenant has its own names, and this thread has none. " + Tenants.SET_TENANT);
+            }
             this.name = ofEverybody;
         } else {
             String ofTenant = NameRules.stored(kind, node.contexts().tenants().hashOf(tenant), given);

@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.internal.delivery;
 
 import io.github.distributedsupervisor.internal.bridge.MessageTable;
+import io.github.distributedsupervisor.internal.calls.TenantScope;
 import io.github.distributedsupervisor.internal.calls.content.CallerContexts;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
 import io.github.distributedsupervisor.internal.host.HostedChild;
@@ -16,6 +17,10 @@ public interface SendingNode {
     ChildTypes types();
 
     CallerContexts contexts();
+
+    default TenantScope scope() {
+        return new TenantScope(types(), contexts());
+    }
 
     /** Null without an observer. */
     @Nullable

@@ -6,6 +6,8 @@ import io.github.distributedsupervisor.internal.bridge.CurrentEvent;
 import io.github.distributedsupervisor.internal.bridge.DurableListener;
 import io.github.distributedsupervisor.internal.bridge.MessageTable;
 import io.github.distributedsupervisor.internal.bridge.StoredMessage;
+import io.github.distributedsupervisor.internal.bridge.TenantNames;
+import io.github.distributedsupervisor.internal.calls.TenantScope;
 import io.github.distributedsupervisor.internal.calls.content.MessageContent;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
 import io.github.distributedsupervisor.internal.support.CurrentChild;
@@ -14,7 +16,10 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +37,8 @@ public final class SentRows {
 
     private final MessageTable table;
     private final ChildTypes types;
+    private final TenantScope scope;
+    private final String plain;
     private final String child;
     private final List<StoredMessage> events = new ArrayList<>();
     private final List<StoredMessage> messages = new ArrayList<>();
@@ -44,52 +51,71 @@ public final class SentRows {
     private @Nullable String ownListener;
 
     /** Reads the table. Blocks. */
-    public SentRows(MessageTable table, ChildTypes types, String child) {
+    public SentRows(MessageTable table, TenantScope scope, String child, String plain) {
         this.table = table;
-        this.types = types;
+        this.scope = scope;
+        this.types = scope.types();
+        this.plain = plain;
         this.child = child;
-        List<StoredMessage> read;
-        long after = 0;
-        do {
-            long from = after;
-            read = DefaultMessages.ask(() -> table.hasAny()
-                    ? table.search(
-                            MessageContent.bytesOf(child),
-                            MessageContent.bytesOf(MessageContent.PUBLISHER),
-                            from,
-                            AT_ONCE)
-                    : List.of());
-            for (StoredMessage row : read) {
-                sort(row);
-                after = row.id();
-            }
-        } while (read.size() == AT_ONCE);
+        read(child, row -> true);
+        if (!plain.equals(child)) { // it may have sent them before its name had a tenant
+            read(plain, this::isFromPlainName);
+        }
         // each old event of a listener that purges would otherwise wait for the others
         unknown.removeIf(row -> row.receiver().equals(ownListener));
         events.stream().filter(this::isCopyOfOwnEvent).forEach(messages::add);
         events.removeIf(this::isCopyOfOwnEvent);
     }
 
+    private boolean isFromPlainName(StoredMessage row) {
+        String tenant = scope.tenants().in(Objects.requireNonNullElse(MessageContent.headersOf(row), Map.of()));
+        String text = tenant == null ? null : scope.tenants().findText(tenant);
+        return (text == null || TenantNames.isOf(text, child))
+                && Stream.of(MessageContent.PUBLISHER, MessageContent.SENDER)
+                        .anyMatch(header -> plain.equals(MessageContent.origin(row, header)));
+    }
+
+    private void read(String origin, Predicate<StoredMessage> counts) {
+        List<StoredMessage> read;
+        long after = 0;
+        do {
+            long from = after;
+            read = DefaultMessages.ask(() -> table.hasAny()
+                    ? table.search(
+                            MessageContent.bytesOf(origin),
+                            MessageContent.bytesOf(MessageContent.PUBLISHER),
+                            from,
+                            AT_ONCE)
+                    : List.of());
+            for (StoredMessage row : read) {
+                if (counts.test(row)) {
+                    sort(row, origin);
+                }
+                after = row.id();
+            }
+        } while (read.size() == AT_ONCE);
+    }
+
     /** Reads the table again. Further rows are not in the way, because a running child or an old node may save them without end. */
     public SentRows again() {
-        SentRows now = new SentRows(table, types, child);
+        SentRows now = new SentRows(table, scope, child, plain);
         Set<Long> earlier = inTheWay().stream().map(StoredMessage::id).collect(Collectors.toSet());
         now.messages.removeIf(row -> !earlier.contains(row.id()));
         now.unknown.removeIf(row -> !earlier.contains(row.id()));
         return now;
     }
 
-    private void sort(StoredMessage row) {
+    private void sort(StoredMessage row, String origin) {
         if (row.receiver().equals(child) || CurrentChild.waiting().contains(row.receiver())) {
             return;
         }
         String publisher = MessageContent.origin(row, MessageContent.PUBLISHER);
         String sender = MessageContent.origin(row, MessageContent.SENDER);
-        if (child.equals(publisher) && isCurrentEvent(row)) {
+        if (origin.equals(publisher) && isCurrentEvent(row)) {
             ownEvents.add(row);
-        } else if (child.equals(publisher)) {
+        } else if (origin.equals(publisher)) {
             events.add(row);
-        } else if (child.equals(sender)) {
+        } else if (origin.equals(sender)) {
             messages.add(withoutContent(row));
         } else if (publisher == null && sender == null && mayBeEvent(row)) {
             unknown.add(withoutContent(row));

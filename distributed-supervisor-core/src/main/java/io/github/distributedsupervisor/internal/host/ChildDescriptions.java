@@ -21,7 +21,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -29,16 +28,10 @@ import org.jspecify.annotations.Nullable;
 /** Converts records into the types of the public API. */
 public record ChildDescriptions(NodeDirectory directory, long sweepMillis) {
 
-    /** Describes children by name. Leaves out those that were removed. */
-    public Map<String, ChildInfo> describeAll(List<ChildRecord> records) {
-        Map<String, ChildInfo> children = new TreeMap<>();
+    /** Describes many children, and looks up each node only once. */
+    public Function<ChildRecord, ChildInfo> ofMany() {
         Map<String, Optional<SupervisorNode>> nodes = new HashMap<>();
-        for (ChildRecord record : records) {
-            if (record.live()) {
-                children.put(record.name(), describe(record, host -> nodes.computeIfAbsent(host, directory::nodeOf)));
-            }
-        }
-        return children;
+        return record -> describe(record, host -> nodes.computeIfAbsent(host, directory::nodeOf));
     }
 
     public ChildInfo describe(ChildRecord record) {

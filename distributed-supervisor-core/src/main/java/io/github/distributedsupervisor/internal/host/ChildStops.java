@@ -69,6 +69,22 @@ public final class ChildStops {
     }
 
     /**
+     * Puts a running child to sleep after its current message, so that it can be renamed. Returns whether it has to be woken again,
+     * because it has timers.
+     *
+     * @param afterRuns whether it stays awake for a run that is due
+     */
+    public boolean interruptForRenaming(String name, boolean afterRuns) {
+        HostedChild child = children.find(name);
+        if (child == null || !child.is(Stage.RUNNING) || (afterRuns && dueRuns.keepsAwake(child))) {
+            return false;
+        }
+        boolean staysAwake = child.process().hasTimers();
+        life.leave(child, departures.sleep(child), NO_REPLY);
+        return staysAwake;
+    }
+
+    /**
      * Stops a child for good. Replies NONE when this instance is not on this node.
      *
      * @param start the id of the request that created the child; null for any

@@ -166,6 +166,14 @@ public class ProcessEvents implements ProcessOwner {
     }
 
     @Override
+    public boolean hasNeverRun(String name) {
+        HostedChild child = children.find(name);
+        return child != null
+                && (!child.record().established()
+                        || isFirst(name, child.record().incarnation()));
+    }
+
+    @Override
     public boolean isFirst(String name, long incarnation) {
         HostedChild child = children.find(name);
         return child != null && child.firstIncarnation == incarnation;

@@ -3,6 +3,8 @@ package io.github.distributedsupervisor.internal.node;
 import io.github.distributedsupervisor.ChildInfo;
 import io.github.distributedsupervisor.SupervisorNode;
 import io.github.distributedsupervisor.exception.NodeUnavailableException;
+import io.github.distributedsupervisor.internal.bridge.MessageTable;
+import io.github.distributedsupervisor.internal.bridge.TenantNames;
 import io.github.distributedsupervisor.internal.host.ChildDescriptions;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.support.Time;
@@ -35,6 +37,7 @@ final class ChildPages {
     private final DefaultSupervisor.Parts parts;
     private final ChildDescriptions descriptions;
     private final ChildQuery query;
+    private final TenantView view;
     private final List<SupervisorNode> asked;
     private final Set<String> unreachable = new LinkedHashSet<>();
 
@@ -62,6 +65,7 @@ final class ChildPages {
         this.parts = parts;
         this.descriptions = descriptions;
         this.query = query;
+        this.view = new RecordReads(parts).view();
         String wanted = query.node();
         this.asked = parts.directory().nodes().stream()
                 .filter(node -> wanted == null || node.isCalled(wanted))
@@ -73,8 +77,8 @@ final class ChildPages {
 
     ChildPage read() {
         String after = query.after() == null ? "" : Cursor.nameOf(query.after());
-        NameSearch search =
-                NameSearch.of(query, literal -> !find(literal, "", 1).first.isEmpty());
+        NameSearch search = NameSearch.of(
+                query, view, literal -> !find(literal, "", 1).first.isEmpty());
         Names found = find(search, after, query.limit());
         List<ChildInfo> items = describe(List.copyOf(found.first));
         boolean whole = after.isEmpty() && !found.more && unreachable.isEmpty();
@@ -88,6 +92,9 @@ final class ChildPages {
     private Names find(NameSearch search, String after, int limit) {
         return Names.merged(
                 search.candidates().stream()
+                        .filter(each -> query.type() == null
+                                || each.type() == null
+                                || query.type().equals(each.type()))
                         .map(candidates -> matching(search, candidates, after, limit))
                         .toList(),
                 limit);
@@ -103,9 +110,15 @@ final class ChildPages {
             matches.addAll(matching);
             others += read.first.size() - matching.size();
             if (!read.more || matches.size() >= limit) {
-                return new Names(matches, read.more, Math.max(matches.size(), read.total - others));
+                return new Names(
+                        matches, read.more, Math.max(matches.size(), candidates.ofAnybody() ? 0 : read.total - others));
             }
-            read = list(candidates, read.first.last(), ChildQuery.LARGEST_LIMIT);
+            String last = read.first.last();
+            boolean skipsTenants = candidates.ofAnybody() && TenantNames.hasTenant(last);
+            read = list(
+                    candidates,
+                    skipsTenants ? TenantNames.behindAll(MessageTable.typeOf(last)) : last,
+                    ChildQuery.LARGEST_LIMIT);
         }
     }
 
@@ -114,7 +127,7 @@ final class ChildPages {
                 candidates.prefix(),
                 candidates.contains(),
                 query.status(),
-                query.type(),
+                candidates.type() != null ? candidates.type() : query.type(),
                 query.node() != null,
                 limit,
                 after);
@@ -168,7 +181,7 @@ final class ChildPages {
             }
             ChildRecord record = read.getNow(null);
             if (record != null && record.live()) {
-                children.add(WrittenNames.in(descriptions.describe(record)));
+                children.add(view.readable(record, descriptions.describe(record)));
             }
         });
         return Time.SYSTEM.millis() < deadline;

@@ -10,7 +10,7 @@ import io.github.distributedsupervisor.exception.ChildStartException;
 import io.github.distributedsupervisor.exception.DifferentArgumentsException;
 import io.github.distributedsupervisor.exception.MailboxFullException;
 import io.github.distributedsupervisor.exception.UnknownChildTypeException;
-import io.github.distributedsupervisor.internal.calls.Ownership;
+import io.github.distributedsupervisor.internal.calls.TenantScope;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
 import io.github.distributedsupervisor.internal.placement.SameArguments;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
@@ -23,7 +23,10 @@ import io.github.distributedsupervisor.internal.transport.NodeReply;
 import io.github.distributedsupervisor.internal.transport.NodeRequest.ChildRequest;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -35,7 +38,8 @@ final class ChildStarter {
 
     private final CoordinatorClient coordinators;
     private final ChildTypes types;
-    private final Ownership ownership;
+    private final TenantScope scope;
+    private final Function<TenantScope.Address, String> storedNames;
     private final Function<String, @Nullable StoredSpec> specIfHere;
     private final RecordLookup records;
     private final Function<String, ChildRef> refs;
@@ -50,7 +54,8 @@ final class ChildStarter {
     ChildStarter(
             CoordinatorClient coordinators,
             ChildTypes types,
-            Ownership ownership,
+            TenantScope scope,
+            Function<TenantScope.Address, String> storedNames,
             RecordLookup records,
             Function<String, @Nullable StoredSpec> specIfHere,
             Function<String, ChildRef> refs,
@@ -58,7 +63,8 @@ final class ChildStarter {
             Duration timeout) {
         this.coordinators = coordinators;
         this.types = types;
-        this.ownership = ownership;
+        this.scope = scope;
+        this.storedNames = storedNames;
         this.specIfHere = specIfHere;
         this.records = records;
         this.refs = refs;
@@ -70,18 +76,30 @@ final class ChildStarter {
     /** @param completer completes the future */
     CompletableFuture<ChildRef> start(ChildSpec spec, Executor completer) {
         ChildSpec named = named(spec);
-        return start(named, ownership.creatorOf(List.of(named)), coordinators::send, completer);
+        return start(named, placeOf(named), coordinators::send, completer);
+    }
+
+    /** The name under which a child starts, and for whom. */
+    private record Place(@Nullable String tenant, TenantScope.Address address, String name) {}
+
+    /** Runs user code on the thread of the caller, and may block during an upgrade. */
+    private Place placeOf(ChildSpec spec) {
+        String tenant = scope.current();
+        TenantScope.Address address = scope.addressOf(spec.name().orElseThrow(), tenant);
+        scope.requireStart(tenant, address, spec.type());
+        return new Place(tenant, address, storedNames.apply(address));
     }
 
     /** Starts a child unless it exists. Pass the result to {@link #accept}. */
     CompletableFuture<Found> getOrStart(ChildSpec spec) {
-        String name = spec.name().orElseThrow();
+        Place place = placeOf(spec);
+        String name = place.name();
         // a child of this node needs no request; it may end at this moment, but it could also end after a reply
         StoredSpec present = specIfHere.apply(name);
         if (present != null) {
             return CompletableFuture.completedFuture(new Found(spec, present));
         }
-        return ask(spec, ownership.creatorOf(List.of(spec)), coordinators::send)
+        return ask(spec, place, coordinators::send)
                 .thenComposeAsync(
                         reply -> {
                             if (reply.status() != NodeReply.Status.TAKEN) {
@@ -122,12 +140,14 @@ final class ChildStarter {
     CompletableFuture<List<StartResult>> startAll(Collection<ChildSpec> specs, Executor completer) {
         coordinators.requireOpen();
         List<ChildSpec> named = specs.stream().map(ChildStarter::named).toList();
-        String tenant = ownership.creatorOf(named); // later batches begin on other threads
+        Map<ChildSpec, CompletableFuture<Place>> places =
+                new IdentityHashMap<>(); // later batches begin on other threads
+        named.forEach(spec -> places.put(spec, CompletableFuture.supplyAsync(() -> placeOf(spec), Runnable::run)));
         StartBatches batches = new StartBatches(coordinators::send);
         return new BulkStart(
                         named,
                         coordinators::partitionOf,
-                        spec -> start(spec, tenant, batches::add, Runnable::run),
+                        spec -> start(spec, placeIn(places, spec), batches::add, Runnable::run),
                         batches::flush,
                         completer,
                         Time.SYSTEM,
@@ -135,16 +155,17 @@ final class ChildStarter {
                 .run();
     }
 
+    private static Place placeIn(Map<ChildSpec, CompletableFuture<Place>> places, ChildSpec spec) {
+        return DefaultSupervisor.join(Objects.requireNonNull(places.get(spec)));
+    }
+
     private static ChildSpec named(ChildSpec spec) {
         return spec.name().isPresent() ? spec : spec.name(UUID.randomUUID().toString());
     }
 
     private CompletableFuture<ChildRef> start(
-            ChildSpec spec,
-            @Nullable String tenant,
-            CoordinatorClient.Sender<ChildRequest.Start> remote,
-            Executor completer) {
-        return then(ask(spec, tenant, remote), completer, reply -> {
+            ChildSpec spec, Place place, CoordinatorClient.Sender<ChildRequest.Start> remote, Executor completer) {
+        return then(ask(spec, place, remote), completer, reply -> {
             requireStarted(spec, reply);
             return refs.apply(spec.name().orElseThrow());
         });
@@ -171,9 +192,9 @@ final class ChildStarter {
     }
 
     private CompletableFuture<NodeReply> ask(
-            ChildSpec spec, @Nullable String tenant, CoordinatorClient.Sender<ChildRequest.Start> remote) {
+            ChildSpec spec, Place place, CoordinatorClient.Sender<ChildRequest.Start> remote) {
         String name = spec.name().orElseThrow();
-        StoredSpec stored = Ownership.createdBy(tenant, types.stored(spec, name), types);
+        StoredSpec stored = scope.startedBy(place.tenant(), place.address(), types.stored(spec, place.name()));
         int size = stored.arguments().length;
         if (!starting.reserve(size)) {
             throw new MailboxFullException(

@@ -16,7 +16,6 @@ import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
 import io.github.distributedsupervisor.internal.transport.NodeRequest.ChildRequest;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -35,7 +34,6 @@ record ChildUpdater(DefaultSupervisor.Parts parts) {
             if (seen == null) {
                 return false;
             }
-            parts.ownership().requireAccess(spec.name(), () -> Optional.of(seen));
             StoredSpec wanted = rules.likened(spec, seen.spec());
             boolean restarts = SpecChanges.needsStop(seen.spec(), wanted);
             refuseIfPointless(wanted, rules, restarts);

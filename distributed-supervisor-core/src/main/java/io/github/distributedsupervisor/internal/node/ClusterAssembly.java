@@ -4,7 +4,9 @@ import com.hazelcast.core.HazelcastInstance;
 import io.github.distributedsupervisor.NodeMonitoring;
 import io.github.distributedsupervisor.SupervisorListener;
 import io.github.distributedsupervisor.SupervisorNode;
+import io.github.distributedsupervisor.internal.bridge.TenantNames;
 import io.github.distributedsupervisor.internal.calls.Channels;
+import io.github.distributedsupervisor.internal.calls.TenantScope;
 import io.github.distributedsupervisor.internal.cluster.Authority;
 import io.github.distributedsupervisor.internal.cluster.GuardedPlacement;
 import io.github.distributedsupervisor.internal.cluster.MemberListener;
@@ -25,6 +27,7 @@ import io.github.distributedsupervisor.internal.transport.HazelcastTransport;
 import io.github.distributedsupervisor.internal.transport.MapOperations;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
@@ -79,7 +82,7 @@ record ClusterAssembly(
                         GuardedPlacement.of(settings.placement(), threads.placement()),
                         guard,
                         directoryLinks,
-                        base.types().known()),
+                        announcedTypes(base)),
                 base.time());
         NodeContext context =
                 new NodeContext(hazelcast, directory, records, transport, threads, guard, base.time(), settings);
@@ -87,6 +90,14 @@ record ClusterAssembly(
             own.limitTo(settings.sizeLimits());
         }
         return new ClusterAssembly(context, records, transport, events, recorder);
+    }
+
+    private static Set<String> announcedTypes(Foundation base) {
+        Set<String> types = base.types().known();
+        new TenantScope(base.types(), base.plan().calls().contexts())
+                .separatedTypes()
+                .forEach(type -> types.add(TenantNames.prefixOf(type)));
+        return types;
     }
 
     private static MemberListener ofSenders(Late<Channels> channels) {

@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.internal.node;
 
 import io.github.distributedsupervisor.ChildSpec;
+import io.github.distributedsupervisor.EntityName;
 import io.github.distributedsupervisor.RestartIntensity;
 import io.github.distributedsupervisor.SupervisorNode;
 import io.github.distributedsupervisor.exception.ChildUnavailableException;
@@ -9,6 +10,7 @@ import io.github.distributedsupervisor.exception.SupervisorException;
 import io.github.distributedsupervisor.internal.bridge.FailingRuns;
 import io.github.distributedsupervisor.internal.bridge.Inventory;
 import io.github.distributedsupervisor.internal.bridge.NoMessages;
+import io.github.distributedsupervisor.internal.calls.TenantScope;
 import io.github.distributedsupervisor.internal.cluster.NodeCondition;
 import io.github.distributedsupervisor.internal.cluster.NodeNames;
 import io.github.distributedsupervisor.internal.delivery.DefaultMessages;
@@ -120,7 +122,7 @@ final class DefaultOperations implements SupervisorOperations, NodeCondition.Sou
 
     @Override
     public Optional<ChildReport> child(String name) {
-        return reads.record(reads.resolve(name)).map(record -> report(record, inspect(record)));
+        return reads.record(reads.resolve(name)).map(record -> report(record, inspect(record), reads.view()));
     }
 
     @Override
@@ -133,18 +135,19 @@ final class DefaultOperations implements SupervisorOperations, NodeCondition.Sou
 
     @Override
     public List<ChildReport> reports(Collection<String> names) {
+        TenantView view = reads.view();
         return reads.records(names, Duration.ofMillis(NodeQuestions.ANSWER_MILLIS)).stream()
-                .map(record -> report(record, null))
+                .map(record -> report(record, null, view))
                 .toList();
     }
 
-    private ChildReport report(ChildRecord record, @Nullable NodeReply ofHost) {
+    private ChildReport report(ChildRecord record, @Nullable NodeReply ofHost, TenantView view) {
         RestartIntensity intensity = record.spec().intensity();
         long begin = parts.directory().epochMillis() - intensity.within().toMillis();
         long counted =
                 record.history().recent().stream().filter(time -> time > begin).count();
         return new ChildReport(
-                WrittenNames.in(descriptions.describe(record)),
+                view.readable(record, descriptions.describe(record)),
                 (int) counted,
                 intensity,
                 record.spec().limitsRestarts(),
@@ -172,7 +175,13 @@ final class DefaultOperations implements SupervisorOperations, NodeCondition.Sou
         if (reply == null || !reply.isOk()) {
             throw new NodeUnavailableException("node '" + there.name() + "' does not answer; try again");
         }
-        return forecasts.ifLost(there, reply);
+        LossForecast all = forecasts.ifLost(there, reply);
+        TenantView view = reads.view();
+        List<LossForecast.Move> moves = all.moves().stream()
+                .filter(move -> view.shows(move.child()))
+                .map(move -> new LossForecast.Move(view.nameOf(move.child()), move.to()))
+                .toList();
+        return new LossForecast(all.lost(), all.targets(), all.nowhere(), moves);
     }
 
     @Override
@@ -196,7 +205,9 @@ final class DefaultOperations implements SupervisorOperations, NodeCondition.Sou
                             + " set historySize (distributed-supervisor.history-size) to more than 0");
         }
         Objects.requireNonNull(listener);
-        recorder.tell(event -> listener.accept(WrittenNames.in(event)));
+        TenantView ofCaller = reads.view();
+        TenantView view = new TenantView(ofCaller.scope(), ofCaller.tenant(), ofCaller.isOwn(), reads::record);
+        recorder.tell(event -> view.shown(event).ifPresent(listener));
     }
 
     private List<HistoryEvent> history(Function<FlightRecorder, CompletableFuture<List<HistoryEvent>>> question) {
@@ -210,17 +221,26 @@ final class DefaultOperations implements SupervisorOperations, NodeCondition.Sou
         if (events == null) {
             throw new SupervisorException("the node that keeps this part of the history does not answer; try again");
         }
-        return events.stream().map(WrittenNames::in).toList();
+        TenantView view = reads.view();
+        return events.stream().flatMap(event -> view.shown(event).stream()).toList();
     }
 
     @Override
     public List<SpecDifference> differences() {
-        return questions.differences();
+        TenantView view = reads.view();
+        return questions.differences().stream()
+                .filter(each -> view.shows(each.name()))
+                .map(each -> new SpecDifference(view.nameOf(each.name()), each.difference(), each.advice()))
+                .toList();
     }
 
     @Override
     public List<StuckChild> stuckChildren() {
-        return questions.stuckChildren();
+        TenantView view = reads.view();
+        return questions.stuckChildren().stream()
+                .filter(each -> view.shows(each.name()))
+                .map(each -> new StuckChild(view.nameOf(each.name()), each.node(), each.busyFor()))
+                .toList();
     }
 
     // ---- actions
@@ -352,7 +372,7 @@ final class DefaultOperations implements SupervisorOperations, NodeCondition.Sou
 
     @Override
     public Optional<SavedState> state(String name) {
-        return new SavedStates(parts, descriptions).read(reads.accessible(name));
+        return new SavedStates(parts, descriptions).read(reads.resolve(name));
     }
 
     @Override
@@ -360,7 +380,7 @@ final class DefaultOperations implements SupervisorOperations, NodeCondition.Sou
         requireNode("replace the state of child '" + name + "'");
         new SavedStates(parts, descriptions)
                 .replace(
-                        reads.accessible(name),
+                        reads.resolve(name),
                         Objects.requireNonNull(version, "version"),
                         Objects.requireNonNull(state, "state"));
     }
@@ -368,7 +388,14 @@ final class DefaultOperations implements SupervisorOperations, NodeCondition.Sou
     @Override
     public boolean purge(String name) {
         requireNode("purge child '" + name + "'");
-        return new Purge(parts, terminate, reads.accessible(name)).run();
+        TenantScope.Address child = reads.addressOf(name);
+        return reads.change(child, stored -> new Purge(parts, terminate, stored, child.plain()).run());
+    }
+
+    @Override
+    public boolean assignTenant(String name, Object tenant) {
+        requireNode("assign child '" + name + "'");
+        return new TenantAssignment(parts, EntityName.stored(name), Objects.requireNonNull(tenant, "tenant")).run();
     }
 
     // ---- this node

@@ -17,7 +17,7 @@ import io.github.distributedsupervisor.exception.NodeUnavailableException;
 import io.github.distributedsupervisor.exception.SupervisorException;
 import io.github.distributedsupervisor.internal.calls.Channels;
 import io.github.distributedsupervisor.internal.calls.Messenger;
-import io.github.distributedsupervisor.internal.calls.Ownership;
+import io.github.distributedsupervisor.internal.calls.TenantScope;
 import io.github.distributedsupervisor.internal.cluster.LeaseKeeper;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
@@ -96,6 +96,7 @@ public final class DefaultSupervisor implements DistributedSupervisor {
             Messenger messenger,
             Channels channels,
             MessageSender.@Nullable Parts messages,
+            @Nullable EntityRenamer renamer,
             EventDispatcher events,
 
             @Nullable FlightRecorder recorder,
@@ -105,8 +106,8 @@ public final class DefaultSupervisor implements DistributedSupervisor {
             return context.directory();
         }
 
-        Ownership ownership() {
-            return new Ownership(types, messenger.calls.contexts());
+        TenantScope scope() {
+            return messenger.scope();
         }
 
         RecordLookup records() {
@@ -120,10 +121,12 @@ public final class DefaultSupervisor implements DistributedSupervisor {
         this.settings = parts.context().settings();
         this.coordinators = parts.coordinators();
 
+        this.reads = new RecordReads(parts);
         this.starter = new ChildStarter(
                 coordinators,
                 parts.types(),
-                parts.ownership(),
+                parts.scope(),
+                reads::storedName,
                 parts.records(),
                 this::specIfHere,
                 this::ref,
@@ -131,7 +134,6 @@ public final class DefaultSupervisor implements DistributedSupervisor {
                 settings.startTimeout());
         this.descriptions = new ChildDescriptions(
                 parts.directory(), settings.sweepInterval().toMillis());
-        this.reads = new RecordReads(parts);
         this.operations = new DefaultOperations(parts, descriptions, child -> terminate(child, 0));
     }
 
@@ -198,7 +200,7 @@ public final class DefaultSupervisor implements DistributedSupervisor {
     private Executor callbacks() {
         return completion -> parts.threads()
                 .callbacks()
-                .execute(() -> parts.ownership().contexts().completeFor(Map.of(), completion));
+                .execute(() -> parts.scope().contexts().completeFor(Map.of(), completion));
     }
 
     @Override
@@ -248,7 +250,9 @@ public final class DefaultSupervisor implements DistributedSupervisor {
                 .orElseThrow(
                         () -> new IllegalArgumentException("the spec needs the name of the child to update: " + spec));
         requireNodes();
-        if (!new ChildUpdater(parts).update(parts.types().stored(spec, child))) {
+        if (!reads.change(
+                reads.addressOf(child),
+                stored -> new ChildUpdater(parts).update(parts.types().stored(spec, stored)))) {
             throw new ChildNotFoundException(
                     "there is no child '" + child + "' to update; start it with startChild or getOrStart");
         }
@@ -268,12 +272,19 @@ public final class DefaultSupervisor implements DistributedSupervisor {
 
     @Override
     public boolean terminateChild(String child) {
-        return terminate(reads.resolve(child), 0);
+        return reads.change(reads.addressOf(child), stored -> terminate(stored, 0));
     }
 
     @Override
     public boolean terminateChild(ChildId id) {
-        return terminate(EntityName.stored(id.name()), id.incarnation());
+        return terminate(reads.locate(accessible(id.name())), id.incarnation());
+    }
+
+    /** Takes a text that is a stored name for that name, without asking whether an id looks like it. */
+    private TenantScope.Address accessible(String name) {
+        TenantScope.Address child = parts.scope().addressOfOperation(EntityName.stored(name));
+        parts.scope().requireAccess(child, () -> reads.record(child.name()));
+        return child;
     }
 
     /**
@@ -292,7 +303,6 @@ public final class DefaultSupervisor implements DistributedSupervisor {
             ChildRecord seen = reads.confirmedRecord(child, until(deadline))
                     .filter(record -> incarnation == 0 || record.incarnation() == incarnation)
                     .orElse(null);
-            parts.ownership().requireAccess(child, () -> Optional.ofNullable(seen));
             reply = join(coordinators.ask(ChildRequest.Terminate.of(child, seen, incarnation), until(deadline)));
         } while (reply.status() == NodeReply.Status.TAKEN); // the child was started after its record was read
         return isDone(child, reply);
@@ -311,9 +321,12 @@ public final class DefaultSupervisor implements DistributedSupervisor {
     }
 
     /** Whether a message would find a child. */
-    boolean reaches(String child, boolean creates) {
+    boolean reaches(TenantScope.Address address, boolean creates) {
+        if (creates && parts.types().startsOnDemand(address.name())) {
+            return true;
+        }
+        String child = reads.locate(address);
         return parts.host().hosts(child)
-                || (creates && parts.types().startsOnDemand(child))
                 || reads.isAwake(child)
                 || reads.record(child).isPresent();
     }
@@ -325,7 +338,10 @@ public final class DefaultSupervisor implements DistributedSupervisor {
 
     @Override
     public Optional<ChildInfo> whereis(String child) {
-        return reads.record(EntityName.stored(child)).map(descriptions::describe);
+        TenantScope.Address address = parts.scope().addressOfOperation(EntityName.stored(child));
+        Optional<ChildRecord> found = reads.record(reads.locate(address));
+        parts.scope().requireAccess(address, () -> found);
+        return found.map(record -> reads.view().named(record, descriptions.describe(record)));
     }
 
     @Override
@@ -337,17 +353,19 @@ public final class DefaultSupervisor implements DistributedSupervisor {
         List<Object> keys = List.copyOf(partitions.keysWhere((partition, owner) -> true));
         int atOnce = 1 + keys.size() / Math.max(1, partitions.members().size());
         Map<String, ChildInfo> children = new TreeMap<>();
+        TenantView view = reads.view();
         for (int from = 0; from < keys.size(); from += atOnce) {
             Set<Object> some = Set.copyOf(keys.subList(from, Math.min(from + atOnce, keys.size())));
-            children.putAll(descriptions.describeAll(parts.records().inPartitions(some)));
+            children.putAll(view.describeAll(parts.records().inPartitions(some), descriptions.ofMany()));
         }
-        new TablePages(parts.records()).forEach(asleep -> children.putAll(descriptions.describeAll(asleep)));
+        new TablePages(parts.records())
+                .forEach(asleep -> children.putAll(view.describeAll(asleep, descriptions.ofMany())));
         return children;
     }
 
     @Override
     public Map<String, ChildInfo> localChildren() {
-        return descriptions.describeAll(parts.host().records());
+        return reads.view().describeAll(parts.host().records(), descriptions.ofMany());
     }
 
     @Override
@@ -357,7 +375,11 @@ public final class DefaultSupervisor implements DistributedSupervisor {
 
     @Override
     public Optional<SupervisorNode> nodeFor(String child) {
-        String id = parts.directory().view().placementOfName(EntityName.stored(child));
+        String id = parts.directory()
+                .view()
+                .placementOfName(parts.scope()
+                        .addressOfOperation(EntityName.stored(child))
+                        .name());
         return id == null ? Optional.empty() : parts.directory().nodeOf(id);
     }
 

@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.internal.node;
 
 import io.github.distributedsupervisor.ChildRef;
+import io.github.distributedsupervisor.internal.bridge.TenantRef;
 import io.github.distributedsupervisor.internal.calls.Messenger;
 import io.github.distributedsupervisor.internal.calls.TypedChild;
 import io.github.distributedsupervisor.internal.calls.content.Envelope;
@@ -12,7 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** Refers to a child by its name. Sends all calls through a supervisor. */
-final class NamedRef implements ChildRef {
+final class NamedRef implements ChildRef, TenantRef {
 
     private final DefaultSupervisor supervisor;
     private final String name;
@@ -39,6 +40,11 @@ final class NamedRef implements ChildRef {
     @Override
     public <T> T as(Class<T> type) {
         return TypedChild.proxy(type, this, timeout, messenger.forInterface(type));
+    }
+
+    @Override
+    public ChildRef boundTo(String tenant) {
+        return new NamedRef(supervisor, name, timeout, messenger.forTenant(tenant));
     }
 
     @Override
@@ -72,7 +78,7 @@ final class NamedRef implements ChildRef {
     @Override
     public boolean send(Object message) {
         Objects.requireNonNull(message, "message");
-        boolean there = supervisor.reaches(name, messenger.creates());
+        boolean there = supervisor.reaches(messenger.addressOf(name), messenger.creates());
         if (there) {
             messenger.tell(name, Envelope.Kind.SEND, payloadOf(message));
         }

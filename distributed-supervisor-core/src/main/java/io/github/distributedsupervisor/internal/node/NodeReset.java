@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.internal.node;
 
 import io.github.distributedsupervisor.EntityName;
 import io.github.distributedsupervisor.exception.ChildStartException;
+import io.github.distributedsupervisor.internal.bridge.OperatorAccess;
 import io.github.distributedsupervisor.internal.bridge.TypeKind;
 import io.github.distributedsupervisor.internal.delivery.MessageSender;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
@@ -43,6 +44,10 @@ public final class NodeReset {
     }
 
     private static void purgeAllBut(Set<String> jobs, DefaultSupervisor supervisor) {
+        OperatorAccess.run(() -> purgeAsOperator(jobs, supervisor));
+    }
+
+    private static void purgeAsOperator(Set<String> jobs, DefaultSupervisor supervisor) {
         MessageSender.Parts messages = supervisor.parts.messages();
         for (int round = 0; ; round++) {
             if (messages != null && messages.table().hasAny()) {

@@ -35,13 +35,18 @@ public final class Purge {
     private final DefaultSupervisor.Parts parts;
     private final Predicate<String> terminate;
     private final String name;
+
+    /** The name without a tenant, under which messages may still wait. */
+    private final String plain;
+
     private final DirectChange change;
 
     private boolean found;
     /** The highest incarnation that the child is known to have had. */
     private long incarnation;
 
-    Purge(DefaultSupervisor.Parts parts, Predicate<String> terminate, String name) {
+    Purge(DefaultSupervisor.Parts parts, Predicate<String> terminate, String name, String plain) {
+        this.plain = plain;
         this.parts = parts;
         this.terminate = terminate;
         this.name = name;
@@ -51,6 +56,9 @@ public final class Purge {
     /** Returns whether there was anything to erase. */
     boolean run() {
         requireOtherThread(name);
+        if (!plain.equals(name)) {
+            parts.scope().tenants().upgrade.forwardMessages(plain);
+        }
         awaitWhatItHasSent();
         for (String obstacle = attempt(); obstacle != null; obstacle = attempt()) {
             change.pause(obstacle);
@@ -100,7 +108,7 @@ public final class Purge {
         if (messages == null) {
             return;
         }
-        SentRows sent = new SentRows(messages.table(), parts.types(), name);
+        SentRows sent = new SentRows(messages.table(), parts.scope(), name, plain);
         for (String obstacle = sent.obstacle(); obstacle != null; obstacle = sent.obstacle()) {
             if (!sent.goSoon(messages.time().epochMillis())) {
                 throw sent.refusal();

@@ -2,6 +2,10 @@ package io.github.distributedsupervisor.internal.node;
 
 import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.exception.SupervisorException;
+import io.github.distributedsupervisor.internal.bridge.TenantNames;
+import io.github.distributedsupervisor.internal.bridge.TenantUpgrade;
+import io.github.distributedsupervisor.internal.calls.TenantScope;
+import io.github.distributedsupervisor.internal.calls.TenantScope.Address;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.support.Time;
 import java.time.Duration;
@@ -9,25 +13,68 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the record of a child for the application or an operator. Runs on the thread of the caller. */
 record RecordReads(DefaultSupervisor.Parts parts) {
 
-    /** Returns the stored name for what the application has written. An ended child counts until it is purged. */
-    String resolve(String name) {
-        return WrittenNames.resolve(
-                name,
-                other -> anyRecord(read(other), callTimeout())
-                        .filter(record -> !record.isPurged())
-                        .isPresent());
+    /** Returns the stored name for what the application has written, if the current thread may reach that child. */
+    String resolve(String written) {
+        return locate(addressOf(written));
     }
 
-    /** Like {@link #resolve}, but throws an exception if the current thread works for another tenant than the child. */
-    String accessible(String name) {
-        String child = resolve(name);
-        parts.ownership().requireAccess(child, () -> record(child));
+    /** The child that the current thread means. An ended child counts until it is purged. */
+    Address addressOf(String written) {
+        TenantScope scope = parts.scope();
+        Address child = WrittenNames.resolve(
+                written,
+                scope,
+                other -> anyRecord(read(locate(other)), callTimeout())
+                        .filter(record -> !record.isPurged())
+                        .isPresent());
+        scope.requireAccess(child, () -> record(child.name()));
         return child;
+    }
+
+    /** The name under which a child is stored now. It lacks the tenant only during an upgrade, and if the record has that tenant. */
+    String locate(Address child) {
+        String stored = storedName(child);
+        boolean isOfOther = !stored.equals(child.name())
+                && !record(stored)
+                        .map(found -> parts.scope().mayMean(child, found.spec()))
+                        .orElse(false);
+        return isOfOther ? child.name() : stored;
+    }
+
+    /** The name under which a child is stored, or would be created. */
+    String storedName(Address child) {
+        TenantUpgrade upgrade = parts.scope().tenants().upgrade;
+        if (!TenantNames.hasTenant(child.name()) || !upgrade.concerns(child.name())) {
+            return child.name();
+        }
+        String plain = child.plain().equals(child.name()) ? null : child.plain();
+        if (plain != null && upgrade.isPendingNow()) {
+            return plain;
+        }
+        DirectChange change = new DirectChange(parts, child.name(), "the renaming");
+        String stored;
+        while ((stored = upgrade.locate(child.name(), plain)) == null) {
+            change.pause("it still runs under its name without the tenant");
+        }
+        return stored;
+    }
+
+    /** Runs an operation that returns false if it finds no child. It is repeated if the child may have been renamed meanwhile. */
+    boolean change(Address child, Predicate<String> operation) {
+        TenantUpgrade upgrade = parts.scope().tenants().upgrade;
+        boolean wasPending = TenantNames.hasTenant(child.name()) && upgrade.isPendingNow();
+        return operation.test(locate(child))
+                || (wasPending && !upgrade.isPendingNow() && operation.test(locate(child)));
+    }
+
+    TenantView view() {
+        return TenantView.of(parts.scope(), this::record);
     }
 
     /** Whether the map knows the child, if that is cheaper to find out than its {@link #record}. */

@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.internal.node;
 
 import io.github.distributedsupervisor.internal.bridge.RequestThreads;
+import io.github.distributedsupervisor.internal.bridge.TenantNames;
 import io.github.distributedsupervisor.internal.bridge.ThreadTransaction;
 import io.github.distributedsupervisor.internal.calls.Bottlenecks;
 import io.github.distributedsupervisor.internal.calls.CallerTransactions;
@@ -8,6 +9,7 @@ import io.github.distributedsupervisor.internal.calls.Channels;
 import io.github.distributedsupervisor.internal.calls.Messenger;
 import io.github.distributedsupervisor.internal.calls.RegistryWhereabouts;
 import io.github.distributedsupervisor.internal.calls.RequestLimit;
+import io.github.distributedsupervisor.internal.calls.TenantScope;
 import io.github.distributedsupervisor.internal.calls.TimeoutCauses;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
@@ -39,6 +41,10 @@ record SenderAssembly(
         NodeContext context = cluster.context();
         NodeDirectory directory = context.directory();
         ChildHost host = children.host();
+        TenantScope scope = new TenantScope(
+                base.types(),
+                children.calls().contexts(),
+                type -> directory.others().stream().anyMatch(node -> node.hasType(TenantNames.prefixOf(type))));
         RegistryWhereabouts whereabouts = new RegistryWhereabouts(
                 directory,
                 cluster.records(),
@@ -48,7 +54,9 @@ record SenderAssembly(
                 () -> context.guard().isCutOff() && !base.node().get().onlySends(),
                 () -> base.node().get().onlySends() ? CompletableFuture.completedFuture(null) : host.confirmation(),
                 (child, creates) -> base.supervisor().get().wake(child, creates),
-                threads.timer());
+                threads.timer(),
+                scope.tenants(),
+                threads.callbacks());
         Channels channels = base.channels()
                 .set(new Channels(
                         directory::self,
@@ -83,13 +91,14 @@ record SenderAssembly(
                 children.observing(),
                 children.calls(),
                 causes,
-                callers);
+                callers,
+                scope);
         MessageSender.Parts messages = plan.messages()
                 .map(table -> new MessageSender.Parts(
                         context,
                         base.types(),
                         host,
-                        children.calls().contexts(),
+                        scope,
                         children.observing(),
                         table,
                         new PostOffice(context, table, channels, host, base.types()),

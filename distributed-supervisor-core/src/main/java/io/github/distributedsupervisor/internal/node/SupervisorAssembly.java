@@ -1,9 +1,12 @@
 package io.github.distributedsupervisor.internal.node;
 
 import io.github.distributedsupervisor.DistributedSupervisor;
+import io.github.distributedsupervisor.internal.bridge.MessageTable;
+import io.github.distributedsupervisor.internal.calls.TenantScope;
 import io.github.distributedsupervisor.internal.cluster.ClientMember;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
+import io.github.distributedsupervisor.internal.cluster.database.GroupGuard;
 import io.github.distributedsupervisor.internal.records.rows.ClusterDatabase;
 import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.support.ThreadPools;
@@ -13,6 +16,7 @@ import io.github.distributedsupervisor.internal.transport.HazelcastTransport;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Creates the objects of a node and connects them, only through their constructors. Where two parts need each other, the
@@ -43,12 +47,18 @@ public final class SupervisorAssembly {
     }
 
     private static DefaultSupervisor assembleOnMember(NodePlan plan) {
+        ClusterDatabase database = plan.database();
+        if (database != null) {
+            TenantMigration.requireSameTenancy(
+                    plan,
+                    database::readGroup,
+                    names -> !database.rowsFor("").sleeping(names, "", 1).isEmpty());
+        }
         Foundation base = Foundation.of(plan);
         ClusterAssembly cluster = ClusterAssembly.of(base);
         HostAssembly children = HostAssembly.of(base, cluster);
         SenderAssembly senders = SenderAssembly.of(base, cluster, children);
         Settings settings = plan.settings();
-        ClusterDatabase database = plan.database();
         ThreadPools threads = base.threads();
         NodeContext context = cluster.context();
         NodeDirectory directory = context.directory();
@@ -56,6 +66,9 @@ public final class SupervisorAssembly {
                 context,
                 (request, replyTo) -> base.links().parts.get().requests().control(request, replyTo),
                 senders.causes());
+
+        TenantMigration migration =
+                migrationOf(plan, context, senders.messenger().scope());
 
         // the coordinator, the lease and the public API
         NodeParts parts = CoordinatorAssembly.coordinate(
@@ -93,6 +106,7 @@ public final class SupervisorAssembly {
                                 senders.messenger(),
                                 base.channels().get(),
                                 senders.messages(),
+                                migration == null ? null : migration.renamer,
                                 cluster.events(),
                                 cluster.recorder(),
                                 threads)));
@@ -105,6 +119,12 @@ public final class SupervisorAssembly {
         base.channels().get().start();
         if (node instanceof ClientRuntime client) {
             client.beginSweeps(senders::sweepAsClient);
+        }
+        if (migration != null && !directory.isClient()) {
+            new PlainNameSweep(migration, children.host(), name -> {
+                        var unused = base.supervisor().get().wake(name, null);
+                    })
+                    .begin();
         }
         if (database != null) {
             database.watchStillMembers(new DisconnectedMembers(plan.hazelcast())::removeAmong);
@@ -120,6 +140,22 @@ public final class SupervisorAssembly {
                     .start(threads.ownThread("clock"), settings.sweepInterval().toMillis());
         }
         return base.supervisor().get();
+    }
+
+    /** Null unless the application has tenants and a database. */
+    private static @Nullable TenantMigration migrationOf(NodePlan plan, NodeContext context, TenantScope scope) {
+        ClusterDatabase database = plan.database();
+        MessageTable table = plan.messages().orElse(null);
+        if (database == null
+                || table == null
+                || !scope.tenants().exist()
+                || !(context.guard() instanceof GroupGuard guard)) {
+            return null;
+        }
+        TenantMigration migration = new TenantMigration(context, scope, database::readGroup, table);
+        scope.tenants().upgrade = migration;
+        guard.addsTenantsWhen(migration::isWanted);
+        return migration;
     }
 
     /** The database comes first, because what waits for it soon exhausts pools and threads too. */

@@ -3,10 +3,14 @@ package io.github.distributedsupervisor.internal.node;
 import io.github.distributedsupervisor.ChildInfo;
 import io.github.distributedsupervisor.EntityName;
 import io.github.distributedsupervisor.exception.InvalidNameException;
+import io.github.distributedsupervisor.exception.SupervisorException;
+import io.github.distributedsupervisor.internal.bridge.TenantNames;
+import io.github.distributedsupervisor.internal.calls.TenantScope;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.operations.HistoryEvent;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** Converts between stored names and those of operations, which have the id of an entity as it was written. */
 public final class WrittenNames {
@@ -14,23 +18,37 @@ public final class WrittenNames {
     private WrittenNames() {}
 
     /**
-     * Returns the stored name for what a caller has written. An escaped name is also the type and the id of another
+     * Returns the child that the current thread means with what it has written. An escaped name is also the type and the id of another
      * entity. It is refused while that entity exists, because the caller may mean either.
      */
-    public static String resolve(String text, Predicate<String> exists) {
+    public static TenantScope.Address resolve(String text, TenantScope scope, Predicate<TenantScope.Address> exists) {
         String name = EntityName.stored(text);
-        if (text.indexOf('~') >= 0 && name.equals(text)) {
-            literally(text).filter(exists).ifPresent(other -> {
-                throw ambiguous(text, whole(name), other);
-            });
+        TenantScope.Address child = scope.addressOfOperation(name);
+        if (TenantNames.plainOf(text).indexOf('~') >= 0 && name.equals(text) && !TenantNames.isShortened(name)) {
+            literally(text)
+                    .filter(other -> reachable(other, scope).filter(exists).isPresent())
+                    .ifPresent(other -> {
+                        throw ambiguous(text, whole(name), other);
+                    });
         }
-        return name;
+        return child;
+    }
+
+    private static Optional<TenantScope.Address> reachable(String name, TenantScope scope) {
+        try {
+            return Optional.of(scope.addressOfOperation(name));
+        } catch (SupervisorException ofNoSuchTenant) {
+            return Optional.empty();
+        }
     }
 
     private static Optional<String> literally(String name) {
         int colon = name.indexOf(':');
         try {
-            return Optional.of(EntityName.of(name.substring(0, colon), name.substring(colon + 1)));
+            String ofTenant = TenantNames.prefixIn(name);
+            String plain = EntityName.of(
+                    name.substring(0, colon), TenantNames.plainOf(name).substring(colon + 1));
+            return Optional.of(ofTenant.isEmpty() ? plain : TenantNames.joined(ofTenant, plain));
         } catch (InvalidNameException tooLong) {
             return Optional.empty();
         }
@@ -42,14 +60,14 @@ public final class WrittenNames {
                 + "\" for that entity, or \"" + LogText.of(unescaped) + "\" for the one that the escapes stand for");
     }
 
-    /** The type and the id without any escapes, even where {@link EntityName#readable} keeps them. */
+    /** The type and the id without a tenant or any escapes, even where {@link EntityName#readable} keeps them. */
     static String whole(String name) {
         return name.indexOf('~') < 0 ? name : name.substring(0, name.indexOf(':') + 1) + EntityName.idOf(name);
     }
 
-    public static ChildInfo in(ChildInfo child) {
+    static ChildInfo named(ChildInfo child, String name) {
         return new ChildInfo(
-                EntityName.readable(child.name()),
+                name,
                 child.type(),
                 child.status(),
                 child.node(),
@@ -60,12 +78,11 @@ public final class WrittenNames {
                 child.failures());
     }
 
-    static HistoryEvent in(HistoryEvent event) {
-        String child = event.child();
+    static HistoryEvent named(HistoryEvent event, @Nullable String child) {
         return new HistoryEvent(
                 event.at(),
                 event.kind(),
-                child == null ? null : EntityName.readable(child),
+                child,
                 event.incarnation(),
                 event.node(),
                 event.from(),

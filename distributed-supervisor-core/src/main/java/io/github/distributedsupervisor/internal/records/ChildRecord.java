@@ -513,7 +513,7 @@ public record ChildRecord(
         return change(phase, host, promise, changedAt).numbered(revision, changeId, incarnation);
     }
 
-    ChildRecord withoutState() {
+    public ChildRecord withoutState() {
         return with(incarnation, established, null, history);
     }
 

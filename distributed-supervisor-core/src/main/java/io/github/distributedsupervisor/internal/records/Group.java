@@ -15,6 +15,7 @@ import java.util.TreeSet;
  * @param leaseMillis the longest lease of the listed nodes
  * @param toleranceMillis the longest outage tolerance of the listed nodes, or {@link #FOREVER}
  * @param marked whether the text of the list begins with {@link #MARK}, as each list does that a node writes
+ * @param tenantsSince since when the names of entities and the keys of events have tenants, in epoch millis; 0 if they have none
  */
 public record Group(
         long term,
@@ -23,7 +24,8 @@ public record Group(
         long waitMillis,
         long leaseMillis,
         long toleranceMillis,
-        boolean marked) {
+        boolean marked,
+        long tenantsSince) {
 
     /** The tolerance with which no outage stops a child. */
     public static final long FOREVER = Long.MAX_VALUE;
@@ -37,6 +39,20 @@ public record Group(
     /** Says that the rows own the children. A list without it belongs to nodes that keep the valid records in their memory. */
     public static final String MARK = "~rows ";
 
+    /** Follows the mark. A node of 0.7.0 refuses a list with a word in that place, and so cannot create twins under plain names. */
+    private static final String TENANTS = "~tenants-need-0.8-since-";
+
+    public Group(
+            long term,
+            long beat,
+            Set<String> nodes,
+            long waitMillis,
+            long leaseMillis,
+            long toleranceMillis,
+            boolean marked) {
+        this(term, beat, nodes, waitMillis, leaseMillis, toleranceMillis, marked, 0);
+    }
+
     public Group {
         nodes = Collections.unmodifiableSet(new TreeSet<>(nodes));
     }
@@ -46,12 +62,18 @@ public record Group(
         Set<String> nodes = new TreeSet<>(Arrays.asList(list.trim().split(" +", -1)));
         nodes.remove("");
         boolean marked = nodes.remove(MARK.trim());
-        return new Group(term, beat, nodes, waitMillis, leaseMillis, toleranceMillis, marked);
+        String tenants = nodes.stream()
+                .filter(word -> word.startsWith(TENANTS))
+                .findAny()
+                .orElse(TENANTS + 0);
+        nodes.remove(tenants);
+        long since = Long.parseLong(tenants.substring(TENANTS.length()));
+        return new Group(term, beat, nodes, waitMillis, leaseMillis, toleranceMillis, marked, since);
     }
 
     /** The nodes as one text, which is the same for the same nodes. */
     public String list() {
-        return (marked ? MARK : "") + String.join(" ", nodes);
+        return (marked ? MARK : "") + (hasTenants() ? TENANTS + tenantsSince + " " : "") + String.join(" ", nodes);
     }
 
     public boolean lists(String node) {
@@ -60,15 +82,26 @@ public record Group(
 
     /** Whether both rows come from the same change. */
     public boolean isSameChange(Group other) {
-        return term == other.term && nodes.equals(other.nodes) && marked == other.marked;
+        return term == other.term
+                && nodes.equals(other.nodes)
+                && marked == other.marked
+                && tenantsSince == other.tenantsSince;
     }
 
     public Group withBeat(long newBeat) {
-        return new Group(term, newBeat, nodes, waitMillis, leaseMillis, toleranceMillis, marked);
+        return new Group(term, newBeat, nodes, waitMillis, leaseMillis, toleranceMillis, marked, tenantsSince);
     }
 
     public Group withWait(long newWaitMillis) {
-        return new Group(term, beat, nodes, newWaitMillis, leaseMillis, toleranceMillis, marked);
+        return new Group(term, beat, nodes, newWaitMillis, leaseMillis, toleranceMillis, marked, tenantsSince);
+    }
+
+    public boolean hasTenants() {
+        return tenantsSince != 0;
+    }
+
+    public Group withTenantsSince(long epochMillis) {
+        return new Group(term, beat, nodes, waitMillis, leaseMillis, toleranceMillis, marked, epochMillis);
     }
 
     /** How long a dropped node may still run children after its lease was last renewed. */

@@ -1,15 +1,14 @@
 package io.github.distributedsupervisor.internal.records;
 
 import io.github.distributedsupervisor.internal.bridge.StoredReceipt;
-import java.util.UUID;
-import org.jspecify.annotations.Nullable;
+import java.util.List;
+import java.util.Optional;
 
 /** The rows of receipts in the database set-up. They are written with the records of their children. Any thread. */
 public interface ReceiptStore {
 
-    /** The row may have expired. Blocks, and throws an exception when the database does not tell. */
-    @Nullable
-    StoredReceipt find(String child, UUID key);
+    /** The rows in the order of the keys. They may have expired. Blocks, and throws an exception when the database does not tell. */
+    List<Optional<StoredReceipt>> find(List<StoredReceipt.Key> keys);
 
     /** Deletes all rows of a child, and returns whether it had any. Blocks, and fails like {@link #find}. */
     boolean erase(String child);

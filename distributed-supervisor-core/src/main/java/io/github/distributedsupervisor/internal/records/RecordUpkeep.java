@@ -42,6 +42,11 @@ public interface RecordUpkeep {
     /** Has the records behind these placeholders loaded again soon, because someone may have repaired or deleted their rows. */
     default void reloadUnreadable(List<ChildRecord> placeholders) {}
 
+    /** Replaces the record of a child without a host by one with another name, unless it has changed or that name has a row. Blocks. */
+    default boolean rename(ChildRecord child, ChildRecord renamed) {
+        throw new UnsupportedOperationException("only entities are renamed, which need a database");
+    }
+
     /**
      * Tries to put a purged tombstone in the place of an unreadable record. Returns false if that is never possible here.
      *

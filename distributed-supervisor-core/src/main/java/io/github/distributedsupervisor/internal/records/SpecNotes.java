@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param chosenIntensity the same for the restart limit, which then quarantines like any other
  * @param suspended whether the child must not start, because its declaration was removed
  * @param expireMillis how long the child must be idle before it is removed; 0 for never
- * @param owner the tenant that an entity belongs to, as in the header of a message; null for none
+ * @param owner the tenant that an entity belongs to, as {@code OwnerNote} writes it; null for none
  */
 public record SpecNotes(
         Origin origin,

@@ -20,7 +20,7 @@ public final class LogText {
     /** Causes can form a circle. */
     private static final int MOST_EXPLAINED = 20;
 
-    private static final Pattern QUOTED_NAME = Pattern.compile("(?<=')[\\w.:@~-]{1,200}+(?=')");
+    private static final Pattern QUOTED_NAME = Pattern.compile("(?<=')[\\w.:@~()-]{1,200}+(?=')");
 
     private LogText() {}
 

@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param settings the settings that must be the same on all nodes, as text
  * @param version increases with each change, so that a delayed announcement does not replace a newer one
  * @param electorate the nodes that a majority is calculated from, as this node knows them
- * @param types the types of children that it can run; null for all types
+ * @param types the types of children that it can run; null for all types. It also has the prefix of the names of
+ *     each type whose entities it keeps apart by tenant
  * @param time the cluster time in epoch millis; 0 when the node has no cluster time yet
  * @param format the newest format that it reads
  * @param standing null unless a database decides which nodes run children
@@ -35,13 +36,24 @@ public record Announcement(
         String bottleneck) {
 
     /** What this node announces: the newest format that it reads. */
-    public static final int FORMAT = 12;
+    public static final int FORMAT = 13;
+
+    /** The first format with tenants in names and keys. */
+    public static final int WITH_TENANTS = 13;
 
     /** What nodes of 0.7.0 announce. A node with a lower format must not share a cluster with this one. */
     private static final int OLDEST_FORMAT = 12;
 
     public static final String REMEDY =
             "To upgrade from a release before 0.7.0, stop all nodes, back up the tables, and then start the new ones";
+
+    public boolean hasType(String type) {
+        return types != null && types.contains(type);
+    }
+
+    public boolean knowsTenants() {
+        return format >= WITH_TENANTS;
+    }
 
     public boolean isTooOld() {
         return format < OLDEST_FORMAT;

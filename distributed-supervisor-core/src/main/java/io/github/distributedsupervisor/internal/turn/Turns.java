@@ -19,7 +19,6 @@ import io.github.distributedsupervisor.internal.turn.rules.TurnRules;
 import io.github.distributedsupervisor.internal.turn.rules.TurnRules.End;
 import io.github.distributedsupervisor.internal.turn.rules.TurnRules.Instance;
 import io.github.distributedsupervisor.internal.turn.rules.TurnRules.Saved;
-import io.github.distributedsupervisor.internal.turn.state.EntityOwner;
 import io.github.distributedsupervisor.internal.turn.state.InstanceState;
 import io.github.distributedsupervisor.internal.turn.state.Reminders;
 import io.github.distributedsupervisor.internal.turn.transactions.NotCommittedException;
@@ -69,7 +68,7 @@ public final class Turns {
     /** When the method of the current durable message has begun, in nanoseconds. */
     private long beganAt;
 
-    public Turns(InstanceParts parts, InstanceState state, Reminders reminders, TurnEnds ends, EntityOwner owner) {
+    public Turns(InstanceParts parts, InstanceState state, Reminders reminders, TurnEnds ends) {
         this.parts = parts;
         this.ends = ends;
         this.child = parts.child();
@@ -80,7 +79,7 @@ public final class Turns {
         this.open = new OpenTurns(parts);
         this.queue = new TransactionQueue(parts);
         this.shared = new SharedCommit(parts, changes, commits, queue);
-        this.first = new FirstTurn(parts, commits, owner);
+        this.first = new FirstTurn(parts, commits);
     }
 
     public void take(Work work) {
@@ -260,22 +259,7 @@ public final class Turns {
             turn = endOf(work, null, e, outcome);
             work.ended(turn);
         }
-        if (first.isOnlyOfTenant(work) && (FirstTurn.hasFailed(work, turn) || hasOnlySearched(work, turn))) {
-            sent.clear();
-            ends.warnOf(work, turn);
-            first.removeChild(work, turn.failure());
-        } else {
-            carryOut(work, turn);
-        }
-    }
-
-    private boolean hasOnlySearched(Work work, EndOfTurn turn) {
-        Method method = work.method();
-        return FirstTurn.hasFoundNothing(work, turn)
-                && method != null
-                && isReadOnly(method)
-                && sent.isEmpty()
-                && !reminders.anyUncommitted();
+        carryOut(work, turn);
     }
 
     /** Refuses the changes of a read-only method of an entity, because JPA discards its part of them silently. */

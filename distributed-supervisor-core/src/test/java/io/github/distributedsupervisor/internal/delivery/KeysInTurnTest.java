@@ -35,6 +35,17 @@ class KeysInTurnTest {
 
     /** Counts the keys that it gives out. */
     private static final class Table implements KeyRows {
+
+        @Override
+        public List<Keyed> withPlainKeys(String receiver, int limit) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public void replaceKeys(Map<Long, Long> keys) {
+            throw new UnsupportedOperationException();
+        }
+
         final NavigableMap<Long, NavigableSet<Long>> due = new TreeMap<>();
         final Set<Long> held = new HashSet<>();
         final Set<Long> failed = new HashSet<>();

@@ -206,7 +206,7 @@ final class AccountCallers {
             OnceCall call =
                     OnceCall.of(METHODS.get(message[0]), null, message, Map.of(), AccountProcess.RULES, Account.CODEC);
             long now = asker.time().epochMillis();
-            return call.replyAfterEnd(tombstone, asker.records().receipts(), Account.NAME, now);
+            return call.replyAfterEnd(tombstone, asker.records().receipts(), Account.NAME, Account.NAME, now);
         }
 
         private void send(long own, SimulatedNode asker, String host) {
@@ -283,7 +283,9 @@ final class AccountCallers {
                 node.authority()::isCutOff,
                 node.host()::confirmation,
                 (name, creates) -> wake.apply(new ChildRequest.Wake(name, creates)),
-                node.threads().timer());
+                node.threads().timer(),
+                AccountProcess.RULES.contexts().tenants(),
+                Runnable::run);
     }
 
     private static CompletableFuture<NodeReply> wake(SimulatedNode node, ChildRequest.Wake request) {

@@ -5,6 +5,7 @@ import io.github.distributedsupervisor.internal.bridge.MessageTable;
 import io.github.distributedsupervisor.internal.bridge.RequestThreads;
 import io.github.distributedsupervisor.internal.calls.Channels;
 import io.github.distributedsupervisor.internal.calls.RequestLimit;
+import io.github.distributedsupervisor.internal.calls.TenantScope;
 import io.github.distributedsupervisor.internal.calls.content.Envelope;
 import io.github.distributedsupervisor.internal.calls.content.Reply;
 import io.github.distributedsupervisor.internal.cluster.MemberListener;
@@ -64,7 +65,14 @@ final class NodeMessages implements MemberListener {
         office = new PostOffice(context, table, channels, node.host(), TYPES);
         node.links.follow(office);
         MessageSender.Parts parts = new MessageSender.Parts(
-                context, TYPES, node.host(), AccountProcess.RULES.contexts(), null, table, office, null);
+                context,
+                TYPES,
+                node.host(),
+                new TenantScope(TYPES, AccountProcess.RULES.contexts()),
+                null,
+                table,
+                office,
+                null);
         account = new MessageSender(parts, Duration.ZERO).to(SimulatedClients.TYPE, "account", AccountMessages.class);
     }
 

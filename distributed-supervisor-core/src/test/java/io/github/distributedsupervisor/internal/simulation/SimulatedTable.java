@@ -4,7 +4,6 @@ import io.github.distributedsupervisor.internal.bridge.StoredChild;
 import io.github.distributedsupervisor.internal.bridge.StoredReceipt;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Phase;
-import io.github.distributedsupervisor.internal.records.rows.ReceiptTable;
 import io.github.distributedsupervisor.internal.records.rows.RowTable;
 import io.github.distributedsupervisor.internal.simulation.TurnReferee.Turn;
 import java.util.ArrayList;
@@ -150,7 +149,7 @@ final class SimulatedTable {
     /** Returns what restores all rows and the table as they are now. */
     Runnable backUp() {
         List<StoredChild> rows = List.copyOf(simulation.database.children.values());
-        Map<ReceiptTable.Key, StoredReceipt> receipts = Map.copyOf(simulation.database.receipts);
+        Map<StoredReceipt.Key, StoredReceipt> receipts = Map.copyOf(simulation.database.receipts);
         List<Turn> turns = List.copyOf(committed);
         Turn then = current;
         return () -> {

@@ -1,9 +1,9 @@
 package io.github.distributedsupervisor.internal.simulation;
 
+import io.github.distributedsupervisor.internal.bridge.StoredReceipt;
 import io.github.distributedsupervisor.internal.calls.content.OnceMethod;
 import io.github.distributedsupervisor.internal.calls.content.ValueHash;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
-import io.github.distributedsupervisor.internal.records.rows.ReceiptTable;
 import io.github.distributedsupervisor.internal.time.RunPlanner;
 import io.github.distributedsupervisor.internal.turn.state.Receipts;
 import java.util.ArrayList;
@@ -215,7 +215,7 @@ final class TurnReferee {
         if (simulation.database != null) {
             for (int key : keptUntil.keySet()) {
                 UUID hash = IDS.computeIfAbsent(key, TurnReferee::idOf).source();
-                keys.set(key, simulation.database.receipts.containsKey(new ReceiptTable.Key(Account.NAME, hash)));
+                keys.set(key, simulation.database.receipts.containsKey(new StoredReceipt.Key(Account.NAME, hash)));
             }
         }
         return keys;

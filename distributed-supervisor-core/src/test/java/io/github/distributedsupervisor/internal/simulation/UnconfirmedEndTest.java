@@ -77,7 +77,9 @@ class UnconfirmedEndTest {
                 () -> false,
                 () -> leaseRound,
                 (name, creates) -> CompletableFuture.completedFuture(NodeReply.NONE),
-                node.threads().timer());
+                node.threads().timer(),
+                AccountProcess.RULES.contexts().tenants(),
+                Runnable::run);
         return Finder.find(whereabouts, NAME, false);
     }
 

@@ -4,7 +4,7 @@ import io.github.distributedsupervisor.ChildStatus;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.boot.actuate.SupervisorViews.Outcome;
 import io.github.distributedsupervisor.exception.SupervisorException;
-import io.github.distributedsupervisor.internal.bridge.Outsiders;
+import io.github.distributedsupervisor.internal.bridge.OperatorAccess;
 import io.github.distributedsupervisor.operations.SavedState;
 import io.github.distributedsupervisor.operations.StateNode;
 import java.util.Map;
@@ -37,7 +37,7 @@ record StateViews(ApplicationEventPublisher publisher) {
         Optional<SavedState> saved;
         try {
             saved = TypedNames.isName(name)
-                    ? Outsiders.asOperator(() -> supervisor.operations().state(name))
+                    ? OperatorAccess.get(() -> supervisor.operations().state(name))
                     : Optional.empty();
         } catch (SupervisorException e) {
             return Outcome.late(ACTION, name, String.valueOf(e.getMessage()));

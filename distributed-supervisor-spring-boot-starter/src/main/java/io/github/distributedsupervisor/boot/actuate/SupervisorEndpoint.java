@@ -14,7 +14,7 @@ import io.github.distributedsupervisor.boot.actuate.SupervisorViews.Summary;
 import io.github.distributedsupervisor.exception.ChildStartException;
 import io.github.distributedsupervisor.exception.NodeUnavailableException;
 import io.github.distributedsupervisor.exception.SupervisorException;
-import io.github.distributedsupervisor.internal.bridge.Outsiders;
+import io.github.distributedsupervisor.internal.bridge.OperatorAccess;
 import io.github.distributedsupervisor.operations.ChildQuery;
 import io.github.distributedsupervisor.operations.HistoryEvent;
 import io.github.distributedsupervisor.operations.MessageOperations;
@@ -157,7 +157,8 @@ public final class SupervisorEndpoint {
                     type,
                     node,
                     limit == null ? ChildQuery.ALL.limit() : limit,
-                    after);
+                    after,
+                    null);
             List<HistoryEvent> latest = events == null || events <= 0 ? List.of() : latest(found, events);
             return Summary.of(
                     found.name(), found.operations(), ChildOrder.of(sort).find(found.operations(), query), latest);
@@ -328,7 +329,7 @@ public final class SupervisorEndpoint {
         try {
             BooleanSupplier act = finder.apply(found);
             return outcome(
-                    found, security, action, EntityName.readable(child), () -> Outsiders.asOperator(act::getAsBoolean));
+                    found, security, action, EntityName.readable(child), () -> OperatorAccess.get(act::getAsBoolean));
         } catch (IllegalArgumentException e) {
             throw invalid(e);
         }

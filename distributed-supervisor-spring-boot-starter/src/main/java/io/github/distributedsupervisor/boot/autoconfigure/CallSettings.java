@@ -2,7 +2,6 @@ package io.github.distributedsupervisor.boot.autoconfigure;
 
 import io.github.distributedsupervisor.DistributedSupervisorBuilder;
 import io.github.distributedsupervisor.boot.internal.context.AuthenticationPropagator;
-import io.github.distributedsupervisor.boot.internal.context.OutsideCallers;
 import io.github.distributedsupervisor.boot.internal.context.PrincipalPropagator;
 import io.github.distributedsupervisor.boot.internal.context.Routers;
 import io.github.distributedsupervisor.boot.internal.context.SecurityPropagator;
@@ -89,7 +88,6 @@ final class CallSettings {
                 builder.propagate(new CarriedContext(propagator, needed ? Travel.ALWAYS : Travel.IF_POSSIBLE, role));
             }
         });
-        builder.propagate(OutsideCallers.propagator(isPresent(AUTHENTICATION) ? Security.of(beanFactory) : null));
         List<CarriedContext> ofStarter = Tenancy.of(builder).contexts();
         return () -> chooseTenant(builder, tenantKey, listed, excepted, ofStarter);
     }
@@ -120,7 +118,6 @@ final class CallSettings {
         WithoutDefault tenant = choice.tenant();
         if (tenant != null) {
             checks.add(tenant::defaults);
-            OutsideCallers.watch();
         }
         asksRouters |= isPresent(Routers.CLASS_NAME) && !excepted.contains(TenantCheck.NAME);
         if (!excepted.contains(ALL)) {

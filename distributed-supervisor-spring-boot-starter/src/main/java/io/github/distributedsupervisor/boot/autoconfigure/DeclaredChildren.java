@@ -11,6 +11,7 @@ import io.github.distributedsupervisor.boot.internal.jdbc.JdbcClusterDatabase;
 import io.github.distributedsupervisor.boot.internal.setup.InvalidSupervisorSetupException;
 import io.github.distributedsupervisor.exception.ChildAlreadyStartedException;
 import io.github.distributedsupervisor.exception.InvalidMessageException;
+import io.github.distributedsupervisor.internal.bridge.OperatorAccess;
 import io.github.distributedsupervisor.internal.support.BackOff;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.operations.NodeReport;
@@ -164,7 +165,7 @@ final class DeclaredChildren {
             if (rows.hasRow(name)) {
                 return;
             }
-            if (supervisor.whereis(name).isEmpty()) {
+            if (OperatorAccess.get(() -> supervisor.whereis(name)).isEmpty()) {
                 LOGGER.info("Declared child {} starts anew, because the database has no row for it", spec);
                 attempt(spec, firstDelay);
                 return;

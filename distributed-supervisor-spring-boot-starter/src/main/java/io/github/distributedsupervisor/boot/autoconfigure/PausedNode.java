@@ -4,6 +4,7 @@ import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.SupervisorNode;
 import io.github.distributedsupervisor.boot.internal.DaemonThread;
 import io.github.distributedsupervisor.boot.internal.setup.ProcessRole;
+import io.github.distributedsupervisor.internal.bridge.OperatorAccess;
 import io.github.distributedsupervisor.internal.support.LogText;
 import java.time.Duration;
 import java.util.Collection;
@@ -119,7 +120,7 @@ final class PausedNode implements ApplicationListener<ApplicationContextEvent> {
                 drained.remove(supervisor);
                 return false;
             }
-            return !givesWay || supervisor.localChildren().isEmpty();
+            return !givesWay || OperatorAccess.get(supervisor::localChildren).isEmpty();
         } catch (RuntimeException e) {
             LOGGER.debug("This node cannot be drained or take children again yet", e);
             return true; // the timer tries again

@@ -1,7 +1,6 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
 import io.github.distributedsupervisor.boot.DistributedSupervisorCustomizer;
-import io.github.distributedsupervisor.boot.internal.context.ReactiveRequests;
 import io.github.distributedsupervisor.boot.internal.web.ReactiveProblems;
 import io.github.distributedsupervisor.boot.internal.web.ResponseForm;
 import io.github.distributedsupervisor.boot.internal.web.ServletProblems;
@@ -67,12 +66,6 @@ class ProblemDetailsAutoConfiguration {
         @Bean
         ReactiveProblems supervisorProblems() {
             return new ReactiveProblems();
-        }
-
-        @Bean
-        @ConditionalOnClass(name = "io.micrometer.context.ContextRegistry")
-        ReactiveRequests supervisorRequests() {
-            return new ReactiveRequests();
         }
     }
 }

@@ -95,8 +95,8 @@ abstract class RowTableContract {
         return new StoredReceipt(new UUID(-1, key), expiresAt, new byte[] {(byte) expiresAt, -1, 0});
     }
 
-    private static ReceiptTable.Key key(String child, int key) {
-        return new ReceiptTable.Key(child, new UUID(-1, key));
+    private static StoredReceipt.Key key(String child, int key) {
+        return new StoredReceipt.Key(child, new UUID(-1, key));
     }
 
     @ParameterizedTest

@@ -6,14 +6,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
+import io.github.distributedsupervisor.ChildInfo;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.EntityName;
 import io.github.distributedsupervisor.boot.released.TenantsFixtureWriter.Contract;
+import io.github.distributedsupervisor.boot.released.TenantsFixtureWriter.Letter;
 import io.github.distributedsupervisor.boot.released.TenantsFixtureWriter.Tenant;
 import io.github.distributedsupervisor.exception.ChildNotFoundException;
 import io.github.distributedsupervisor.exception.OtherTenantException;
 import io.github.distributedsupervisor.exception.RequestKeyException;
 import io.github.distributedsupervisor.internal.bridge.DelayedMessages;
+import io.github.distributedsupervisor.operations.ChildQuery;
 import io.github.distributedsupervisor.operations.ChildReport.ScheduleReport;
 import io.github.distributedsupervisor.operations.MessageBacklog;
 import io.github.distributedsupervisor.operations.MessageOperations;
@@ -22,6 +25,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
 
@@ -53,11 +57,10 @@ class ReleasedTenantsTest {
             supervisor = node.getBean(DistributedSupervisor.class);
             messages = supervisor.operations().messages();
 
+            checkThatOnlyItsOwnTenantHoldsBackAnEvent(node);
             checkOwners();
             checkReceipts();
-            assertThat(filed())
-                    .as("no retry has run, and no event has passed its key")
-                    .isEmpty();
+            assertThat(filed()).as("no retry has run").isEmpty();
             checkRecurringReminders();
             checkKeyedEvents();
             checkDelayedAndNamed();
@@ -68,10 +71,17 @@ class ReleasedTenantsTest {
 
     private void checkOwners() {
         Tenant.as("globex", () -> {
-            assertThatThrownBy(() -> existing("contract", "1001").clauses()).isInstanceOf(OtherTenantException.class);
-            assertThatThrownBy(() -> existing("draft", "acme/4711").clauses()).isInstanceOf(OtherTenantException.class);
-            assertThat(existing("draft", "2002").clauses()).containsExactly("of globex");
+            assertThatThrownBy(() -> existing("contract", "1001").clauses()).isInstanceOf(ChildNotFoundException.class);
+            assertThatThrownBy(() -> existing("draft", "acme/4711").clauses())
+                    .isInstanceOf(ChildNotFoundException.class);
             assertThat(existing("tariff", "basic").clauses()).containsExactly("rate of acme", "rate of globex");
+            assertThat(supervisor.operations().children(ChildQuery.ALL).items())
+                    .extracting(ChildInfo::name)
+                    .containsExactly("draft:2002");
+            assertThatThrownBy(() -> supervisor
+                            .entity("draft", "imported", Contract.class)
+                            .clauses())
+                    .hasMessageContaining("assignTenant(\"draft:imported\", tenant)");
         });
         Tenant.as("acme", () -> {
             assertThat(existing("contract", "1001").clauses())
@@ -80,7 +90,29 @@ class ReleasedTenantsTest {
                             .toList());
             assertThat(existing("draft", "acme/4711").clauses()).containsExactly("of acme");
         });
-        assertThat(existing("draft", "imported").clauses()).containsExactly("of nobody");
+        await("nobody has called it").until(() -> storedNames().contains("draft:~(globex)2002"));
+        assertThatThrownBy(() -> existing("draft", "imported").clauses()).isInstanceOf(OtherTenantException.class);
+
+        assertThat(supervisor.operations().assignTenant("draft:imported", "acme"))
+                .isTrue();
+
+        Tenant.as(
+                "acme",
+                () -> assertThat(existing("draft", "imported").clauses()).containsExactly("of nobody"));
+        Tenant.as(
+                "globex", () -> assertThat(existing("draft", "2002").clauses()).containsExactly("of globex"));
+        assertThat(storedNames())
+                .containsExactlyInAnyOrder(
+                        "contract:~(acme)1001",
+                        "draft:~(acme)acme~2F4711",
+                        "draft:~(acme)imported",
+                        "draft:~(globex)2002",
+                        "tariff:basic",
+                        "letter:events");
+    }
+
+    private List<String> storedNames() {
+        return sql.queryForList("SELECT child_name FROM supervised_child WHERE phase <> 'REMOVED'", String.class);
     }
 
     private void checkReceipts() {
@@ -102,11 +134,20 @@ class ReleasedTenantsTest {
                 "globex",
                 () -> assertThat(existing("tariff", "basic").sign("key of globex", "rate of globex"))
                         .isEqualTo(2));
-        assertThat(existing("draft", "imported").sign("key", "of nobody")).isOne();
+        Tenant.as(
+                "globex",
+                () -> assertThatThrownBy(() -> existing("contract", "ended").end("last"))
+                        .isInstanceOf(ChildNotFoundException.class));
+        Tenant.current().set("acme"); // the job that has made this request had no user
+        try {
+            assertThat(existing("draft", "imported").sign("key", "of nobody")).isOne();
+        } finally {
+            Tenant.current().remove();
+        }
     }
 
     private void checkRecurringReminders() {
-        String draft = EntityName.of("draft", "acme/4711");
+        String draft = EntityName.ofTenant("acme", "draft:acme/4711");
         assertThat(supervisor.operations().runNow(draft, "bill")).isTrue();
 
         awaitFiled("bill acme/4711 / acme");
@@ -114,26 +155,37 @@ class ReleasedTenantsTest {
                 .extracting(ScheduleReport::name, ScheduleReport::schedule)
                 .containsExactlyInAnyOrder(
                         tuple("bill", TenantsFixtureWriter.MONTHLY), tuple("audit", TenantsFixtureWriter.QUARTERLY));
-        assertThat(supervisor.operations().child("contract:1001").orElseThrow().schedules())
+        assertThat(supervisor
+                        .operations()
+                        .child("contract:~(acme)1001")
+                        .orElseThrow()
+                        .schedules())
                 .extracting(ScheduleReport::schedule)
                 .containsExactly(TenantsFixtureWriter.MONTHLY);
+    }
+
+    private void checkThatOnlyItsOwnTenantHoldsBackAnEvent(ApplicationContext node) {
+        Tenant.as("acme", () -> node.publishEvent(new Letter("1001", "later")));
+        Tenant.as("globex", () -> node.publishEvent(new Letter("1001", "fourth")));
+
+        assertThat(awaitFiled("third" + OF_GLOBEX, "fourth" + OF_GLOBEX)).startsWith("third" + OF_GLOBEX);
     }
 
     private void checkKeyedEvents() {
         sql.update("DELETE FROM returned");
         messages.repeatAll("letter");
 
-        assertThat(awaitFiled("first" + OF_ACME, "second" + OF_ACME, "third" + OF_GLOBEX))
+        assertThat(awaitFiled("first" + OF_ACME, "second" + OF_ACME, "later" + OF_ACME))
                 .map(line -> line.substring(0, line.indexOf(' ')))
-                .containsExactly("first", "second", "third");
+                .containsExactly("first", "second", "later");
     }
 
     private void checkDelayedAndNamed() {
         Tenant.as("acme", () -> {
             supervisor.events().cancel("nudge/2");
             supervisor.messages().cancel("renewal");
+            supervisor.events().cancel("nudge/4");
         });
-        supervisor.events().cancel("nudge/4");
 
         ((DelayedMessages) messages)
                 .releaseWithin(Duration.between(Instant.now(), Instant.parse("2100-01-05T00:00:00Z")));

@@ -61,11 +61,18 @@ final class TenantsFixtureWriter {
     @Profile(PROFILE)
     @Component
     static class Tenant implements ThreadLocalAccessor<String> {
-        private static final ThreadLocal<String> CURRENT = new ThreadLocal<>();
+        /** The applications without tenants scan this package too, and a static {@code ThreadLocal} would refuse their start. */
+        private record Holder(ThreadLocal<String> tenant) {}
+
+        private static final Holder HOLDER = new Holder(new ThreadLocal<>());
+
+        static ThreadLocal<String> current() {
+            return HOLDER.tenant();
+        }
 
         /** Runs code for a tenant, and for its user {@code clerk@TENANT}. */
         static void as(String tenant, Runnable code) {
-            CURRENT.set(tenant);
+            current().set(tenant);
             SecurityContextHolder.getContext()
                     .setAuthentication(UsernamePasswordAuthenticationToken.authenticated(
                             "clerk@" + tenant, null, AuthorityUtils.createAuthorityList("ROLE_CLERK")));
@@ -73,7 +80,7 @@ final class TenantsFixtureWriter {
                 code.run();
             } finally {
                 SecurityContextHolder.clearContext();
-                CURRENT.remove();
+                current().remove();
             }
         }
 
@@ -84,17 +91,17 @@ final class TenantsFixtureWriter {
 
         @Override
         public String getValue() {
-            return CURRENT.get();
+            return current().get();
         }
 
         @Override
         public void setValue(String tenant) {
-            CURRENT.set(tenant);
+            current().set(tenant);
         }
 
         @Override
         public void setValue() {
-            CURRENT.remove();
+            current().remove();
         }
     }
 
@@ -206,7 +213,7 @@ final class TenantsFixtureWriter {
             sql.update(
                     "INSERT INTO filed (text, tenant, author) VALUES (?, ?, ?)",
                     text,
-                    Tenant.CURRENT.get(),
+                    Tenant.current().get(),
                     user == null ? null : user.getName() + " " + user.getAuthorities());
         }
     }

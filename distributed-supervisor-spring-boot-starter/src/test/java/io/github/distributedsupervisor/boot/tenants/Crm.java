@@ -1,7 +1,6 @@
 package io.github.distributedsupervisor.boot.tenants;
 
 import io.github.distributedsupervisor.Cast;
-import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.ChildContext;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.Due;
@@ -15,8 +14,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.NoSuchElementException;
-import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -27,14 +25,8 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.mock.web.MockHttpServletRequest;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
-import org.springframework.security.authentication.TestingAuthenticationToken;
-import org.springframework.security.core.context.SecurityContextHolder;
-import org.springframework.transaction.annotation.Transactional;
-import org.springframework.web.context.request.RequestContextHolder;
-import org.springframework.web.context.request.ServletRequestAttributes;
 import reactor.core.publisher.Flux;
 
 /** An application with tenants, and without a setting for them. */
@@ -82,27 +74,12 @@ class Crm {
         });
     }
 
-    /** Runs the work in a web request. */
-    static void inRequest(Runnable work) {
-        RequestContextHolder.setRequestAttributes(new ServletRequestAttributes(new MockHttpServletRequest()));
-        try {
-            work.run();
-        } finally {
-            RequestContextHolder.resetRequestAttributes();
-        }
-    }
-
-    /** Runs the work for a logged-in user. */
-    static void forUser(Runnable work) {
-        SecurityContextHolder.getContext().setAuthentication(new TestingAuthenticationToken("ann", "", "USER"));
-        try {
-            work.run();
-        } finally {
-            SecurityContextHolder.clearContext();
-        }
-    }
-
     record Moved(String customer, String email) {}
+
+    record Letter(String address, String text) {}
+
+    /** The tenants and addresses whose letters fail, with a slash between them. */
+    static final Set<String> UNREACHABLE = ConcurrentHashMap.newKeySet();
 
     static class Moves {
 
@@ -110,6 +87,14 @@ class Crm {
 
         Moves(ObjectProvider<DistributedSupervisor> supervisor) {
             this.supervisor = supervisor;
+        }
+
+        @DurableEventListener(value = "letters", key = "#event.address")
+        void on(Letter letter) throws IOException {
+            if (UNREACHABLE.contains(TENANT.get() + "/" + letter.address())) {
+                throw new IOException("unreachable");
+            }
+            seenBy(letter.address()).add(letter.text() + " for " + TENANT.get());
         }
 
         @DurableEventListener("moves")
@@ -155,12 +140,17 @@ class Crm {
         /** Calls the customer that has the same id. */
         void changeCustomer(String email);
 
-        /** Changes the state, and then throws an exception. */
-        void fail(String email) throws IOException;
+        /** Returns the state before. */
+        String swap(@RequestKey String key, String email);
 
-        void failAfterCheckpoint(String email) throws IOException;
+        /** Throws an exception if the address is unreachable. */
+        void verify();
 
-        void failOnce(@RequestKey String key) throws IOException;
+        /** What the entity takes for its name and its id. */
+        List<String> identity();
+
+        /** Sends to itself from a thread without a tenant. */
+        void changeFromCallback(String email);
 
         String confirm(@RequestKey String key);
 
@@ -175,9 +165,6 @@ class Crm {
 
         /** Sends a message with this name, which waits for a day. */
         void nudge(String name);
-
-        /** Sends a message to itself, which waits for two seconds. */
-        void changeSoon(String email);
 
         void cancel(String name);
 
@@ -233,21 +220,28 @@ class Crm {
         }
 
         @Override
-        public void fail(String email) throws IOException {
+        public String swap(String key, String email) {
+            String before = state();
             setState(email);
-            throw new IOException("refused");
+            return before;
         }
 
         @Override
-        public void failAfterCheckpoint(String email) throws IOException {
-            setState(email);
-            context().checkpoint();
-            fail(email);
+        public void verify() {
+            if (UNREACHABLE.contains(TENANT.get() + "/" + id())) {
+                throw new IllegalStateException("unreachable");
+            }
         }
 
         @Override
-        public void failOnce(String key) throws IOException {
-            fail(key);
+        public List<String> identity() {
+            return List.of(context().name(), id());
+        }
+
+        @Override
+        public void changeFromCallback(String email) {
+            Customer self = context().self().as(Customer.class);
+            new Thread(null, () -> self.changeLater(email), "callback", 0, false).start();
         }
 
         @Override
@@ -289,14 +283,6 @@ class Crm {
         }
 
         @Override
-        public void changeSoon(String email) {
-            messages()
-                    .after(Duration.ofSeconds(2))
-                    .to("customer", id(), Customer.class)
-                    .change(email);
-        }
-
-        @Override
         public void cancel(String name) {
             messages().cancel(name);
         }
@@ -315,7 +301,7 @@ class Crm {
     @SupervisedEntity(value = "visitor", passivateAfter = "100ms", expireAfter = "1s")
     static class Visitor extends CustomerEntity {}
 
-    @SupervisedEntity(value = "supplier", sharedByTenants = true)
+    @SupervisedEntity(value = "supplier", sharedByTenants = true, passivateAfter = "${customers.sleep:2m}")
     static class SharedSupplier extends CustomerEntity {}
 
     @SupervisedEntity(value = "watched", passivateAfter = "")
@@ -324,64 +310,6 @@ class Crm {
         @Scheduled(fixedDelay = 100)
         void look() {
             seenBy(id()).add("timer for " + TENANT.get());
-        }
-    }
-
-    interface Invoice {
-        String text();
-
-        String crash();
-
-        Optional<String> find();
-
-        void pay();
-
-        @Cast
-        void payLater();
-    }
-
-    /** Loads a row that only acme can see. */
-    @SupervisedEntity(value = "invoice", answers = NoSuchElementException.class)
-    static class InvoiceEntity implements Child, Invoice {
-
-        private transient @Nullable String row;
-
-        @Override
-        public void onStart(ChildContext context) {
-            if (context.name().contains("reminding")) {
-                context.remind("dun", Duration.ofDays(30));
-            }
-            row = "acme".equals(TENANT.get()) ? "acme's invoice" : null;
-        }
-
-        @Override
-        public void onSchedule(Due due) {}
-
-        @Override
-        public String text() {
-            return find().orElseThrow();
-        }
-
-        @Override
-        public String crash() {
-            throw new ArithmeticException();
-        }
-
-        @Override
-        @Transactional(readOnly = true)
-        public Optional<String> find() {
-            return Optional.ofNullable(row);
-        }
-
-        @Override
-        @Transactional
-        public void pay() {
-            text();
-        }
-
-        @Override
-        public void payLater() {
-            text();
         }
     }
 

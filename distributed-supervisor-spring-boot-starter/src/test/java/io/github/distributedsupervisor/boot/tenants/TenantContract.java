@@ -1,12 +1,11 @@
 package io.github.distributedsupervisor.boot.tenants;
 
 import static io.github.distributedsupervisor.boot.tenants.Crm.as;
-import static io.github.distributedsupervisor.boot.tenants.Crm.forUser;
-import static io.github.distributedsupervisor.boot.tenants.Crm.inRequest;
 import static io.github.distributedsupervisor.boot.tenants.Crm.runAs;
 import static io.github.distributedsupervisor.boot.tenants.Crm.seenBy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.github.distributedsupervisor.ChildInfo;
 import io.github.distributedsupervisor.ChildSpec;
@@ -15,18 +14,20 @@ import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.DurableMessages;
 import io.github.distributedsupervisor.EntityName;
 import io.github.distributedsupervisor.boot.tenants.Crm.Customer;
-import io.github.distributedsupervisor.boot.tenants.Crm.Invoice;
+import io.github.distributedsupervisor.exception.ChildNotFoundException;
 import io.github.distributedsupervisor.exception.OtherTenantException;
 import io.github.distributedsupervisor.exception.RequestKeyException;
+import io.github.distributedsupervisor.operations.ChildQuery;
 import io.github.distributedsupervisor.operations.FailedMessage;
+import io.github.distributedsupervisor.operations.MessageOperations;
 import io.github.distributedsupervisor.test.TestSupervisor;
-import java.io.IOException;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
-import java.util.NoSuchElementException;
 import java.util.UUID;
-import java.util.function.Consumer;
-import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -71,70 +72,223 @@ abstract class TenantContract {
     private static void assertRefused(String tenant, Runnable work) {
         assertThatThrownBy(() -> runAs(tenant, work))
                 .isInstanceOf(OtherTenantException.class)
-                .hasMessageContainingAll("Put the tenant into the id", "sharedByTenants")
+                .hasMessageContaining(tenant == null ? "Set the tenant first" : "another")
                 .hasMessageNotContaining(EMAIL);
     }
 
     @Test
-    void anotherTenantNeitherReadsNorChangesTheEntity() {
+    void twoTenantsWithOneIdHaveTwoEntities() {
         Customer customer = ofAcme();
 
-        assertRefused("beta", customer::email);
-        assertRefused("beta", () -> customer.change("bob@beta.example"));
-        assertRefused("beta", () -> customer.emails().blockFirst());
-        assertRefused("beta", supervisor.existingEntity("customer", id, Customer.class)::email);
+        assertThat(as("beta", customer::email)).isEqualTo("none");
         runAs("beta", () -> customer.changeLater("bob@beta.example"));
 
-        assertThat(as("acme", customer::email)).isEqualTo(EMAIL);
+        assertThat(as("beta", () -> customer.emails().collectList().block())).containsExactly("bob@beta.example");
         assertThat(as("acme", () -> customer.emails().collectList().block())).containsExactly(EMAIL);
+        assertThat(as("beta", customer::identity)).containsExactly(name, id);
+        assertThatThrownBy(() -> as("gamma", supervisor.existingEntity("customer", id, Customer.class)::email))
+                .isInstanceOf(ChildNotFoundException.class);
     }
 
     @Test
-    void anotherTenantGetsNoAnswerFromAReceipt() {
-        Customer customer = ofAcme();
-        assertThat(as("acme", () -> customer.confirm("1"))).isEqualTo(EMAIL);
-        assertRefused("beta", () -> customer.confirm("1"));
+    void anImportedEntityIsItsTenantsWhoeverAsksFirst() {
+        as("acme", () -> supervisor.getOrStart(name, ChildSpec.of("customer")));
+        sendAs("acme", EMAIL);
 
-        assertThat(as("acme", () -> customer.close("2"))).isEqualTo(EMAIL);
-        assertThatThrownBy(() -> as("beta", () -> customer.close("2"))).isInstanceOf(RequestKeyException.class);
+        assertThat(as("beta", entity("customer")::email)).isEqualTo("none");
+        eventually(() -> assertThat(as("acme", entity("customer")::email)).isEqualTo(EMAIL));
     }
 
     @Test
-    void anotherTenantsMessageIsListedAsRefusedAndHoldsBackNoOther() {
+    void codeWithoutATenantReachesNoEntityAndCreatesNoTwin() {
+        Customer customer = ofAcme();
+        ChildSpec spec = ChildSpec.of("customer");
+
+        List.<Runnable>of(
+                        customer::email,
+                        () -> customer.changeLater("other"),
+                        () -> customer.emails().blockFirst(),
+                        () -> supervisor.send(name, "other"),
+                        () -> supervisor
+                                .child(EntityName.ofTenant("acme", name), Customer.class)
+                                .email(),
+                        () -> sendAs(null, "other"),
+                        () -> supervisor.getOrStart(name, spec),
+                        () -> supervisor.startChild(spec),
+                        () -> supervisor.whereis(name),
+                        () -> supervisor.update(spec.name(name)),
+                        () -> supervisor.terminateChild(name),
+                        () -> supervisor.operations().state(name),
+                        () -> supervisor.operations().restart(name),
+                        () -> supervisor.operations().purge(name))
+                .forEach(work -> assertRefused(null, work));
+
+        assertThat(supervisor.children().keySet())
+                .filteredOn(each -> each.contains(id))
+                .containsExactly("customer:~(acme)" + id);
+        assertThat(as("acme", customer::email)).isEqualTo(EMAIL);
+    }
+
+    @Test
+    void aThreadThatHasLostItsTenantIsRefused() {
+        Customer customer = ofAcme();
+        Executor pool = task -> new Thread(null, task, "pool", 0, false).start();
+
+        assertThatThrownBy(() -> as(
+                        "beta",
+                        () -> CompletableFuture.supplyAsync(customer::email, pool)
+                                .join()))
+                .hasCauseInstanceOf(OtherTenantException.class);
+    }
+
+    @Test
+    void aSharedEntityOrAListenerPassesOnOnlyTheTenantThatItGot() {
         Customer customer = ofAcme();
 
+        assertThatThrownBy(() -> entity("supplier").changeCustomer("other"))
+                .hasMessageContaining("Set the tenant first");
+        runAs("beta", () -> supervisor.events().publish(new Crm.Moved(id, "bob@beta.example")));
+
+        eventually(() -> assertThat(as("beta", customer::email)).isEqualTo("bob@beta.example"));
+        assertThat(as("acme", customer::email)).isEqualTo(EMAIL);
+    }
+
+    @Test
+    void anEntitysReferenceToItselfWorksOnAThreadWithoutATenant() {
+        Customer customer = ofAcme();
+
+        runAs("acme", () -> customer.changeFromCallback("new@acme.example"));
+
+        await().until(() -> as("acme", customer::email).equals("new@acme.example"));
+    }
+
+    @Test
+    void anotherTenantsOperationsLeaveTheEntityAlone() {
+        Customer customer = ofAcme();
+        assertThat(as("acme", () -> customer.close("last"))).isEqualTo(EMAIL);
+
+        assertThat(as("beta", () -> supervisor.operations().purge(name))).isFalse();
+        assertThat(as("acme", () -> customer.close("last"))).isEqualTo(EMAIL);
+        assertThat(as("beta", () -> customer.close("last"))).isEqualTo("none");
+
+        ofAcme();
+        assertThat(as("beta", () -> supervisor.terminateChild(name))).isFalse();
+        assertThat(as("beta", () -> supervisor.whereis(name))).isEmpty();
+        assertThat(as("beta", () -> supervisor.operations().state(name))).isEmpty();
+        String ofAcme = EntityName.ofTenant("acme", name);
+        assertRefused("beta", () -> supervisor.operations().state(ofAcme));
+        assertRefused("beta", () -> supervisor.child(ofAcme, Customer.class).email());
+        assertThat(as("beta", supervisor.entity("customer", "~(acme)" + id, Customer.class)::email))
+                .isEqualTo("none");
+        assertThat(as("acme", customer::email)).isEqualTo(EMAIL);
+    }
+
+    @Test
+    void anOperatorNamesTheTenant() {
+        ofAcme();
+        runAs("beta", () -> entity("customer").change("bob@beta.example"));
+        String ofAcme = EntityName.ofTenant("acme", name);
+
+        assertThat(supervisor.operations().state(ofAcme).orElseThrow().value()).isEqualTo(EMAIL);
+        assertThat(names(ChildQuery.ALL.prefix(name))).containsExactly(ofAcme, EntityName.ofTenant("beta", name));
+        assertThat(names(ChildQuery.ALL.contains(name).tenant("acme"))).containsExactly(ofAcme);
+        assertThat(names(ChildQuery.ALL.prefix(ofAcme))).containsExactly(ofAcme);
+        assertThat(supervisor.terminateChild(ofAcme)).isTrue();
+        assertThat(as("beta", entity("customer")::email)).isEqualTo("bob@beta.example");
+    }
+
+    private List<String> names(ChildQuery query) {
+        return supervisor.operations().children(query).items().stream()
+                .map(ChildInfo::name)
+                .toList();
+    }
+
+    @Test
+    void aTenantListsOnlyItsOwnChildren() {
+        ofAcme();
+        runAs(id, () -> {
+            entity("customer").change("own");
+            entity("supplier").change("shared");
+            supervisor.entity("branch-office", id + "/7", Customer.class).change("derived");
+        });
+        runAs(
+                "acme",
+                () -> supervisor
+                        .entity("branch-office", "acme/" + id, Customer.class)
+                        .change(EMAIL));
+
+        assertThat(as(id, () -> names(ChildQuery.ALL))).containsExactly("branch-office:" + id + "/7", name);
+        assertThat(as(
+                        id,
+                        () -> supervisor
+                                .operations()
+                                .children(ChildQuery.ALL.limit(1))
+                                .total()))
+                .isEqualTo(2);
+        assertThat(as(id, supervisor::children)).containsOnlyKeys(name, EntityName.of("branch-office", id + "/7"));
+        assertThat(as("beta", () -> names(ChildQuery.ALL.contains(id)))).isEmpty();
+        assertRefused("beta", () -> names(ChildQuery.ALL.tenant("acme")));
+    }
+
+    @Test
+    void aFailingMessageHoldsBackAndShowsNothingToAnotherTenant() {
+        Crm.UNREACHABLE.add("acme/" + id);
+        runAs(
+                "acme",
+                () -> supervisor.messages().to("customer", id, Customer.class).verify());
         sendAs("beta", "bob@beta.example");
-        eventually(() -> assertThat(test.failedMessages())
-                .filteredOn(failed -> failed.receiver().equals(name))
-                .singleElement()
-                .satisfies(failed -> {
-                    assertThat(failed.status()).isEqualTo(FailedMessage.Status.REFUSED);
-                    assertThat(failed.toString()).contains("belongs to another tenant");
-                }));
-        assertThat(customer.email()).isEqualTo(EMAIL);
+        MessageOperations messages = supervisor.operations().messages();
 
-        sendAs("acme", "new@acme.example");
-        eventually(() -> assertThat(customer.email()).isEqualTo("new@acme.example"));
+        eventually(() -> assertThat(as("acme", () -> messages.failedOf(name)))
+                .extracting(FailedMessage::receiver)
+                .containsExactly(name));
+        eventually(() -> assertThat(as("beta", entity("customer")::email)).isEqualTo("bob@beta.example"));
+        long failed = as("acme", () -> messages.failedOf(name)).get(0).id();
+
+        assertThat(as("beta", () -> messages.failed(100))).isEmpty();
+        assertThat(as("beta", () -> messages.discard(failed))).isFalse();
+        assertThat(as("beta", () -> messages.discardAll("customer"))).isZero();
+        assertThat(as("acme", () -> messages.discard(failed))).isTrue();
     }
 
     @Test
-    void anotherTenantNeitherEndsNorInspectsTheEntity() {
-        Customer customer = ofAcme();
+    void aFailingEventHoldsBackOnlyItsOwnTenantsKey() {
+        Crm.UNREACHABLE.add("acme/" + id);
+        List.of("first", "second")
+                .forEach(text -> runAs("acme", () -> supervisor.events().publish(new Crm.Letter(id, text))));
+        List<String> ofBeta =
+                IntStream.range(0, 20).mapToObj(i -> i + " for beta").toList();
+        IntStream.range(0, 20)
+                .forEach(i -> runAs("beta", () -> supervisor.events().publish(new Crm.Letter(id, "" + i))));
 
-        assertRefused("beta", () -> supervisor.terminateChild(name));
-        assertRefused("beta", () -> supervisor.update(ChildSpec.of("customer").name(name)));
-        assertRefused("beta", () -> supervisor.operations().purge(name));
-        assertRefused("beta", () -> supervisor.operations().state(name));
-        assertRefused("beta", () -> supervisor.operations().replaceState(name, "1", "bob@beta.example"));
+        eventually(() -> assertThat(seenBy(id)).isEqualTo(ofBeta));
 
-        runAs("acme", () -> supervisor.update(ChildSpec.of("customer").name(name)));
-        assertRefused("beta", customer::email);
-        assertThat(as("acme", () -> supervisor.operations().state(name))).isPresent();
+        Crm.UNREACHABLE.remove("acme/" + id);
+        eventually(() -> {
+            as("acme", () -> supervisor.operations().messages().repeatAll("letters"));
+            assertThat(seenBy(id)).hasSize(22).endsWith("first for acme", "second for acme");
+        });
+    }
+
+    @Test
+    void twoTenantsWithOneRequestKeyMakeTwoRequestsToASharedEntity() {
+        Customer supplier = entity("supplier");
+
+        for (int attempt = 0; attempt < 2; attempt++) {
+            assertThat(as("acme", () -> supplier.swap("1", "acme"))).isEqualTo("none");
+            assertThat(as("beta", () -> supplier.swap("1", "beta"))).isEqualTo("acme");
+            assertThat(supplier.swap("1", "nobody")).isEqualTo("beta");
+            eventually(() -> assertThat(
+                            supervisor.whereis(EntityName.of("supplier", id)).map(ChildInfo::status))
+                    .contains(ChildStatus.PASSIVE));
+        }
+        assertThatThrownBy(() -> as("beta", () -> supplier.swap("1", "other"))).isInstanceOf(RequestKeyException.class);
+        assertThat(supplier.email()).isEqualTo("nobody");
     }
 
     @Test
     void onStartAndRemindersRunForTheOwner() {
-        ofAcme().remindIn(Duration.ofMillis(500));
+        runAs("acme", () -> entity("customer").remindIn(Duration.ofMillis(500)));
 
         eventually(() -> assertThat(seenBy(id)).containsOnly("start for acme", "reminder for acme"));
     }
@@ -144,178 +298,28 @@ abstract class TenantContract {
         sendAs("acme", EMAIL);
 
         eventually(() -> assertThat(seenBy(id)).containsOnly("start for acme"));
-        assertRefused("beta", entity("customer")::email);
     }
 
     @Test
-    void theTenantThatStartsAnEntityIsTheOwner() {
-        as("acme", () -> supervisor.getOrStart(name, ChildSpec.of("customer")));
+    void idsKeepTheirLengthBesideTheLongestTenants() {
+        for (String tenant : List.of(id, "https://login.example/realms/" + id)) {
+            for (String longId : List.of(id + "ä".repeat(46), id + "x".repeat(155))) {
+                Customer customer = supervisor.entity("customer", longId, Customer.class);
+                runAs(
+                        tenant,
+                        () -> supervisor
+                                .messages()
+                                .to("customer", longId, Customer.class)
+                                .change(tenant));
 
-        assertRefused("beta", entity("customer")::email);
-        assertThat(seenBy(id)).containsOnly("start for acme");
-    }
-
-    @Test
-    void workWithoutATenantReachesTheEntityWhichRunsForItsOwner() {
-        Customer customer = ofAcme();
-
-        assertThat(customer.email()).isEqualTo(EMAIL);
-        assertThat(customer.tenant()).isEqualTo("acme");
-        assertThat(supervisor.operations().state(name)).isPresent();
-    }
-
-    private static void assertRefusedWithoutTenant(Runnable work) {
-        for (Consumer<Runnable> outsider : List.<Consumer<Runnable>>of(Crm::inRequest, Crm::forUser)) {
-            assertThatThrownBy(() -> outsider.accept(work))
-                    .isInstanceOf(OtherTenantException.class)
-                    .hasMessageContainingAll("Set the tenant", "publishes an event");
+                eventually(() -> assertThat(seenBy(longId)).contains("start for " + tenant));
+                eventually(() -> assertThat(as(tenant, customer::email)).isEqualTo(tenant));
+                assertThat(as(tenant, customer::identity)).containsExactly(EntityName.of("customer", longId), longId);
+                assertThat(as("beta", customer::identity)).endsWith(longId);
+                assertThat(as(tenant, () -> names(ChildQuery.ALL.prefix("customer:" + id))))
+                        .contains("customer:" + longId);
+            }
         }
-    }
-
-    @Test
-    void aRequestOrUserWithoutATenantReachesNoEntityOfATenant() {
-        Customer customer = ofAcme();
-
-        assertRefusedWithoutTenant(customer::email);
-        assertRefusedWithoutTenant(() -> customer.change("bob@beta.example"));
-        assertRefusedWithoutTenant(() -> customer.emails().blockFirst());
-        assertRefusedWithoutTenant(() -> supervisor.terminateChild(name));
-        assertRefusedWithoutTenant(() -> supervisor.operations().state(name));
-        inRequest(() -> customer.changeLater("bob@beta.example"));
-        forUser(() -> supervisor.messages().to("customer", id, Customer.class).change("bob@beta.example"));
-
-        eventually(() -> assertThat(test.failedMessages())
-                .filteredOn(failed -> failed.receiver().equals(name))
-                .singleElement()
-                .satisfies(failed -> assertThat(failed.toString()).contains("REFUSED", "Set the tenant")));
-        inRequest(() -> forUser(() -> assertThat(as("acme", customer::email)).isEqualTo(EMAIL)));
-    }
-
-    @Test
-    void aRequestWithoutATenantReachesASharedEntityButNoOtherThroughIt() {
-        Customer customer = ofAcme();
-        Customer supplier = entity("supplier");
-
-        inRequest(() -> assertThat(supplier.email()).isEqualTo("none"));
-        assertThatThrownBy(() -> inRequest(() -> supplier.changeCustomer("bob@beta.example")))
-                .hasMessageContaining("Set the tenant");
-        assertThat(customer.email()).isEqualTo(EMAIL);
-
-        supplier.changeCustomer("job@acme.example");
-        assertThat(customer.email()).isEqualTo("job@acme.example");
-    }
-
-    @Test
-    void aRequestWithoutATenantReachesAnEntityWithoutAnOwner() {
-        inRequest(() -> entity("customer").change(EMAIL));
-
-        forUser(() -> assertThat(entity("customer").email()).isEqualTo(EMAIL));
-    }
-
-    @Test
-    void anAdoptedEntityGetsWhatItHasSentToItselfForARequestWithoutATenant() {
-        Customer customer = entity("customer");
-        inRequest(() -> customer.changeSoon(EMAIL));
-
-        assertThat(as("acme", customer::tenant)).isEqualTo("acme");
-
-        eventually(() -> assertThat(customer.email()).isEqualTo(EMAIL));
-    }
-
-    @Test
-    void theListenerOfAWebhookReachesTheEntityOfATenant() {
-        Customer customer = ofAcme();
-
-        inRequest(() -> forUser(() -> supervisor.events().publish(new Crm.Moved(id, "new@acme.example"))));
-
-        eventually(() -> assertThat(customer.email()).isEqualTo("new@acme.example"));
-    }
-
-    @Test
-    void anEntityWithoutAnOwnerGoesToTheFirstTenantThatReachesIt() {
-        Customer customer = entity("customer");
-        customer.change(EMAIL);
-        assertThat(customer.tenant()).isNull();
-
-        assertThat(as("acme", customer::tenant)).isEqualTo("acme");
-        assertRefused("beta", customer::email);
-
-        customer.remindIn(Duration.ofMillis(500));
-        eventually(() -> assertThat(seenBy(id)).contains("reminder for acme"));
-        assertRefused("beta", customer::email);
-    }
-
-    private static void assertFails(String tenant, Class<? extends Exception> type, ThrowingCallable call) {
-        runAs(tenant, () -> assertThatThrownBy(call).isInstanceOf(type));
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"", "reminding"})
-    void aCreatingCallThatFailsOrFindsNothingLeavesTheIdFree(String kind) {
-        List<Consumer<Invoice>> attempts = List.of(
-                invoice -> assertThatThrownBy(invoice::text).isInstanceOf(NoSuchElementException.class),
-                invoice -> assertThatThrownBy(invoice::pay).isInstanceOf(NoSuchElementException.class),
-                invoice -> assertThatThrownBy(invoice::crash).isInstanceOf(ArithmeticException.class),
-                invoice -> assertThat(invoice.find()).isEmpty(),
-                Invoice::payLater);
-        for (Consumer<Invoice> attempt : attempts) {
-            Invoice invoice = supervisor.entity(Invoice.class, id + kind + attempts.indexOf(attempt));
-            runAs("beta", () -> attempt.accept(invoice));
-            runAs("beta", () -> attempt.accept(invoice));
-
-            assertThat(as("acme", invoice::text)).isEqualTo("acme's invoice");
-            assertRefused("beta", invoice::text);
-        }
-    }
-
-    @Test
-    void theNextTenantSeesNothingOfAFailedCreatingCall() {
-        Customer customer = entity("customer");
-        assertFails("beta", IOException.class, () -> customer.fail("bob@beta.example"));
-
-        assertThat(as("acme", customer::email)).isEqualTo("none");
-        assertThat(seenBy(id)).containsExactly("start for beta", "start for acme");
-    }
-
-    @Test
-    void aFailedCallKeepsAnEntityThatHasSavedOrWasStarted() {
-        Customer saved = supervisor.entity("customer", id + "saved", Customer.class);
-        assertFails("acme", IOException.class, () -> saved.failAfterCheckpoint(EMAIL));
-        Customer keyed = supervisor.entity("customer", id + "keyed", Customer.class);
-        assertFails("acme", IOException.class, () -> keyed.failOnce("1"));
-        as("acme", () -> supervisor.getOrStart(name, ChildSpec.of("customer")));
-        Customer started = entity("customer");
-        assertFails("acme", IOException.class, () -> started.fail(EMAIL));
-        Customer woken = supervisor.entity("customer", id + "woken", Customer.class);
-        runAs("acme", () -> woken.change(EMAIL));
-        eventually(() -> assertThat(supervisor.whereis(name + "woken").map(ChildInfo::status))
-                .contains(ChildStatus.PASSIVE));
-        assertFails("acme", IOException.class, () -> woken.fail("other"));
-
-        List.of(saved, keyed, started, woken).forEach(customer -> assertRefused("beta", customer::email));
-        assertThat(woken.email()).isEqualTo(EMAIL);
-    }
-
-    @Test
-    void theOwnerEndsWithTheEntity() {
-        Customer customer = ofAcme();
-        assertThat(as("acme", () -> supervisor.terminateChild(name))).isTrue();
-
-        assertThat(as("beta", customer::email)).isEqualTo("none");
-        assertRefused("acme", customer::email);
-        assertThat(as("beta", () -> supervisor.operations().purge(name))).isTrue();
-
-        assertThat(as("acme", customer::email)).isEqualTo("none");
-        assertRefused("beta", customer::email);
-    }
-
-    @Test
-    void theIdOfAnExpiredEntityIsFree() {
-        runAs("acme", () -> entity("visitor").change(EMAIL));
-        eventually(() ->
-                assertThat(supervisor.whereis(EntityName.of("visitor", id))).isEmpty());
-
-        assertThat(as("beta", entity("visitor")::email)).isEqualTo("none");
     }
 
     @Test
@@ -328,27 +332,34 @@ abstract class TenantContract {
         assertThat(supplier.tenant()).isNull();
     }
 
-    @Test
-    void aDerivedTenantReplacesThatOfEachCaller() {
-        Customer branch = supervisor.entity("branch", "acme/" + id, Customer.class);
+    @ParameterizedTest
+    @ValueSource(strings = {"branch", "branch-office"})
+    void aChildWithADerivedTenantRefusesAllOthers(String type) {
+        Customer branch = supervisor.entity(type, "acme/" + id, Customer.class);
+        String child = EntityName.of(type, "acme/" + id);
+        runAs("acme", () -> branch.change(EMAIL));
 
-        for (String caller : List.of("beta", "acme")) {
-            assertThat(as(caller, branch::tenant)).isEqualTo("acme");
+        for (String caller : Arrays.asList("beta", null)) {
+            assertRefused(caller, branch::email);
+            assertRefused(caller, () -> branch.change("other"));
+            assertRefused(caller, () -> supervisor.terminateChild(child));
+            assertRefused(caller, () -> supervisor.operations().state(child));
         }
-        assertThat(as("acme", () -> supervisor.terminateChild(EntityName.of("branch", "acme/" + id))))
-                .isTrue();
+        assertRefused("beta", () -> supervisor.getOrStart(child, ChildSpec.of(type)));
+
+        assertThat(as("acme", branch::email)).isEqualTo(EMAIL);
         assertThat(seenBy("acme/" + id)).containsOnly("start for acme");
     }
 
     @Test
-    void eachTenantHasItsOwnNames() {
+    void eachTenantHasItsOwnNamesAndCodeWithoutOneHasNone() {
         DurableMessages named = supervisor.messages().named(id).after(Duration.ofMillis(500));
         for (String tenant : List.of("acme", "beta", "gamma")) {
-            runAs(
-                    tenant,
-                    () -> named.to("customer", tenant + id, Customer.class).change(tenant));
+            runAs(tenant, () -> named.to("customer", id, Customer.class).change(tenant));
         }
-        supervisor.messages().cancel(id);
+        assertRefused(null, () -> supervisor.messages().cancel(id));
+        assertRefused(null, () -> supervisor.events().cancel(id));
+        assertRefused(null, () -> supervisor.events().named(id).publish(new Crm.Letter(id, "twin")));
         runAs(
                 "gamma",
                 () -> named.after(Duration.ofDays(1))
@@ -357,8 +368,7 @@ abstract class TenantContract {
         runAs("gamma", () -> supervisor.messages().cancel(id));
 
         for (String tenant : List.of("acme", "beta")) {
-            Customer customer = supervisor.entity("customer", tenant + id, Customer.class);
-            eventually(() -> assertThat(customer.email()).isEqualTo(tenant));
+            eventually(() -> assertThat(as(tenant, entity("customer")::email)).isEqualTo(tenant));
         }
         awaitDelayed(0);
     }
@@ -366,17 +376,6 @@ abstract class TenantContract {
     private void awaitDelayed(long count) {
         eventually(() -> assertThat(supervisor.operations().messages().backlog().delayed())
                 .isEqualTo(count));
-    }
-
-    @Test
-    void anAdoptedEntityCancelsWhatItHasSentWithoutATenant() {
-        Customer customer = entity("customer");
-        customer.nudge(id);
-        awaitDelayed(1);
-
-        runAs("acme", () -> customer.cancel(id));
-
-        awaitDelayed(0);
     }
 
     @Test
@@ -410,8 +409,13 @@ abstract class TenantContract {
 
     @Test
     void aSharedEntityWithADerivedTenantHasTheNamesOfThatTenant() {
-        supervisor.entity("branch-office", "acme/" + id, Customer.class).nudge(id);
-        supervisor.entity("branch-office", "beta/" + id, Customer.class).nudge(id);
+        for (String tenant : List.of("acme", "beta")) {
+            runAs(
+                    tenant,
+                    () -> supervisor
+                            .entity("branch-office", tenant + "/" + id, Customer.class)
+                            .nudge(id));
+        }
         awaitDelayed(2);
 
         runAs("acme", () -> supervisor.messages().cancel(id));

@@ -8,19 +8,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.github.distributedsupervisor.ChildSpec;
-import io.github.distributedsupervisor.ChildStatus;
 import io.github.distributedsupervisor.DistributedSupervisor;
+import io.github.distributedsupervisor.EntityName;
 import io.github.distributedsupervisor.boot.applications.Applications;
 import io.github.distributedsupervisor.boot.tenants.Crm.Customer;
-import io.github.distributedsupervisor.boot.tenants.Crm.Invoice;
 import io.github.distributedsupervisor.exception.OtherTenantException;
+import io.github.distributedsupervisor.operations.HistoryEvent;
 import java.util.Arrays;
 import java.util.List;
-import java.util.NoSuchElementException;
 import java.util.Objects;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -31,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 
-/** The owner of an entity is the same for all nodes and clients, and lasts as long as its row. */
+/** An entity has the same tenant for all nodes and clients, and keeps it as long as its row. */
 @Tag("slow")
 class TenantsInClusterTest {
 
@@ -46,40 +44,42 @@ class TenantsInClusterTest {
         return supervisor.entity("customer", id, Customer.class);
     }
 
-    private static void assertOwnedByAcme(Customer customer) {
-        assertThatThrownBy(() -> as("beta", customer::email)).isInstanceOf(OtherTenantException.class);
-        assertThat(customer.tenant()).isEqualTo("acme");
-    }
-
     @Test
-    void oneOfTwoTenantsCreatesAnEntityWhichKeepsItsOwnerWhenItMoves() throws Exception {
-        DistributedSupervisor first = start();
-        DistributedSupervisor second = start();
-        DistributedSupervisor client = start("distributed-supervisor.role=client");
+    void eachTenantHasItsEntityAndItsHistoryFromEachNodeAndClient() throws Exception {
+        List<DistributedSupervisor> all = List.of(start(), start(), start("distributed-supervisor.role=client"));
+        DistributedSupervisor first = all.get(0);
         await().until(() -> first.nodes().size() == 2);
 
         for (int i = 0; i < 30; i++) {
             String id = "contested-" + i;
-            CyclicBarrier together = new CyclicBarrier(2);
-            FutureTask<Boolean> acme = reach("acme", customer(first, id), together);
-            FutureTask<Boolean> beta =
-                    reach("beta", customer(List.of(first, second, client).get(i % 3), id), together);
+            Customer elsewhere = customer(all.get(i % 3), id);
+            FutureTask<String> beta = new FutureTask<>(() -> as("beta", () -> elsewhere.swap("1", "beta")));
+            new Thread(beta).start();
 
-            assertThat(acme.get()).isNotEqualTo(beta.get());
-            assertThat(seenBy(id)).containsOnly(acme.get() ? "start for acme" : "start for beta");
+            assertThat(as("acme", () -> customer(first, id).swap("1", "acme"))).isEqualTo("none");
+            assertThat(beta.get()).isEqualTo("none");
+            assertThat(seenBy(id)).containsExactlyInAnyOrder("start for acme", "start for beta");
         }
 
-        runAs("acme", () -> customer(client, "moving").change("ann@acme.example"));
-        var host = Objects.requireNonNull(
-                first.whereis("customer:moving").orElseThrow().node());
+        runAs("gamma", () -> customer(all.get(2), "moving").change("gamma"));
+        String name = EntityName.ofTenant("gamma", "customer:moving");
+        var host = Objects.requireNonNull(first.whereis(name).orElseThrow().node());
         var other = first.nodes().stream()
                 .filter(node -> !node.id().equals(host.id()))
                 .findAny();
-        first.operations().move("customer:moving", other.orElseThrow());
-        await().untilAsserted(() -> assertThat(seenBy("moving")).containsExactly("start for acme", "start for acme"));
-        List.of(first, second, client).forEach(each -> assertOwnedByAcme(customer(each, "moving")));
-        assertThatThrownBy(() -> as("beta", () -> client.terminateChild("customer:moving")))
-                .isInstanceOf(OtherTenantException.class);
+        first.operations().move(name, other.orElseThrow());
+        await().untilAsserted(() -> assertThat(seenBy("moving")).containsExactly("start for gamma", "start for gamma"));
+        all.forEach(
+                each -> assertThat(as("gamma", customer(each, "moving")::email)).isEqualTo("gamma"));
+        assertThatThrownBy(customer(all.get(2), "moving")::email).isInstanceOf(OtherTenantException.class);
+
+        await().untilAsserted(() -> assertThat(
+                        as("gamma", () -> first.operations().history()).stream()
+                                .map(HistoryEvent::child)
+                                .filter(Objects::nonNull))
+                .containsOnly("customer:moving"));
+        assertThat(as("beta", () -> first.operations().history("customer:moving")))
+                .isEmpty();
     }
 
     @Test
@@ -89,7 +89,7 @@ class TenantsInClusterTest {
 
         for (int i = 0; i < 18; i++) {
             String tenant = Arrays.asList("acme", "beta", null).get(i / 3 % 3);
-            Customer customer = customer(all.get(i % 3), "later-" + i);
+            Customer customer = all.get(i % 3).entity("supplier", "later-" + i, Customer.class);
             boolean fails = i >= 9;
             BlockingQueue<String> seen = new LinkedBlockingQueue<>();
 
@@ -110,7 +110,7 @@ class TenantsInClusterTest {
                 spec -> supervisor.getOrStartAsync(spec.name().orElseThrow(), spec));
 
         for (int i = 0; i < 9; i++) {
-            ChildSpec spec = ChildSpec.of("customer").name("customer:" + Crm.SLOW + i);
+            ChildSpec spec = ChildSpec.of("supplier").name("supplier:" + Crm.SLOW + i);
             var way = ways.get(i % 3);
             BlockingQueue<String> seen = new LinkedBlockingQueue<>();
 
@@ -121,26 +121,6 @@ class TenantsInClusterTest {
             Crm.GATE.release();
 
             assertThat(seen.poll(30, TimeUnit.SECONDS)).isEqualTo("for null");
-        }
-    }
-
-    @Test
-    void aFailedCallOnAnyNodeLeavesTheIdFreeUnlessTheEntityWasStarted() {
-        List<DistributedSupervisor> all = List.of(start(), start(), start("distributed-supervisor.role=client"));
-        await().until(() -> all.get(0).nodes().size() == 2);
-
-        for (int i = 0; i < 18; i++) {
-            Invoice first = all.get(i % 3).entity(Invoice.class, "free-" + i);
-            assertThatThrownBy(() -> as("beta", first::text)).isInstanceOf(NoSuchElementException.class);
-            assertThat(as("acme", all.get(i / 3 % 3).entity(Invoice.class, "free-" + i)::text))
-                    .isEqualTo("acme's invoice");
-
-            DistributedSupervisor starter = all.get(i % 3);
-            String name = "invoice:started-" + i;
-            as("beta", () -> starter.getOrStart(name, ChildSpec.of("invoice")));
-            Invoice started = all.get(i / 3 % 3).entity(Invoice.class, "started-" + i);
-            assertThatThrownBy(() -> as("beta", started::text)).isInstanceOf(NoSuchElementException.class);
-            assertThatThrownBy(() -> as("acme", started::text)).isInstanceOf(OtherTenantException.class);
         }
     }
 
@@ -170,36 +150,52 @@ class TenantsInClusterTest {
         }
     }
 
-    private static FutureTask<Boolean> reach(String tenant, Customer customer, CyclicBarrier together) {
-        FutureTask<Boolean> reached = new FutureTask<>(() -> {
-            together.await();
-            try {
-                return as(tenant, customer::email).equals("none");
-            } catch (OtherTenantException e) {
-                return false;
-            }
-        });
-        new Thread(reached).start();
-        return reached;
-    }
-
     @Test
-    void aRowWithoutAnOwnerGetsOneThatOutlastsSleepRestartsAndAChangedTemplate() {
-        try (ConfigurableApplicationContext without =
-                applications.start(Crm.class, "distributed-supervisor.propagate-except=tenant")) {
-            runAs(
-                    "acme",
-                    () -> customer(without.getBean(DistributedSupervisor.class), "old")
-                            .change("ann@acme.example"));
+    void anApplicationThatGetsTenantsAssignsItsEntitiesAndCannotGoBack() {
+        String withoutTenants = "distributed-supervisor.propagate-except=tenant";
+        String longId = "x".repeat(190);
+        try (ConfigurableApplicationContext without = applications.start(Crm.class, withoutTenants)) {
+            DistributedSupervisor before = without.getBean(DistributedSupervisor.class);
+            for (String id : List.of("old", longId)) {
+                assertThat(customer(before, id).swap("1", "ann@acme.example")).isEqualTo("none");
+            }
+            before.entity("watched", "old", Customer.class).change("awake");
         }
-        try (ConfigurableApplicationContext node = applications.start(Crm.class, "customers.sleep=100ms")) {
+        try (ConfigurableApplicationContext node = applications.start(Crm.class)) {
             DistributedSupervisor supervisor = node.getBean(DistributedSupervisor.class);
-            assertThat(as("acme", customer(supervisor, "old")::email)).isEqualTo("ann@acme.example");
-            await().until(() -> supervisor.whereis("customer:old").orElseThrow().status() == ChildStatus.PASSIVE);
-        }
-        seenBy("old").clear();
+            for (String id : List.of("old", longId)) {
+                Customer customer = customer(supervisor, id);
+                for (String tenant : List.of("beta", "acme")) {
+                    assertThatThrownBy(() -> as(tenant, customer::email))
+                            .hasMessageContaining("assignTenant(\"customer:" + id);
+                }
+                runAs(
+                        "acme",
+                        () -> supervisor
+                                .messages()
+                                .to("customer", id, Customer.class)
+                                .nudge("waits"));
+                await().until(() ->
+                        as("acme", () -> supervisor.operations().messages().failedOf("customer:" + id))
+                                        .size()
+                                == 1);
 
-        assertOwnedByAcme(customer(start(), "old"));
-        assertThat(seenBy("old")).containsOnly("start for acme");
+                assertThat(supervisor.operations().assignTenant("customer:" + id, "acme"))
+                        .isTrue();
+
+                assertThat(supervisor.operations().assignTenant("customer:" + id, "beta"))
+                        .isFalse();
+                assertThat(as("acme", () -> customer.swap("1", "ann@acme.example")))
+                        .isEqualTo("none");
+                assertThat(as("acme", customer::email)).isEqualTo("ann@acme.example");
+                assertThat(as("beta", customer::email)).isEqualTo("none");
+                await().until(() -> supervisor.operations().messages().backlog().due() == 0);
+            }
+            assertThat(supervisor.operations().assignTenant("watched:old", "acme"))
+                    .isTrue();
+            await().untilAsserted(() -> assertThat(seenBy("old")).contains("timer for acme"));
+        }
+
+        assertThatThrownBy(() -> start(withoutTenants)).hasStackTraceContaining("are stored for each tenant");
     }
 }

@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.boot.tenants;
 
+import static io.github.distributedsupervisor.boot.tenants.Crm.as;
 import static io.github.distributedsupervisor.boot.tenants.Crm.runAs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.delete;
@@ -19,7 +20,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.context.WebApplicationContext;
 
-/** Neither an operator nor the thread of a test needs a tenant, although both have a web request. */
+/** A request needs a tenant, and an operator names one. */
 @Tag("slow")
 @DirtiesContext
 @SpringBootTest(
@@ -50,8 +51,8 @@ class TenantsOnTheWebTest {
 
         web.perform(get("/email")).andExpect(status().isNotFound());
 
-        assertThat(customer.email()).isEqualTo("ann@acme.example");
-        web.perform(delete("/actuator/supervisor/customer:7")).andExpect(status().is2xxSuccessful());
-        assertThat(customer.email()).isEqualTo("none");
+        assertThat(as("acme", customer::email)).isEqualTo("ann@acme.example");
+        web.perform(delete("/actuator/supervisor/customer:~(acme)7")).andExpect(status().is2xxSuccessful());
+        assertThat(as("acme", customer::email)).isEqualTo("none");
     }
 }

@@ -2,11 +2,13 @@ package io.github.distributedsupervisor.boot.webhooks;
 
 import static io.github.distributedsupervisor.boot.webhooks.Endpoints.upTo;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.DurableEvents;
 import io.github.distributedsupervisor.boot.DurableEventListener;
+import io.github.distributedsupervisor.exception.OtherTenantException;
 import io.micrometer.context.ThreadLocalAccessor;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -104,32 +106,31 @@ class TenantNamesTest extends Nodes {
     }
 
     @Test
-    void aTenantCancelsAndReplacesWhatWasPublishedWithoutOne() {
+    void aTenantCancelsAndReplacesOnlyItsOwnEvents() {
         messages(node).pause("ping");
-        events.named("delayed").after(LONG).publish(new Ping(1));
-        events.named("due").publish(new Ping(2));
-        events.named("replaced").publish(new Ping(3));
-        runAs("beta", () -> events.named("own").publish(new Ping(4)));
+        runAs("beta", () -> events.named("own").publish(new Ping(1)));
 
         runAs("acme", () -> {
+            events.named("delayed").after(LONG).publish(new Ping(2));
+            events.named("due").publish(new Ping(3));
+            events.named("replaced").publish(new Ping(4));
             List.of("delayed", "due", "own").forEach(events::cancel);
             events.named("replaced").publish(new Ping(5));
         });
-        events.named("own").publish(new Ping(6));
-        events.cancel("replaced");
+        assertThatThrownBy(() -> events.cancel("replaced")).isInstanceOf(OtherTenantException.class);
         messages(node).resume("ping");
 
         await().untilAsserted(() -> assertThat(namedRows()).isEmpty());
-        assertThat(endpoints.acceptedBy("ping")).containsExactlyInAnyOrder(4, 5, 6);
+        assertThat(endpoints.acceptedBy("ping")).containsExactlyInAnyOrder(1, 5);
     }
 
     @Test
-    void onlyATenantWritesASecondMarkerAndItRollsBack() {
+    void theMarkersOfATenantRollBack() {
         transaction.executeWithoutResult(status -> {
-            events.named("a").after(LONG).publish(new Ping(1));
-            assertThat(namedRows()).hasSize(2);
+            runAs("acme", () -> events.named("a").after(LONG).publish(new Ping(1)));
+            assertThat(namedRows()).hasSize(3);
             runAs("acme", () -> events.cancel("a"));
-            assertThat(namedRows()).hasSize(4);
+            assertThat(namedRows()).hasSize(5);
             status.setRollbackOnly();
         });
 
@@ -138,7 +139,6 @@ class TenantNamesTest extends Nodes {
 
     @Test
     void tenantsWithTheSameNamesNeverFailAndLeaveOnlyTheirOwnRows() {
-        upTo(5).forEach(name -> events.named("n" + name).after(LONG).publish(new Ping(0)));
         ExecutorService threads = Executors.newFixedThreadPool(4);
         Runnable publisher = () -> upTo(30).forEach(round -> transaction.executeWithoutResult(status -> {
             List<Integer> names = new ArrayList<>(upTo(5));

@@ -3,7 +3,6 @@ package io.github.distributedsupervisor.internal.calls.content;
 import io.github.distributedsupervisor.exception.InvalidMessageException;
 import io.github.distributedsupervisor.internal.bridge.CarriedContext;
 import io.github.distributedsupervisor.internal.bridge.CarriedContext.Travel;
-import io.github.distributedsupervisor.internal.bridge.Outsiders;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.SizeLimits;
 import io.github.distributedsupervisor.internal.support.ThreadPools;
@@ -16,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -57,10 +57,7 @@ public final class CallerContexts {
                 .map(DerivedContext.class::cast)
                 .toList();
         this.tenants = new Tenants(carried, codec);
-        this.propagators = carried.stream() // the mark of an outsider comes last, because it depends on the tenant
-                .filter(each -> tenants.context() != null || !marksOutsiders(each))
-                .sorted(Comparator.comparing(CallerContexts::marksOutsiders))
-                .toList();
+        this.propagators = carried;
         this.codec = codec;
         this.limits = limits;
         this.derived = Map.of();
@@ -73,10 +70,6 @@ public final class CallerContexts {
         this.codec = base.codec;
         this.limits = base.limits;
         this.derived = Map.copyOf(derived);
-    }
-
-    private static boolean marksOutsiders(CarriedContext propagator) {
-        return propagator.carrier() instanceof Outsiders;
     }
 
     /** The contexts of one child. Runs user code. */
@@ -101,6 +94,36 @@ public final class CallerContexts {
         return tenant != null && !derived.containsKey(tenant.name());
     }
 
+    /** Whether some children get their tenants from their ids. */
+    public boolean derivesTenants() {
+        ContextPropagator tenant = tenants.context();
+        return tenant != null
+                && derivations.stream().anyMatch(each -> each.name().equals(tenant.name()));
+    }
+
+    /** The tenant that follows from the id of a child; null for none. Runs user code. */
+    public @Nullable String derivedTenant(String type, String name) {
+        ContextPropagator tenant = tenants.context();
+        for (DerivedContext context : derivations) {
+            Object value = tenant != null && context.name().equals(tenant.name()) ? context.valueOf(type, name) : null;
+            if (value != null) {
+                return tenants.of(value);
+            }
+        }
+        return null;
+    }
+
+    /** Refuses a thread with a value that may be a tenant, if the application has not said whether it is. */
+    public void requireKnownTenant() {
+        for (CarriedContext context : propagators) {
+            if (context.role() == CarriedContext.Role.UNDECIDED && context.capture() != null) {
+                throw new IllegalStateException("nothing is named or cancelled, because the context '" + context.name()
+                        + "' may be a tenant, whose names others must not reach. Set distributed-supervisor.tenant-key to"
+                        + " its key, or to 'none'");
+            }
+        }
+    }
+
     /** The contexts of a child whose code all runs for this tenant. Runs user code. */
     public CallerContexts ownedBy(String tenant) {
         Map<String, Object> values = new HashMap<>(derived);
@@ -113,11 +136,6 @@ public final class CallerContexts {
         ContextPropagator tenant = tenants.context();
         byte[] bytes = tenant == null ? null : capture(tenant, child);
         return bytes == null ? null : Base64.getEncoder().encodeToString(bytes);
-    }
-
-    /** Whether the current thread, which has no tenant, works for a web request or a user. */
-    public boolean worksForOutsider() {
-        return propagators.stream().anyMatch(each -> marksOutsiders(each) && each.capture() != null);
     }
 
     /** Like {@link #restore}, for the values that the child has of its own. */
@@ -156,9 +174,6 @@ public final class CallerContexts {
         }
         Map<String, String> headers = new HashMap<>(names);
         for (CarriedContext propagator : propagators) {
-            if (marksOutsiders(propagator) && tenants.in(headers) != null) {
-                continue;
-            }
             byte[] bytes = propagator.travel() == Travel.IF_POSSIBLE
                     ? captureIfPossible(propagator, child)
                     : capture(propagator, child);
@@ -171,6 +186,9 @@ public final class CallerContexts {
         TenantHeader tenant = tenants.header();
         if (tenant != null) {
             tenant.mark(headers);
+            if (tenant.in(headers) == null) {
+                headers.put(Tenants.MISSING, tenants.of("")); // a node of 0.7.0 decodes it
+            }
         }
         return headers;
     }
@@ -281,6 +299,18 @@ public final class CallerContexts {
             tenant.addUsualName(identities);
         }
         return identities;
+    }
+
+    /** The names under which {@link #identitiesIn} has the tenant. */
+    public Set<String> namesOfTenant() {
+        ContextPropagator context = tenants.context();
+        TenantHeader header = tenants.header();
+        Map<String, @Nullable Object> names = new HashMap<>();
+        if (context != null && header != null) {
+            names.put(context.name(), null);
+            header.addUsualName(names);
+        }
+        return names.keySet();
     }
 
     private @Nullable String textIn(Map<String, String> headers, CarriedContext propagator) {

@@ -2,7 +2,6 @@ package io.github.distributedsupervisor.internal.calls.content;
 
 import io.github.distributedsupervisor.EntityName;
 import io.github.distributedsupervisor.exception.SupervisorException;
-import io.github.distributedsupervisor.internal.bridge.Outsiders;
 import io.github.distributedsupervisor.spi.ContextPropagator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,7 +21,6 @@ public record DerivedContext(ContextPropagator carrier, BiFunction<String, Strin
         functions.forEach((name, function) -> {
             ContextPropagator carrier = propagators.get(name);
             if (carrier == null) {
-                all.remove(Outsiders.NAME); // which is not the application's
                 throw new IllegalArgumentException(
                         "the context '" + name + "' cannot be derived, because only " + all.keySet()
                                 + " are propagated. Define its ThreadLocalAccessor as a bean, add it to distributed-supervisor.propagate, or call propagate on the builder");

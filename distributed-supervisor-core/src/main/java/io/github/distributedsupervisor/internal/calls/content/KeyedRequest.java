@@ -6,6 +6,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -28,12 +32,28 @@ public final class KeyedRequest {
     private final MessageCodec codec;
     private final long hash;
 
+    /** The names under which receipts have the tenant; none in an application without tenants. */
+    private final Set<String> ofTenant;
+
+    /** For whom an earlier call was made. */
+    public enum Tenant {
+        /** For the tenant of this call, or that is not known. */
+        SAME,
+        NONE,
+        OTHER
+    }
+
     /**
      * @param call the signature, then the arguments
      * @param identities who makes the call, by the name of each context
      */
     public KeyedRequest(
-            OnceMethod method, @Nullable Object[] call, Map<String, @Nullable Object> identities, MessageCodec codec) {
+            OnceMethod method,
+            @Nullable Object[] call,
+            Map<String, @Nullable Object> identities,
+            Set<String> ofTenant,
+            MessageCodec codec) {
+        this.ofTenant = ofTenant;
         this.method = method;
         this.call = call;
         this.codec = codec;
@@ -59,17 +79,41 @@ public final class KeyedRequest {
         return details;
     }
 
-    /** Describes the earlier call with this hash and these details; null when this call repeats it. */
+    /** The hash of this call's tenant; empty in an application without tenants. */
+    public Optional<Long> tenant() {
+        return ofTenant.stream().map(caller::get).filter(Objects::nonNull).findFirst();
+    }
+
+    public Tenant tenantIn(byte[] details) {
+        Map<String, Long> other = otherIdentitiesIn(ByteBuffer.wrap(details));
+        other.keySet().retainAll(ofTenant);
+        if (other.isEmpty()) {
+            return Tenant.SAME;
+        }
+        return other.containsValue(new ValueHash(codec).of(null)) ? Tenant.NONE : Tenant.OTHER;
+    }
+
+    /** Reads who has made an earlier call, and returns what differs from this caller. */
+    private Map<String, Long> otherIdentitiesIn(ByteBuffer details) {
+        Map<String, Long> other = new TreeMap<>();
+        for (int left = details.hasRemaining() ? details.get() : 0; left > 0; left--) {
+            int name = details.getInt();
+            long identity = details.getLong();
+            caller.forEach((context, own) -> {
+                if (context.hashCode() == name && own != identity) {
+                    other.put(context, identity);
+                }
+            });
+        }
+        return other;
+    }
+
+    /** Describes the earlier call with this hash and these details; null when this call repeats it. Its tenant does not count. */
     public @Nullable String differenceFrom(long earlierHash, byte[] details) {
         ByteBuffer in = ByteBuffer.wrap(details);
-        for (int left = in.hasRemaining() ? in.get() : 0; left > 0; left--) {
-            int name = in.getInt();
-            long identity = in.getLong();
-            for (Map.Entry<String, Long> own : caller.entrySet()) {
-                if (own.getKey().hashCode() == name && own.getValue() != identity) {
-                    return "a call with another value of the context '" + own.getKey()
-                            + "', such as another user or tenant";
-                }
+        for (String context : otherIdentitiesIn(in).keySet()) {
+            if (!ofTenant.contains(context)) {
+                return "a call with another value of the context '" + context + "', such as another user";
             }
         }
         byte[] fields = new byte[in.remaining()];

@@ -24,6 +24,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -67,6 +68,9 @@ public record MessageContent(
 
     /** The header that repeats the name of a row, which loses it when it is withdrawn. */
     public static final String NAME = "~name";
+
+    /** The header with the plain name of a receiver whose name is {@linkplain TenantNames shortened}. */
+    public static final String RECEIVER = "~receiver";
 
     private static final Set<String> ORIGINS = Set.of(SENDER, PUBLISHER);
 
@@ -112,6 +116,14 @@ public record MessageContent(
         } catch (IOException damaged) {
             return null;
         }
+    }
+
+    /** The content of a whole message with other headers. It keeps its {@link #SENDER}. */
+    public static byte[] withHeaders(StoredMessage message, Map<String, String> headers) throws IOException {
+        MessageContent old = of(message.content());
+        Map<String, String> all = new HashMap<>(headers);
+        Optional.ofNullable(origin(message, SENDER)).ifPresent(sender -> all.put(SENDER, sender));
+        return new MessageContent(old.key, old.signature, all, old.arguments, old.onlyFor).toBytes();
     }
 
     private static DataInputStream afterSignature(StoredMessage message) throws IOException {

@@ -69,6 +69,9 @@ public class GroupGuard extends Authority {
     /** Created with the keeper of the lease, before this node hears of others. */
     private volatile @Nullable GroupLeases policy;
 
+    /** Whether this node has tenants, and knows of no member that needs plain names. */
+    private volatile BooleanSupplier wantsTenants = () -> false;
+
     private final AtomicBoolean lossesAccepted = new AtomicBoolean();
 
     public GroupGuard(GroupSetup setup, GroupRules rules, ListChanges changes, ClusterTime time, Lease lease) {
@@ -124,6 +127,25 @@ public class GroupGuard extends Authority {
     /** Nodes that start together, and those of a merge, pass no check of their releases. Only one release gets places. */
     private boolean mayShareList() {
         return peers.values().stream().noneMatch(Announcement::isTooOld);
+    }
+
+    public void addsTenantsWhen(BooleanSupplier wanted) {
+        wantsTenants = wanted;
+    }
+
+    /** Whether the list with these nodes, which follows that one, is to give names their tenants. */
+    boolean addsTenants(Group old, Set<String> nodes) {
+        if (old.hasTenants() || !wantsTenants.getAsBoolean()) {
+            return false;
+        }
+        synchronized (this) {
+            Set<String> able = new HashSet<>(Set.of(setup.id()));
+            peers.values().stream()
+                    .filter(Announcement::knowsTenants)
+                    .flatMap(peer -> Stream.ofNullable(peer.standing()))
+                    .forEach(standing -> able.add(standing.id()));
+            return rules.mayAddTenants(old, nodes, able, shortWaitMillis());
+        }
     }
 
     synchronized void wants(boolean listed, boolean children) {
@@ -307,7 +329,9 @@ public class GroupGuard extends Authority {
         return new ListChanges.Members(
                 peers.values().stream()
                         .flatMap(peer -> Stream.ofNullable(peer.standing())
-                                .map(standing -> peer.isTooOld() ? standing.withoutAsking() : standing))
+                                .map(standing -> peer.isTooOld() || (row.hasTenants() && !peer.knowsTenants())
+                                        ? standing.withoutAsking()
+                                        : standing))
                         .toList(),
                 allHeard);
     }

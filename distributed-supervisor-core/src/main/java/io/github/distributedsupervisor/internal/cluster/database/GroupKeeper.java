@@ -253,7 +253,8 @@ final class GroupKeeper {
                         context.time().millis());
         if (nodes != null) {
             propose(self, nodes);
-        } else if (needsNewTerm(self)) {
+        } else if (needsNewTerm(self)
+                || guard.addsTenants(self.row(), self.row().nodes())) {
             propose(self, self.row().nodes());
         } else if (++heartbeats % LeaseKeeper.ROUNDS_PER_LEASE == 0
                 && self.row().nodes().size() > 1) {
@@ -306,6 +307,9 @@ final class GroupKeeper {
                 guard.members().peers(),
                 waiting,
                 context.time().epochMillis());
+        if (earlyMillis == 0 && !next.hasTenants() && guard.addsTenants(old, nodes)) {
+            next = next.withTenantsSince(context.time().epochMillis());
+        }
         return guard.rules.withRemainingWait(next, guard.longWaitMillis(), earlyMillis);
     }
 

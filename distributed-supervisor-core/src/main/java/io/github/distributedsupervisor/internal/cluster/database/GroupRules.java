@@ -154,7 +154,25 @@ public class GroupRules {
         long wait = Math.max(drops || waiting ? lease + lease / 3 : 0, waiting ? old.waitMillis() : 0);
         // the clock only helps after a backup of the database was restored
         long term = Math.max(Math.max(old.term(), author.row().term()) + 1, epochMillis / 1_000);
-        return new Group(term, 0, nodes, wait, lease, tolerance, true);
+        return new Group(
+                term,
+                0,
+                nodes,
+                wait,
+                lease,
+                tolerance,
+                true,
+                Math.max(old.tenantsSince(), author.row().tenantsSince()));
+    }
+
+    /**
+     * Whether the list after this one may say that names have tenants. No node may still run that would use plain names.
+     *
+     * @param able the author, and the members that know such names
+     * @param waitMillis how long the entities of dropped nodes may still run
+     */
+    public boolean mayAddTenants(Group old, Set<String> nodes, Set<String> able, long waitMillis) {
+        return !old.hasTenants() && waitMillis == 0 && able.containsAll(old.nodes()) && able.containsAll(nodes);
     }
 
     private static long largest(

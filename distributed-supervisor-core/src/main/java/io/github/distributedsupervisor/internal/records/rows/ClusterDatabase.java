@@ -20,6 +20,11 @@ public interface ClusterDatabase {
     /** Opens the row with the list of nodes. Called once for each supervisor. Does not block. */
     GroupStore openGroup();
 
+    /** Reads that row for any thread, without delaying a heartbeat. Blocks. */
+    default Group readGroup() {
+        return openGroup().read();
+    }
+
     /** The rows of the children, for the node with this id in the list. */
     RowTable rowsFor(String node);
 

@@ -14,7 +14,7 @@ record MemoryReceipts(MemoryRows.Access access) implements ReceiptTable {
     private static final UUID LOWEST = new UUID(Long.MIN_VALUE, Long.MIN_VALUE);
 
     @Override
-    public List<Optional<StoredReceipt>> find(List<Key> keys) {
+    public List<Optional<StoredReceipt>> find(List<StoredReceipt.Key> keys) {
         return access.run(tables -> keys.stream()
                 .map(key -> Optional.ofNullable(tables.receipts.get(key)))
                 .toList());
@@ -33,14 +33,15 @@ record MemoryReceipts(MemoryRows.Access access) implements ReceiptTable {
         return delete(tables -> rowsOf(tables, child), limit);
     }
 
-    private static Stream<Map.Entry<Key, StoredReceipt>> rowsOf(MemoryRows.Tables tables, String child) {
-        return tables.receipts.tailMap(new Key(child, LOWEST)).entrySet().stream()
+    private static Stream<Map.Entry<StoredReceipt.Key, StoredReceipt>> rowsOf(MemoryRows.Tables tables, String child) {
+        return tables.receipts.tailMap(new StoredReceipt.Key(child, LOWEST)).entrySet().stream()
                 .takeWhile(row -> row.getKey().child().equals(child));
     }
 
-    private int delete(Function<MemoryRows.Tables, Stream<Map.Entry<Key, StoredReceipt>>> rows, int limit) {
+    private int delete(
+            Function<MemoryRows.Tables, Stream<Map.Entry<StoredReceipt.Key, StoredReceipt>>> rows, int limit) {
         return access.run(tables -> {
-            List<Key> keys =
+            List<StoredReceipt.Key> keys =
                     rows.apply(tables).limit(limit).map(Map.Entry::getKey).toList();
             keys.forEach(tables.receipts::remove);
             return keys.size();

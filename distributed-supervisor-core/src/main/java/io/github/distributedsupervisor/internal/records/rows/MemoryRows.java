@@ -45,8 +45,8 @@ public class MemoryRows implements RowTable {
         /** A row that is missing here has no due time. */
         public final Map<String, Long> dueAt = new ConcurrentHashMap<>();
 
-        public final NavigableMap<ReceiptTable.Key, StoredReceipt> receipts = new ConcurrentSkipListMap<>(
-                Comparator.comparing(ReceiptTable.Key::child).thenComparing(ReceiptTable.Key::hash));
+        public final NavigableMap<StoredReceipt.Key, StoredReceipt> receipts = new ConcurrentSkipListMap<>(
+                Comparator.comparing(StoredReceipt.Key::child).thenComparing(StoredReceipt.Key::hash));
 
         public volatile Group list = Group.NONE;
 
@@ -55,7 +55,7 @@ public class MemoryRows implements RowTable {
             children.put(child.name(), child);
             for (StoredReceipt receipt : child.receipts()) {
                 receipts.merge(
-                        new ReceiptTable.Key(child.name(), receipt.key()),
+                        new StoredReceipt.Key(child.name(), receipt.key()),
                         receipt,
                         BinaryOperator.maxBy(Comparator.comparingLong(StoredReceipt::expiresAt)));
             }

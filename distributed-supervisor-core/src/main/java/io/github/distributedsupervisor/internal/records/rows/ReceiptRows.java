@@ -8,13 +8,12 @@ import io.github.distributedsupervisor.internal.records.ReceiptStore;
 import io.github.distributedsupervisor.internal.support.Batches;
 import io.github.distributedsupervisor.internal.support.Portions;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Finds and deletes the rows of receipts. Any thread.
@@ -30,14 +29,14 @@ final class ReceiptRows implements ReceiptStore {
     private final RowParts parts;
     private final Rows rows;
     private final ReceiptTable table;
-    private final Batches<ReceiptTable.Key, Optional<StoredReceipt>> lookups;
+    private final Batches<List<StoredReceipt.Key>, List<Optional<StoredReceipt>>> lookups;
     private final AtomicInteger seekers = new AtomicInteger();
 
     /** A receipt in a tombstone whose row nobody has seen confirmed. */
     private record Expected(ChildRecord tombstone, StoredReceipt receipt) {
 
-        ReceiptTable.Key key() {
-            return new ReceiptTable.Key(tombstone.name(), receipt.key());
+        StoredReceipt.Key key() {
+            return new StoredReceipt.Key(tombstone.name(), receipt.key());
         }
 
         boolean isMetBy(Optional<StoredReceipt> row) {
@@ -50,33 +49,50 @@ final class ReceiptRows implements ReceiptStore {
         this.rows = parts.rows();
         this.table = store.table().receipts();
         this.lookups = new Batches<>(
-                store.timer(), key -> Batches.FULL / FOUND_TOGETHER, keys -> rows.call(() -> table.find(keys)));
+                store.timer(),
+                keys -> keys.size() * (Batches.FULL / FOUND_TOGETHER),
+                all -> rows.call(() -> findAll(all)));
+    }
+
+    /** The keys of one search share a statement, so that a receipt that is being moved is in one of its places. */
+    private List<List<Optional<StoredReceipt>>> findAll(List<List<StoredReceipt.Key>> searches) {
+        Iterator<Optional<StoredReceipt>> found =
+                table.find(searches.stream().flatMap(List::stream).toList()).iterator();
+        return searches.stream()
+                .map(keys -> keys.stream().map(key -> found.next()).toList())
+                .toList();
     }
 
     /** A thread that is alone asks by itself, which saves two switches of threads. The others share a statement. */
     @Override
-    public @Nullable StoredReceipt find(String child, UUID key) {
-        ReceiptTable.Key wanted = new ReceiptTable.Key(child, key);
+    public List<Optional<StoredReceipt>> find(List<StoredReceipt.Key> keys) {
         StoreProbe.Outage outage = rows.writes.probe.outage();
         if (outage != null) {
             return rows.writes.reader().await(CompletableFuture.failedFuture(outage.cause()));
         }
         try {
-            Optional<StoredReceipt> found = seekers.incrementAndGet() == 1
-                    ? findAlone(wanted)
-                    : rows.writes.reader().await(lookups.add(wanted));
-            return found.orElse(null);
+            return seekers.incrementAndGet() == 1
+                    ? findAlone(keys)
+                    : rows.writes.reader().await(lookups.add(keys));
         } finally {
             seekers.decrementAndGet();
         }
     }
 
-    private Optional<StoredReceipt> findAlone(ReceiptTable.Key key) {
+    private List<Optional<StoredReceipt>> findAlone(List<StoredReceipt.Key> keys) {
         try {
-            return table.find(List.of(key)).get(0);
+            return table.find(keys);
         } catch (RuntimeException e) {
             var unused = rows.writes.probe.ask();
             throw e;
+        }
+    }
+
+    /** Gives the receipts of a renamed child its new name, so that a purge finds them. A search finds them under either. */
+    void move(String child, String renamed) {
+        boolean more = true;
+        while (more) {
+            more = rows.query(same -> table.move(child, renamed));
         }
     }
 

@@ -501,6 +501,24 @@ public class RowRecords extends RecordsInMap implements GroupRecords {
                 () -> map.read(name).thenComposeAsync(entry -> acquirer.confirm(name, entry), Runnable::run), timer);
     }
 
+    /** No tombstone stays. A late save changes no row, and an entry without a row is dropped. */
+    @Override
+    public boolean rename(ChildRecord child, ChildRecord update) {
+        ChildRecord renamed = parts.rules().taken(child, update.requireWhole(), 0);
+        RowTable.Row row = RowRules.rowOf(renamed);
+        if (!parts.rows().inForeground().query(table -> table.rename(child.name(), RowTable.Version.of(child), row))) {
+            return false;
+        }
+        parts.hints().drop(child);
+        repair.note(child.name());
+        repair.note(renamed.name());
+        sleeping.changed(1);
+        if (!child.name().equals(renamed.name())) {
+            receipts.move(child.name(), renamed.name());
+        }
+        return true;
+    }
+
     @Override
     public boolean purgeUnreadable(String name, BooleanSupplier runsNowhere) {
         new UnreadablePurge(parts, timer, name).attempt(runsNowhere);

@@ -154,6 +154,11 @@ public interface RowTable {
      */
     List<Taken> take(List<Take> takes);
 
+    /** Gives a row another name and content, if it is as it was read, and no row has that name. Writes no receipts. */
+    default boolean rename(String name, Version read, Row renamed) {
+        throw new UnsupportedOperationException("this database has no entities with plain names");
+    }
+
     /** Whether several takes cost less than a call for each. Does not block. */
     boolean takesTogether();
 

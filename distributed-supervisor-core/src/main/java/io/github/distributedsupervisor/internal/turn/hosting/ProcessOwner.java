@@ -100,6 +100,11 @@ public interface ProcessOwner {
         return 0;
     }
 
+    /** Whether no instance of this child has ever started. Any thread. */
+    default boolean hasNeverRun(String name) {
+        return false;
+    }
+
     /** The tenant that an entity belongs to, after all changes that were given to {@link #save}; null for none. Any thread. */
     default @Nullable String tenantOf(String name) {
         return null;

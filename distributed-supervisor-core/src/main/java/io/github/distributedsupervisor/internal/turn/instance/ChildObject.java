@@ -44,11 +44,6 @@ public final class ChildObject {
         return leave;
     }
 
-    /** The next steps run with these contexts. */
-    public void continueWith(CallerContexts derived) {
-        contexts = derived;
-    }
-
     /** Gives this thread the derived contexts until the result is run. A failure is a crash, so no turn runs without them. */
     public Runnable enterContexts() {
         try {

@@ -100,13 +100,13 @@ final class ChildInstance {
         this.commits = new FailedCommits(parts, state);
         this.ends = new TurnEnds(parts, commits);
         this.tenant = new EntityOwner(parts);
-        this.turns = new Turns(parts, state, reminders, ends, tenant);
+        this.turns = new Turns(parts, state, reminders, ends);
         this.background = new BackgroundWork(parts, turns, ends, reminders, this::hasDurableMessages);
-        this.once = new OnceCalls(parts, state, reminders);
+        this.once = new OnceCalls(parts, state, reminders, tenant);
         this.messages = new CallHandling(parts, background, ends, once, invoker, tenant);
         this.runs = new RunHandling(parts, timers, reminders, ends);
         this.waits = new Waits(parts.name(), ending);
-        this.context = new ProcessContext(parts, timers, reminders, turns, background, waits);
+        this.context = new ProcessContext(parts, timers, reminders, turns, background, waits, tenant);
     }
 
     /** Creates the child and restores its state. Returns the exception, or null on success. */
@@ -134,7 +134,7 @@ final class ChildInstance {
         }
         Transactions transactions = parts.owner().transactions();
         MessageTable table = transactions.messages();
-        OrderedReader reader = table == null ? null : new OrderedReader(parts, table);
+        OrderedReader reader = table == null ? null : new OrderedReader(parts, table, tenant.name());
         transactions.check(child.get(), type);
         inbox = reader;
         parts.link().use(transactions);

@@ -16,12 +16,14 @@ import io.github.distributedsupervisor.internal.bridge.CurrentRun;
 import io.github.distributedsupervisor.internal.bridge.JobContext;
 import io.github.distributedsupervisor.internal.bridge.Numbered;
 import io.github.distributedsupervisor.internal.bridge.SupervisorOfChild;
+import io.github.distributedsupervisor.internal.bridge.TenantRef;
 import io.github.distributedsupervisor.internal.records.Recurrence;
 import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.turn.Turns;
 import io.github.distributedsupervisor.internal.turn.hosting.ChildChange;
 import io.github.distributedsupervisor.internal.turn.hosting.ProcessServices;
 import io.github.distributedsupervisor.internal.turn.instance.InstanceParts;
+import io.github.distributedsupervisor.internal.turn.state.EntityOwner;
 import io.github.distributedsupervisor.internal.turn.state.Reminders;
 import io.github.distributedsupervisor.internal.turn.work.BackgroundWork;
 import io.github.distributedsupervisor.internal.turn.work.ChildTimers;
@@ -61,6 +63,7 @@ final class ProcessContext implements ChildContext, JobContext {
     private final Turns turns;
     private final BackgroundWork background;
     private final Waits waits;
+    private final EntityOwner owner;
 
     /** Whether the instance has taken its last turn. On the child's thread. */
     private boolean stopping;
@@ -81,7 +84,9 @@ final class ProcessContext implements ChildContext, JobContext {
             Reminders reminders,
             Turns turns,
             BackgroundWork background,
-            Waits waits) {
+            Waits waits,
+            EntityOwner owner) {
+        this.owner = owner;
         this.parts = parts;
         this.services = parts.services();
         this.timers = timers;
@@ -141,12 +146,12 @@ final class ProcessContext implements ChildContext, JobContext {
 
     @Override
     public long failedOverAt() {
-        return parts.owner().failedOverAt(name());
+        return parts.owner().failedOverAt(parts.name());
     }
 
     @Override
     public String name() {
-        return parts.name();
+        return owner.name();
     }
 
     @Override
@@ -156,7 +161,9 @@ final class ProcessContext implements ChildContext, JobContext {
 
     @Override
     public ChildRef self() {
-        return services.refs().apply(name()).existing();
+        ChildRef self = services.refs().apply(name()).existing();
+        String tenant = owner.tenant();
+        return tenant != null && self instanceof TenantRef ref ? ref.boundTo(tenant) : self;
     }
 
     @Override
@@ -167,7 +174,7 @@ final class ProcessContext implements ChildContext, JobContext {
     @Override
     public DistributedSupervisor supervisor() {
         DistributedSupervisor ofNode = services.supervisor().get();
-        return parts.child().isDurable() ? SupervisorOfChild.of(ofNode, name()) : ofNode;
+        return parts.child().isDurable() ? SupervisorOfChild.of(ofNode, parts.name()) : ofNode;
     }
 
     @Override

@@ -12,7 +12,12 @@ import io.github.distributedsupervisor.internal.calls.content.ValueHash;
 import io.github.distributedsupervisor.internal.records.ReceiptStore;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.spi.MessageCodec;
+import java.nio.ByteBuffer;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,7 +41,8 @@ public record OnceCall(Receipts.Id id, @Nullable KeyedRequest request) {
         }
         Map<String, @Nullable Object> caller = rules.contexts().identitiesIn(headers);
         return new OnceCall(
-                Receipts.Id.ofKey(new ValueHash(codec).ofKey(key)), new KeyedRequest(method, message, caller, codec));
+                Receipts.Id.ofKey(new ValueHash(codec).ofKey(key)),
+                new KeyedRequest(method, message, caller, rules.contexts().namesOfTenant(), codec));
     }
 
     /** The receipt of this call before its method begins, which may change the arguments. */
@@ -47,35 +53,104 @@ public record OnceCall(Receipts.Id id, @Nullable KeyedRequest request) {
     }
 
     /**
-     * Finds the receipt of an earlier call with this id. Blocks if it has to look for a row.
+     * This call with the id that its receipt has or gets.
      *
-     * @throws ChildUnavailableException when the database does not tell whether the key is known
+     * @param earlier null when the call is new
+     * @param mayBeOfOther whether that receipt may be another tenant's, so that it neither answers the call nor lets it run
      */
-    Receipts.@Nullable Receipt findIn(Receipts inRecord, @Nullable ReceiptStore rows, String child, long now) {
-        Receipts.Receipt receipt = inRecord.find(id);
-        if (receipt != null || rows == null || !id.isKey()) {
-            return receipt;
+    record Search(OnceCall call, Receipts.@Nullable Receipt earlier, boolean mayBeOfOther) {
+
+        @Nullable
+        Reply reply() {
+            if (mayBeOfOther) {
+                return refusal("a call without a tenant");
+            }
+            return earlier == null ? null : call.replyFrom(earlier);
         }
-        StoredReceipt row;
-        try {
-            row = rows.find(child, id.source());
-        } catch (RuntimeException e) {
-            throw new ChildUnavailableException("child '" + child + "' has executed nothing, because it cannot look"
-                    + " for the receipt of the request key: " + LogText.explain(e));
+    }
+
+    /** The receipts of one child. A method that has to look for a row blocks, and throws an exception when the database does not tell. */
+    record Places(Receipts inRecord, @Nullable ReceiptStore rows, String child, long now) {
+
+        /** Looks for both at once. */
+        private List<Optional<Receipts.Receipt>> rowsOf(StoredReceipt.Key... keys) {
+            try {
+                return rows == null
+                        ? Collections.nCopies(keys.length, Optional.empty())
+                        : rows.find(List.of(keys)).stream()
+                                .map(row -> row.filter(found -> found.expiresAt() > now)
+                                        .map(Receipts.Receipt::of))
+                                .toList();
+            } catch (RuntimeException e) {
+                throw new ChildUnavailableException("child '" + child + "' has executed nothing, because it cannot look"
+                        + " for the receipt of the request key: " + LogText.explain(e));
+            }
         }
-        return row == null || row.expiresAt() <= now ? null : Receipts.Receipt.of(row);
+
+        private StoredReceipt.Key keyOf(Receipts.Id id) {
+            return new StoredReceipt.Key(child, id.source());
+        }
+    }
+
+    /** Finds the earlier call at a child of one tenant. One that has ended under its plain name has left its receipts there. */
+    Search searchOwn(Places places, String plain) {
+        Receipts.Receipt receipt = places.inRecord.find(id);
+        if (receipt != null || request == null) {
+            return new Search(this, receipt, false);
+        }
+        if (plain.equals(places.child)) {
+            return new Search(this, places.rowsOf(places.keyOf(id)).get(0).orElse(null), false);
+        }
+        List<Optional<Receipts.Receipt>> rows =
+                places.rowsOf(places.keyOf(id), new StoredReceipt.Key(plain, id.source()));
+        Optional<Receipts.Receipt> left = rows.get(1).filter(row -> tenantIn(row) != KeyedRequest.Tenant.OTHER);
+        return rows.get(0).isPresent() || left.isEmpty()
+                ? new Search(this, rows.get(0).orElse(null), false)
+                : new Search(this, left.get(), tenantIn(left.get()) == KeyedRequest.Tenant.NONE);
+    }
+
+    /** Finds it at a child that all tenants use. The first tenant with a key keeps its id, and each further one has its own. */
+    Search searchShared(Places places) {
+        Long tenant = request == null ? null : request.tenant().orElse(null);
+        if (tenant == null) {
+            return searchOwn(places, places.child);
+        }
+        ByteBuffer both = ByteBuffer.allocate(3 * Long.BYTES)
+                .putLong(id.source().getMostSignificantBits())
+                .putLong(id.source().getLeastSignificantBits())
+                .putLong(tenant);
+        OnceCall further = new OnceCall(Receipts.Id.ofKey(UUID.nameUUIDFromBytes(both.array())), request);
+        Receipts.Receipt first = places.inRecord.find(id);
+        Receipts.Receipt own = places.inRecord.find(further.id);
+        if (own == null && !isOfThisTenant(first)) {
+            List<Optional<Receipts.Receipt>> rows = places.rowsOf(places.keyOf(id), places.keyOf(further.id));
+            first = first != null ? first : rows.get(0).orElse(null);
+            own = rows.get(1).orElse(null);
+        }
+        return own == null && (first == null || isOfThisTenant(first))
+                ? new Search(this, first, false)
+                : new Search(further, own, false);
+    }
+
+    private boolean isOfThisTenant(Receipts.@Nullable Receipt receipt) {
+        return receipt != null && tenantIn(receipt) == KeyedRequest.Tenant.SAME;
+    }
+
+    private KeyedRequest.Tenant tenantIn(Receipts.Receipt receipt) {
+        return request == null ? KeyedRequest.Tenant.SAME : request.tenantIn(receipt.details());
     }
 
     /** The refusal of a call that only has the key of this receipt; null when it is a repetition. */
     @Nullable
     Reply refusalBy(Receipts.Receipt receipt) {
         String earlier = request == null ? null : request.differenceFrom(receipt.arguments(), receipt.details());
-        return earlier == null
-                ? null
-                : Reply.Failed.of(
-                        Rejection.KEY_REUSED,
-                        "knows this request key from " + earlier
-                                + "; nothing was executed. Use a new key for each request");
+        return earlier == null ? null : refusal(earlier);
+    }
+
+    private static Reply refusal(String earlier) {
+        return Reply.Failed.of(
+                Rejection.KEY_REUSED,
+                "knows this request key from " + earlier + "; nothing was executed. Use a new key for each request");
     }
 
     /** The reply to a repetition whose original is not running. */
@@ -92,10 +167,19 @@ public record OnceCall(Receipts.Id id, @Nullable KeyedRequest request) {
                         "saved its state in the middle of this call, and stopped before the end. The call may have taken effect in part, and is not executed again");
     }
 
-    /** The reply that a child has left for this call in its tombstone or in a row; null for none. See {@link #findIn}. */
+    /**
+     * The reply that a child has left for this call in its tombstone or in a row; null for none.
+     *
+     * @param plain the name without a tenant, whose tombstone it may be
+     */
     public @Nullable Reply replyAfterEnd(
-            byte @Nullable [] tombstone, @Nullable ReceiptStore rows, String child, long now) {
-        Receipts.Receipt receipt = findIn(Receipts.of(tombstone, now), rows, child, now);
-        return receipt == null ? null : replyFrom(receipt);
+            byte @Nullable [] tombstone, @Nullable ReceiptStore rows, String child, String plain, long now) {
+        Receipts left = Receipts.of(tombstone, now);
+        if (plain.equals(child)) {
+            return searchShared(new Places(left, rows, child, now)).reply();
+        }
+        Receipts.Receipt found = left.find(id);
+        return searchOwn(new Places(isOfThisTenant(found) ? left : Receipts.of(null, now), rows, child, now), plain)
+                .reply();
     }
 }

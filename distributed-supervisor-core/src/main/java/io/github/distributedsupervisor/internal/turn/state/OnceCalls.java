@@ -72,13 +72,15 @@ public final class OnceCalls {
     private final ProcessServices services;
     private final InstanceState state;
     private final Reminders reminders;
+    private final EntityOwner owner;
     private Map<String, OnceMethod> methods = Map.of();
     private Map<String, String> hiddenKeys = Map.of();
 
     /** The calls whose answer is not complete. Created on first use. */
     private Map<Receipts.Id, Begun> running = Map.of();
 
-    public OnceCalls(InstanceParts parts, InstanceState state, Reminders reminders) {
+    public OnceCalls(InstanceParts parts, InstanceState state, Reminders reminders, EntityOwner owner) {
+        this.owner = owner;
         this.parts = parts;
         this.services = parts.services();
         this.state = state;
@@ -138,11 +140,18 @@ public final class OnceCalls {
         if (number != null && !call.id().isKey()) {
             receipts.heardFrom(number.sender(), number.lowestOpen(), deadline + OnceMethod.SHORTEST.toMillis());
         }
-        Begun original = running.get(call.id());
+        OnceCall.Search search = search(call);
+        Begun original = running.get(search.call().id());
         if (original != null) {
-            return join(original, call, delivery);
+            return join(original, search.call(), delivery);
         }
-        return answerOrBegin(call, method, deadline);
+        return answerOrBegin(search, method, deadline);
+    }
+
+    private OnceCall.Search search(OnceCall call) {
+        OnceCall.Places places = new OnceCall.Places(
+                state.receipts(), rows(), parts.name(), services.time().receiptMillis());
+        return owner.tenant() == null ? call.searchShared(places) : call.searchOwn(places, owner.name());
     }
 
     /** Like {@link #admit}, for a durable message. It takes effect once anyway, so only a key needs a receipt. Runs user code. */
@@ -155,7 +164,7 @@ public final class OnceCalls {
         OnceCall call =
                 Objects.requireNonNull(OnceCall.of(method, null, message, headers, services.calls(), services.codec()));
         state.receipts().prune(services.time().receiptMillis());
-        return answerOrBegin(call, method, services.time().epochMillis());
+        return answerOrBegin(search(call), method, services.time().epochMillis());
     }
 
     private Reply cannotPromise(Rejection rejection, @Nullable Object method, String why) {
@@ -193,19 +202,22 @@ public final class OnceCalls {
         return new Answered(refusal);
     }
 
-    private Verdict answerOrBegin(OnceCall call, OnceMethod method, long deadline) {
+    private Verdict answerOrBegin(OnceCall.Search search, OnceMethod method, long deadline) {
+        OnceCall call = search.call();
         Receipts receipts = state.receipts();
         if (receipts.isClosed(call.id())) {
             return new Answered(
                     Reply.Failed.of(Rejection.INTERRUPTED, "has got a call for which its sender no longer waits"));
         }
-        Receipts.Receipt earlier =
-                call.findIn(receipts, rows(), parts.name(), services.time().receiptMillis());
+        Receipts.Receipt earlier = search.earlier();
         if (earlier != null) {
-            if (call.id().isKey() && isDueForRenewal(earlier, method) && call.refusalBy(earlier) == null) {
+            if (call.id().isKey()
+                    && !search.mayBeOfOther()
+                    && isDueForRenewal(earlier, method)
+                    && call.refusalBy(earlier) == null) {
                 save(earlier, call.id(), method, deadline);
             }
-            return new Answered(call.replyFrom(earlier));
+            return new Answered(search.reply());
         }
         Reply full = refusalIfFull(call.id(), receipts);
         return full != null ? new Answered(full) : begin(call, method, deadline);

@@ -4,6 +4,7 @@ import io.github.distributedsupervisor.internal.bridge.FairShareGate.Ticket;
 import io.github.distributedsupervisor.internal.bridge.MessageFailure;
 import io.github.distributedsupervisor.internal.bridge.MessageTable;
 import io.github.distributedsupervisor.internal.bridge.StoredMessage;
+import io.github.distributedsupervisor.internal.bridge.TenantUpgrade;
 import io.github.distributedsupervisor.internal.bridge.Transactions;
 import io.github.distributedsupervisor.internal.calls.content.MessageContent;
 import io.github.distributedsupervisor.internal.calls.content.Payload;
@@ -16,6 +17,7 @@ import io.github.distributedsupervisor.internal.turn.instance.InstanceParts;
 import io.github.distributedsupervisor.internal.turn.mailbox.Delivery;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -47,6 +49,7 @@ public final class OrderedReader implements Attempt.Receiver {
     private final MessageTable table;
     private final Transactions transactions;
     private final InstanceParts parts;
+    private final String plain;
     private final Queue<StoredMessage> batch = new ArrayDeque<>();
 
     /** The hints that have come since the last read began, and those that wait for the end of the batch. */
@@ -77,7 +80,9 @@ public final class OrderedReader implements Attempt.Receiver {
     /** While it waits for this, it holds no place and may sleep, because each sweep hints again. */
     private volatile @Nullable Ticket retry;
 
-    public OrderedReader(InstanceParts parts, MessageTable table) {
+    /** @param plain the name of the child without a tenant */
+    public OrderedReader(InstanceParts parts, MessageTable table, String plain) {
+        this.plain = plain;
         this.parts = parts;
         this.table = table;
         this.transactions = parts.owner().transactions();
@@ -219,7 +224,7 @@ public final class OrderedReader implements Attempt.Receiver {
         served.addAll(unread);
         unread.clear();
         try {
-            MessageTable.Batch read = table.next(parts.name());
+            MessageTable.Batch read = readInOrder();
             batch.addAll(read.messages());
             more = read.more();
             mayBeCreated = createdBeforeRead
@@ -231,6 +236,25 @@ public final class OrderedReader implements Attempt.Receiver {
         } catch (RuntimeException e) {
             parts.link().setBack("cannot read its durable messages: " + LogText.explain(e)); // a sweep hints again
         }
+    }
+
+    /** During an upgrade, an earlier message may wait under the plain name. It has committed by the time that a later one is read. */
+    private MessageTable.Batch readInOrder() {
+        TenantUpgrade upgrade = parts.services().calls().contexts().tenants().upgrade;
+        MessageTable.Batch read = table.next(parts.name());
+        while (!read.messages().isEmpty() && upgrade.mayMissMessages() && upgrade.concerns(plain)) {
+            upgrade.forwardMessages(plain);
+            MessageTable.Batch again = table.next(parts.name());
+            if (Collections.indexOfSubList(idsOf(again), idsOf(read)) == 0) {
+                break;
+            }
+            read = again;
+        }
+        return read;
+    }
+
+    private static List<Long> idsOf(MessageTable.Batch batch) {
+        return batch.messages().stream().map(StoredMessage::id).toList();
     }
 
     /** The next message waits for its transaction. A large one is read again then, because thousands of children may wait. */

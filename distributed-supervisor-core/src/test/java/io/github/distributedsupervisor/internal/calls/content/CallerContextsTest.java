@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.internal.calls.content;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.distributedsupervisor.internal.bridge.CarriedContext;
 import io.github.distributedsupervisor.internal.bridge.CarriedContext.Role;
@@ -26,7 +27,8 @@ class CallerContextsTest {
 
     private static final OnceMethod METHOD = new OnceMethod(0, 0, true);
 
-    private final MessageCodec codec = new DefaultCodec(getClass().getClassLoader(), Set.of());
+    private final MessageCodec codec =
+            new DefaultCodec(getClass().getClassLoader(), Set.of(getClass().getPackageName()));
 
     private record Fixed(String name, @Nullable Object capture, List<@Nullable Object> restored)
             implements ContextPropagator {
@@ -50,7 +52,7 @@ class CallerContextsTest {
     }
 
     private KeyedRequest request(Map<String, @Nullable Object> caller) {
-        return new KeyedRequest(METHOD, new Object[] {"pay()"}, caller, codec);
+        return new KeyedRequest(METHOD, new Object[] {"pay()"}, caller, Set.of("tenant"), codec);
     }
 
     private KeyedRequest sentWith(Map<String, String> headers) {
@@ -62,7 +64,8 @@ class CallerContextsTest {
     }
 
     private static boolean repeats(KeyedRequest retry, KeyedRequest first) {
-        return retry.differenceFrom(first.hash(), first.details(true)) == null;
+        return retry.differenceFrom(first.hash(), first.details(true)) == null
+                && retry.tenantIn(first.details(true)) == KeyedRequest.Tenant.SAME;
     }
 
     @Test
@@ -101,15 +104,30 @@ class CallerContextsTest {
         return new CallerContexts(List.of(new Fixed("tenant", tenant, restored)), codec, SizeLimits.NONE);
     }
 
-    @Test
-    void equalTenantsAreOneOwnerWhateverTheirBytes() {
-        String owner = ofTenant(List.of("acme", "east")).currentTenant("account:1");
-        String same = ofTenant(new ArrayList<>(List.of("acme", "east"))).currentTenant("account:1");
-        String other = ofTenant(List.of("acme", "west")).currentTenant("account:1");
+    record TenantId(long number) {}
 
-        assertThat(same).isNotEqualTo(owner);
-        assertThat(ofTenant("").tenants().refusal(owner, same, false)).isNull();
-        assertThat(ofTenant("").tenants().refusal(owner, other, false)).isNotNull();
+    record Account(String id, String plan) {}
+
+    private String tenantWith(Object value) {
+        return ofTenant(value).currentTenant("account:1");
+    }
+
+    @Test
+    void aTenantIsItsIdWhateverWrapsIt() {
+        Tenants tenants = ofTenant("").tenants();
+
+        for (Object same : List.of("17", 17, 17L, new TenantId(17))) {
+            assertThat(tenants.areEqual(tenantWith("17"), tenantWith(same))).isTrue();
+            assertThat(tenants.areEqual(tenantWith("18"), tenantWith(same))).isFalse();
+        }
+    }
+
+    @Test
+    void aTenantWhoseFieldsCanChangeIsRefused() {
+        for (Object value : List.of(new Account("acme", "gold"), List.of("acme", "east"))) {
+            assertThatThrownBy(() -> ofTenant("").tenants().textOf(tenantWith(value)))
+                    .hasMessageContaining("Keep only its id in the context 'tenant'");
+        }
     }
 
     private CallerContexts ofKey(String key, @Nullable String tenant, String... others) {

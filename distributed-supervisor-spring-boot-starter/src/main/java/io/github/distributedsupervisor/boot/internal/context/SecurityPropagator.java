@@ -81,10 +81,6 @@ public final class SecurityPropagator implements ContextPropagator {
         return texts;
     }
 
-    boolean isLoggedIn() {
-        return TRUST.isAuthenticated(current());
-    }
-
     @Nullable
     Authentication current() {
         Authentication ofSubscriber = OF_SUBSCRIBER.get();

@@ -12,6 +12,7 @@ import io.github.distributedsupervisor.boot.internal.jdbc.transactions.RowInTran
 import io.github.distributedsupervisor.internal.bridge.MessageTable;
 import io.github.distributedsupervisor.internal.bridge.RequestThreads;
 import io.github.distributedsupervisor.internal.bridge.Transactions;
+import io.github.distributedsupervisor.internal.records.Group;
 import io.github.distributedsupervisor.internal.records.GroupStore;
 import io.github.distributedsupervisor.internal.records.rows.ClusterDatabase;
 import io.github.distributedsupervisor.internal.records.rows.RowTable;
@@ -60,6 +61,11 @@ public record JdbcClusterDatabase(
     public GroupStore openGroup() {
         int seconds = (int) Math.max(1, Math.min(MOST_SECONDS, lease.toSeconds() / 3));
         return new JdbcGroupStore(statements, seconds, tables, owner);
+    }
+
+    @Override
+    public Group readGroup() {
+        return new JdbcGroupStore(statements, statements.of(ConnectionPurpose.READ), tables, owner).read();
     }
 
     @Override

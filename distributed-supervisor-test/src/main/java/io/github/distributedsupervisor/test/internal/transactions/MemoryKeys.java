@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.test.internal.transactions;
 import io.github.distributedsupervisor.internal.bridge.KeyRows;
 import io.github.distributedsupervisor.internal.bridge.StoredMessage;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 
 /**
@@ -23,6 +24,19 @@ record MemoryKeys(Supplier<MessageRows> rows) implements KeyRows {
     @Override
     public List<First> of(Scope scope, List<Long> keys) {
         return rows.get().firstOf(scope, keys);
+    }
+
+    @Override
+    public List<Keyed> withPlainKeys(String receiver, int limit) {
+        return of(new Scope(receiver, List.of(), limit), rows.get().keysAfter(receiver, NONE, limit)).stream()
+                .flatMap(first ->
+                        withIds(receiver, List.of(first.id())).stream().map(event -> new Keyed(event, first.key())))
+                .toList();
+    }
+
+    @Override
+    public void replaceKeys(Map<Long, Long> keys) {
+        rows.get().replaceKeys(keys);
     }
 
     @Override

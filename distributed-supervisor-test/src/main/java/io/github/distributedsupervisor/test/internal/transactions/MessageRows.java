@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
@@ -232,13 +233,21 @@ public final class MessageRows {
 
     synchronized List<KeyRows.First> firstOf(KeyRows.Scope scope, List<Long> keys) {
         List<KeyRows.First> first = new ArrayList<>();
-        for (long key : new TreeSet<>(keys).tailSet(KeyRows.NONE, false)) {
+        for (long key : keys.stream()
+                .filter(each -> each != KeyRows.NONE)
+                .sorted()
+                .distinct()
+                .toList()) {
             long holder = firstHolder(scope, key);
             ofKey(keysOfDue.of(scope.receiver()), key, 0)
                     .limit(scope.perKey())
                     .forEach(row -> first.add(new KeyRows.First(key, row.id(), row.hasFailed(), holder < row.id())));
         }
         return first;
+    }
+
+    synchronized void replaceKeys(Map<Long, Long> keys) {
+        keys.forEach((id, key) -> Optional.ofNullable(rows.get(id)).ifPresent(row -> put(row.withKey(key))));
     }
 
     /** The lowest id of an event that holds back the later ones of its key. */

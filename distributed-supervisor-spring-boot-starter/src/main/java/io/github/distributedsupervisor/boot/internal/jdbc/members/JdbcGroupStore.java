@@ -26,8 +26,12 @@ public final class JdbcGroupStore implements GroupStore {
     private final Owner owner;
 
     public JdbcGroupStore(Statements statements, int seconds, Tables tables, Owner owner) {
+        this(statements, statements.of(ConnectionPurpose.MEMBERSHIP, seconds), tables, owner);
+    }
+
+    public JdbcGroupStore(Statements statements, Statements.Runner runner, Tables tables, Owner owner) {
         this.statements = statements;
-        this.runner = statements.of(ConnectionPurpose.MEMBERSHIP, seconds);
+        this.runner = runner;
         this.dialect = statements.dialect();
         this.tables = tables;
         this.owner = owner;

@@ -34,8 +34,11 @@ record DueMessages(
 
     static final String TYPE = "LEFT(receiver, GREATEST(POSITION(':' IN receiver) - 1, 0))";
 
-    /** An id can be used again after a restore. The sum keeps the planner from a partial index that it takes for empty. */
-    static final String THIS_ONE = " WHERE id = ? AND receiver = ? AND due_since = ? AND due_at + 0 = 0";
+    /** An id can be used again after a restore. */
+    static final String IN_ANY_STATE = " WHERE id = ? AND receiver = ? AND due_since = ?";
+
+    /** The sum keeps the planner from a partial index that it takes for empty. */
+    static final String THIS_ONE = IN_ANY_STATE + " AND due_at + 0 = 0";
 
     static final String BEGINNING = "SUBSTRING(content FROM 1 FOR " + SMALL_BYTES + ")";
     private static final String COLUMNS = "SELECT id, receiver, due_since, attempts, retry_at, failure, ";
@@ -167,9 +170,14 @@ record DueMessages(
 
     @Override
     public @Nullable StoredMessage whole(StoredMessage message) {
+        return whole(message, THIS_ONE);
+    }
+
+    @Nullable
+    StoredMessage whole(StoredMessage message, String where) {
         return message.content().length < SMALL_BYTES
                 ? message
-                : query("content", table + THIS_ONE, keyOf(message)).stream()
+                : query("content", table + where, keyOf(message)).stream()
                         .findFirst()
                         .orElse(null);
     }

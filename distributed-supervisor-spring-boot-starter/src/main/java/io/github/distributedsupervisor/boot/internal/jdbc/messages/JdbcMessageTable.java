@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.boot.internal.jdbc.messages;
 
 import static io.github.distributedsupervisor.boot.internal.jdbc.messages.DueMessages.DUE;
+import static io.github.distributedsupervisor.boot.internal.jdbc.messages.DueMessages.IN_ANY_STATE;
 import static io.github.distributedsupervisor.boot.internal.jdbc.messages.DueMessages.SMALL_BYTES;
 import static io.github.distributedsupervisor.boot.internal.jdbc.messages.DueMessages.THIS_ONE;
 import static io.github.distributedsupervisor.boot.internal.jdbc.messages.DueMessages.TYPE;
@@ -54,6 +55,9 @@ public final class JdbcMessageTable implements MessageTable {
             + MessageFailure.REFUSED + " THEN 2 ELSE 1 END";
     private static final String FAILED = Owner.WHERE + " AND failure IS NOT NULL";
     private static final String RETRYING = FAILED + " AND retry_at >= 0 AND retry_at < " + MessageFailure.NEVER;
+
+    /** The last condition is true for each message. It lets PostgreSQL use its three partial indexes. */
+    private static final String TO_RECEIVER = "receiver = ? AND (due_at = 0 OR due_at > 0 OR failure IS NOT NULL)";
 
     private final Statements statements;
     private final Tables tables;
@@ -459,11 +463,46 @@ public final class JdbcMessageTable implements MessageTable {
                 markOfEvents);
     }
 
-    /** The last condition is true for each message. It lets PostgreSQL use its three partial indexes. */
+    /** The sum keeps the planner from reading all messages by their ids. */
+    @Override
+    public List<StoredMessage> addressedTo(String receiver, long after, int limit) {
+        return exists(ConnectionPurpose.READ)
+                ? rows.beginnings(
+                        Owner.WHERE + " AND " + TO_RECEIVER + " AND id + 0 > ? ORDER BY id + 0" + dialect.limit(limit),
+                        owner.key(),
+                        receiver,
+                        after)
+                : List.of();
+    }
+
+    @Override
+    public void forward(List<StoredMessage> messages, String receiver) {
+        Sql change = Sql.of(
+                forms.updateByIds(table) + " SET receiver = ?" + Owner.WHERE + " AND receiver = ?",
+                receiver,
+                owner.key(),
+                messages.get(0).receiver());
+        statements
+                .of(ConnectionPurpose.WRITE)
+                .change(change.and(
+                        forms.hasId(messages.stream().map(StoredMessage::id).toList())));
+    }
+
+    @Override
+    public void rewrite(StoredMessage message, byte[] content) {
+        statements
+                .of(ConnectionPurpose.WRITE)
+                .write(forms.updateByIds(table) + " SET content = ?" + IN_ANY_STATE, content, keyOf(message));
+    }
+
+    @Override
+    public Optional<StoredMessage> complete(StoredMessage beginning) {
+        return Optional.ofNullable(rows.whole(beginning, IN_ANY_STATE));
+    }
+
     @Override
     public boolean deleteAll(String receiver) {
-        return deleteWhere(
-                owner, Sql.of("receiver = ? AND (due_at = 0 OR due_at > 0 OR failure IS NOT NULL)", receiver));
+        return deleteWhere(owner, Sql.of(TO_RECEIVER, receiver));
     }
 
     /** Returns whether there was a row. */

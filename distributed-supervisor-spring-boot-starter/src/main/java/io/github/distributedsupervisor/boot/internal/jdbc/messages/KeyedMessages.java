@@ -15,6 +15,7 @@ import io.github.distributedsupervisor.internal.bridge.MessageFailure;
 import io.github.distributedsupervisor.internal.bridge.StoredMessage;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -196,6 +197,52 @@ record KeyedMessages(DueMessages due) implements KeyRows {
             Sql keyless = Sql.of(ids, due.owner().key(), receiver, receiver);
             return due.changeSelected(change, keyless) > 0;
         });
+    }
+
+    @Override
+    public List<Keyed> withPlainKeys(String receiver, int limit) {
+        Map<Long, Long> keys = new HashMap<>();
+        due.hints()
+                .run(() -> {
+                    Sql both = plainKeys(receiver, limit);
+                    return reads().query(
+                                    both.text(),
+                                    (row, number) -> Map.entry(row.getLong(2), row.getLong(1)),
+                                    both.values());
+                })
+                .forEach(row -> keys.put(row.getKey(), row.getValue()));
+        if (keys.isEmpty()) {
+            return List.of();
+        }
+        Sql these = due.statements().transactions().hasId(keys.keySet());
+        return due.beginnings(" WHERE " + these.text(), these.values()).stream()
+                .map(event -> new Keyed(event, Objects.requireNonNull(keys.get(event.id()))))
+                .toList();
+    }
+
+    /** One statement has both kinds, because an event can change from one to the other. */
+    private Sql plainKeys(String receiver, int limit) {
+        List<?> listener = listener(new Scope(receiver, List.of(), 1));
+        Sql ready = isPostgres()
+                ? Sql.of("SELECT event_key, id, failed" + from(">", "?", limit), listener, NONE, listener)
+                : Sql.of(lowest("event_key > ?", limit), listener, NONE);
+        return Sql.of(
+                "(" + ready.text() + ") UNION ALL (SELECT event_key, id, 1 FROM " + tableWith(IndexHints.HOLDING)
+                        + Owner.WHERE + " AND receiver = ? AND retry_at > 0 AND event_key > 0 ORDER BY event_key"
+                        + dialect().limit(limit) + ")",
+                ready.values(),
+                listener);
+    }
+
+    @Override
+    public void replaceKeys(Map<Long, Long> keys) {
+        TransactionDialect forms = due.statements().transactions();
+        String cases = keys.entrySet().stream()
+                .map(each -> " WHEN " + each.getKey() + " THEN " + each.getValue())
+                .collect(Collectors.joining());
+        Sql change = Sql.of(
+                forms.updateByIds(due.table()) + " SET event_key = CASE id" + cases + " END WHERE event_key + 0 > 0");
+        due.statements().of(ConnectionPurpose.BACKGROUND_WRITE).change(change.and(forms.hasId(keys.keySet())));
     }
 
     @Override

@@ -24,6 +24,11 @@ public final class ChildColumns {
         return "?, ?, ?, ?, " + each("?");
     }
 
+    /** Sets the columns of {@link #valuesOf}. */
+    static String assignments() {
+        return each("# = ?");
+    }
+
     public static String columns() {
         return " (" + KEY + ", updated_at, " + each("#") + ")";
     }

@@ -21,15 +21,16 @@ import java.util.UUID;
 /** Reads and deletes the receipts of one supervisor. {@link ReceiptWrites} writes them. */
 record JdbcReceiptTable(Statements statements, String table, Owner owner) implements ReceiptTable {
 
+    private static final int MOVED_AT_ONCE = 500;
     private static final String SELECT = "SELECT key_hash, expires_at, content";
     private static final String OF_CHILD = Owner.WHERE + " AND child_name = ?";
 
     /** A query for each key, so that no database chooses another plan than the primary key. */
     @Override
-    public List<Optional<StoredReceipt>> find(List<Key> keys) {
+    public List<Optional<StoredReceipt>> find(List<StoredReceipt.Key> keys) {
         StringJoiner sql = new StringJoiner(" UNION ALL ");
         List<Object> values = new ArrayList<>();
-        for (Key key : keys) {
+        for (StoredReceipt.Key key : keys) {
             sql.add(SELECT + ", " + values.size() + " FROM " + table + OF_CHILD + " AND key_hash = ?");
             values.add(List.of(owner.key(), key.child(), ReceiptWrites.bytesOf(key.hash())));
         }
@@ -57,6 +58,23 @@ record JdbcReceiptTable(Statements statements, String table, Owner owner) implem
     public int deleteOf(String child, int limit) {
         String order = " ORDER BY cluster_name, supervisor_name, child_name, key_hash";
         return delete(Sql.of(OF_CHILD, owner.key(), child), order, "", limit);
+    }
+
+    @Override
+    public boolean move(String child, String other) {
+        List<byte[]> keys = statements
+                .of(ConnectionPurpose.READ)
+                .query(
+                        "SELECT key_hash FROM " + table + OF_CHILD
+                                + statements.dialect().limit(MOVED_AT_ONCE),
+                        (row, number) -> row.getBytes(1),
+                        owner.key(),
+                        child);
+        String sql = "UPDATE " + table + " SET child_name = ?" + OF_CHILD + " AND key_hash IN ("
+                + Sql.repeated("?", keys.size()) + ")";
+        return !keys.isEmpty()
+                && statements.of(ConnectionPurpose.WRITE).write(sql, other, owner.key(), child, keys)
+                && keys.size() == MOVED_AT_ONCE;
     }
 
     /** Looks first, because a deletion that finds nothing would still lock a gap on MySQL, where turns insert. */

@@ -143,6 +143,20 @@ public final class JdbcRowTable implements RowTable {
     }
 
     @Override
+    public boolean rename(String name, Version read, Row renamed) {
+        String sql = "UPDATE " + table + " SET child_name = ?, due_at = ?, updated_at = ?, "
+                + ChildColumns.assignments() + Owner.WHERE + " AND child_name = ? AND incarnation = ? AND revision = ?";
+        return statements
+                .of(ConnectionPurpose.WRITE)
+                .write(
+                        sql,
+                        List.of(renamed.child().name(), renamed.dueAt(), ChildColumns.now()),
+                        ChildColumns.valuesOf(renamed.child()),
+                        owner.key(),
+                        List.of(name, read.incarnation(), read.revision()));
+    }
+
+    @Override
     public ReceiptTable receipts() {
         return new JdbcReceiptTable(statements, writes.tables().receipt(), owner);
     }

@@ -58,7 +58,7 @@ public final class JoiningClient implements ClientMember {
         this.table = table;
         this.start = start;
         this.exit = new IdleExit(closeApplication);
-        config.setLiteMember(true).getMemberAttributeConfig().setAttribute(ATTRIBUTE, "true");
+        config.setLiteMember(true).getMemberAttributeConfig().setAttribute(ATTRIBUTE, FORMAT);
     }
 
     /** The bean of the application. It is also a {@link ClientMember}, and joins when a method needs the cluster. */
