@@ -2,22 +2,38 @@ package io.github.distributedsupervisor.internal.records;
 
 import com.hazelcast.map.EntryProcessor;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
 
 /** Keeps records in memory. Changes them with the same entry processors as the Hazelcast map. */
 public final class RegistryModel {
 
-    private final Map<String, RecordValue> records = new TreeMap<>();
+    private final ToIntFunction<String> partitionOf;
+    private final Map<Integer, Map<String, RecordValue>> partitions = new HashMap<>();
+
+    public RegistryModel(ToIntFunction<String> partitionOf) {
+        this.partitionOf = partitionOf;
+    }
+
+    private Map<String, RecordValue> partition(int number) {
+        return partitions.computeIfAbsent(number, absent -> new HashMap<>());
+    }
+
+    private Map<String, RecordValue> partitionWith(String name) {
+        return partition(partitionOf.applyAsInt(name));
+    }
 
     public ChildRecord read(String name) {
-        RecordValue stored = records.get(name);
+        RecordValue stored = partitionWith(name).get(name);
         return stored == null ? null : stored.content();
     }
 
     public List<ChildRecord> all() {
+        Map<String, RecordValue> records = new TreeMap<>();
+        partitions.values().forEach(records::putAll);
         List<ChildRecord> all = new ArrayList<>();
         records.values().forEach(stored -> all.add(stored.content()));
         return all;
@@ -25,27 +41,26 @@ public final class RegistryModel {
 
     /** Returns the value as the map stores it, or null. */
     public Object value(String name) {
-        return records.get(name);
+        return partitionWith(name).get(name);
     }
 
     /** Runs a processor on a record, as the owner of its partition does. */
     @SuppressWarnings("unchecked")
     public Object process(String name, EntryProcessor<String, ?, ?> processor) {
-        return ((EntryProcessor<String, RecordValue, ?>) processor).process(new MapEntry(records, name));
+        return ((EntryProcessor<String, RecordValue, ?>) processor).process(new MapEntry(partitionWith(name), name));
     }
 
-    /** Replaces all records whose names match by those of the other model. */
-    public void copy(RegistryModel other, Predicate<String> names) {
-        clear(names);
-        other.records.forEach((name, record) -> {
-            if (names.test(name)) {
-                records.put(name, record);
-            }
-        });
+    /** Replaces all records of a partition by those of the other model. */
+    public void copy(RegistryModel other, int partition) {
+        partitions.put(partition, new HashMap<>(other.partition(partition)));
     }
 
-    public void clear(Predicate<String> names) {
-        records.keySet().removeIf(names);
+    public void clear(int partition) {
+        partitions.remove(partition);
+    }
+
+    public void clear() {
+        partitions.clear();
     }
 
     /**
@@ -72,13 +87,14 @@ public final class RegistryModel {
         if (!raises && larger != null && merged.live() && larger.live()) {
             merged = larger;
         }
-        records.put(smaller.name(), new RecordValue(merged));
+        partitionWith(smaller.name()).put(smaller.name(), new RecordValue(merged));
         return merged;
     }
 
     /** The same when the rows own the children. */
     public ChildRecord mergeHint(ChildRecord merging) {
-        records.put(merging.name(), new RecordValue(RecordMerge.ofHints(read(merging.name()), merging)));
+        partitionWith(merging.name())
+                .put(merging.name(), new RecordValue(RecordMerge.ofHints(read(merging.name()), merging)));
         return read(merging.name());
     }
 

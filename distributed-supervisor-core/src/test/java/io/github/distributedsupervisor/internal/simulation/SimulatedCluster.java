@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /** Simulates a Hazelcast cluster: its members, partition owners and backups. Members learn of changes late. */
@@ -287,7 +286,7 @@ final class SimulatedCluster {
                 boolean lost = promoted == null;
                 if (lost) {
                     promoted = data.get(simulation.random.nextInt(data.size()));
-                    promoted.store().clear(partitionIs(partition));
+                    promoted.store().clear(partition);
                     // with a majority, a single node that is cut off runs no children
                     if (data.size() > 1 || owners[partition].over() || simulation.mode != Mode.MAJORITY) {
                         simulation.referee.hasLost(partition);
@@ -301,10 +300,6 @@ final class SimulatedCluster {
             }
         }
         rebalanceLater();
-    }
-
-    private static Predicate<String> partitionIs(int partition) {
-        return name -> Simulation.partitionOf(name) == partition;
     }
 
     private void rebalanceLater() {
@@ -353,7 +348,7 @@ final class SimulatedCluster {
 
     private void copy(int partition, SimulatedNode from, SimulatedNode to) {
         if (from != to) {
-            to.store().copy(from.store(), partitionIs(partition));
+            to.store().copy(from.store(), partition);
         }
         stale.get(partition).remove(to);
     }
@@ -411,7 +406,7 @@ final class SimulatedCluster {
 
     /** Removes all records, as a Hazelcast client can. */
     void clearMap() {
-        members.forEach(member -> member.store().clear(name -> true));
+        members.forEach(member -> member.store().clear());
         IntStream.range(0, owners.length).forEach(simulation.referee::hasLost);
     }
 

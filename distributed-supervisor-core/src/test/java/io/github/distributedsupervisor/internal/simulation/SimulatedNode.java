@@ -676,7 +676,7 @@ final class SimulatedNode {
 
     void takeNewId() {
         id = new UUID((long) (number + 1) << 32 | ++timesMerged, 0).toString();
-        store = new RegistryModel();
+        store = new RegistryModel(Simulation::partitionOf);
     }
 
     /** Called when the merge has succeeded or failed. */
