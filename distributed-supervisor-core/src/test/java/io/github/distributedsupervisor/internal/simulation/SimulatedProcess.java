@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** An instance of a child, which gets messages all the time and handles them while its node may run children. */
@@ -42,6 +43,7 @@ class SimulatedProcess implements RunningChild {
     private boolean repeats;
     private boolean endsSoon;
     private @Nullable StopReason ownEnd;
+    private @Nullable Supplier<ChildChange> endOfRun;
     private ProcessOwner owner;
     private byte @Nullable [] firstState;
     private CompletableFuture<Stopped> canBeGivenUp;
@@ -370,7 +372,8 @@ class SimulatedProcess implements RunningChild {
             if (hangs) {
                 node.after(100, () -> stopped.complete(new Stopped(Stopped.End.ABANDONED, null)));
             }
-            long onStop = hangs ? simulation.between(500, 3_000) : simulation.between(0, 300);
+            long onStop =
+                    simulation.stopsAtOnce ? 0 : hangs ? simulation.between(500, 3_000) : simulation.between(0, 300);
             beforeStop(
                     reason,
                     capture,
@@ -382,6 +385,7 @@ class SimulatedProcess implements RunningChild {
     }
 
     private void end() {
+        saveEndOfRun(); // a real child has one thread, but after a pause the timers of this one come in any order
         over = true;
         open = false;
         simulation.referee.ended(this);
@@ -423,10 +427,16 @@ class SimulatedProcess implements RunningChild {
             repeats = true;
             node.after(duration, () -> endByItself(StopReason.CRASHED, CRASH));
         } else {
-            node.after(
-                    duration,
-                    () -> owner.save(
-                            this, ChildChange.ofRuns(Map.of(), run.ended(firedAt, null, null)), Confirmation.NONE));
+            endOfRun = () -> ChildChange.ofRuns(Map.of(), run.ended(firedAt, null, null));
+            node.after(duration, this::saveEndOfRun);
+        }
+    }
+
+    private void saveEndOfRun() {
+        Supplier<ChildChange> end = endOfRun;
+        endOfRun = null;
+        if (end != null) {
+            var unused = owner.save(this, end.get(), Confirmation.NONE);
         }
     }
 

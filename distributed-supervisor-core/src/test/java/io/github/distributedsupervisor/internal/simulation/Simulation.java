@@ -108,6 +108,8 @@ final class Simulation {
     final List<String> names;
     /** How long each run of the job takes; 0 for a random time. */
     long scriptedRunMillis;
+    /** Whether {@code onStop} takes no time. */
+    boolean stopsAtOnce;
 
     /** How long a call of the store takes at most, at the moment. */
     long storeMillis = 10;

@@ -117,6 +117,32 @@ class ToleranceRulesTest {
         assertThat(rowOfJob(script).spec().runs().get(0).next()).isGreaterThan(due);
     }
 
+    /** After a pause, the end of the run and the stop are both overdue. The rounds bring them in either order. */
+    @Test
+    void runThatEndsInAPauseIsNotRepeatedAfterAHandOff() {
+        int rounds = 8;
+        RowScript script = new RowScript();
+        script.simulation.scriptedRunMillis = 200;
+        script.simulation.stopsAtOnce = true;
+        SimulatedNode host = script.add();
+        PlannedRun run =
+                new PlannedRun("mail", Duration.ofMillis(Referee.PERIOD).toString(), Missed.ONCE, 0, null);
+        script.start(host, RowScript.spec(JOB, host, 0).withRuns(List.of(run)));
+
+        for (int round = 0; round < rounds; round++) {
+            script.simulation.await(() -> script.last().isBetweenRuns());
+            awaitRun(script);
+            host.transport().asked(new ChildRequest.Release(JOB, script.last().incarnation(), host.id()), reply -> {});
+            script.run(100);
+            host.pause();
+            script.run(200);
+            host.resume(false);
+            script.run(LEASE);
+        }
+
+        assertThat(script.begun).hasSize(rounds + 1);
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {1, 2})
     void allIsBackAfterALongOutageAndNoRunIsRepeated(int nodes) {
