@@ -334,7 +334,7 @@ final class ChildWriter {
 
     private void writeAgain(RunningChild process, Confirmations.Awaited awaited) {
         CompletableFuture<Checkpoint> again = save(process, ChildChange.NONE, write -> {
-            write.awaited.add(new Confirmations.Awaited(awaited.kind(), awaited.confirmed(), true));
+            write.awaited.add(new Confirmations.Awaited(awaited.confirmed(), true));
             return awaited.confirmed();
         });
         if (again.isCompletedExceptionally()) {

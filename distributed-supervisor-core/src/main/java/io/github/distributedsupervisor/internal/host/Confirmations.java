@@ -24,20 +24,20 @@ record Confirmations(RecordSaves records, Supplier<CompletableFuture<@Nullable V
      *
      * @param isOfEarlierWrite whether any later write can confirm it, so that it proves nothing about this one
      */
-    record Awaited(Confirmation kind, CompletableFuture<Checkpoint> confirmed, boolean isOfEarlierWrite) {}
+    record Awaited(CompletableFuture<Checkpoint> confirmed, boolean isOfEarlierWrite) {}
 
-    /** Returns the future that all who want this confirmation of a write share. */
+    /** Returns the future that all who want a confirmation of a write share. */
     CompletableFuture<Checkpoint> join(List<Awaited> ofWrite, Confirmation kind) {
         if (kind == Confirmation.NONE) {
             return CompletableFuture.completedFuture(Checkpoint.IN_CLUSTER);
         }
         ofWrite.removeIf(each -> each.confirmed().isDone());
         for (Awaited each : ofWrite) {
-            if (each.kind() == kind && !each.isOfEarlierWrite()) {
+            if (!each.isOfEarlierWrite()) {
                 return each.confirmed();
             }
         }
-        Awaited added = new Awaited(kind, timer.limit(new CompletableFuture<>(), LIMIT_MILLIS), false);
+        Awaited added = new Awaited(timer.limit(new CompletableFuture<>(), LIMIT_MILLIS), false);
         ofWrite.add(added);
         return added.confirmed();
     }

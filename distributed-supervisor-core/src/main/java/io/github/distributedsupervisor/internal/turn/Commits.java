@@ -94,7 +94,7 @@ public final class Commits {
             return last;
         }
         CompletableFuture<Checkpoint> earlier = last;
-        committedElsewhere(change, parts.link().save(sameState ? change.withoutState() : change, Confirmation.DURABLE));
+        committedElsewhere(change, parts.link().save(sameState ? change.withoutState() : change, Confirmation.CLUSTER));
         if (!earlier.isDone()) { // a record has all earlier changes
             var unused = last.thenAcceptAsync(earlier::complete, Runnable::run);
         }

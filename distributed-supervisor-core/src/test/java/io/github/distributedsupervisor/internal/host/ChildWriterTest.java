@@ -102,7 +102,7 @@ class ChildWriterTest implements RecordSaves, ChildWriter.Listener {
 
     private CompletableFuture<Checkpoint> commit(int state, ChildChange more) {
         return writer.save(
-                process, ChildChange.ofState(new byte[] {(byte) state}, null).then(more), Confirmation.DURABLE);
+                process, ChildChange.ofState(new byte[] {(byte) state}, null).then(more), Confirmation.CLUSTER);
     }
 
     private static ChildChange remind(String name, Long due) {

@@ -237,10 +237,7 @@ class SimulatedProcess implements RunningChild {
     }
 
     private void saveCheckpoint(long state) {
-        checkpoint = owner.save(
-                this,
-                ChildChange.ofState(bytesOf(state), null),
-                isDurable() ? Confirmation.DURABLE : Confirmation.CLUSTER);
+        checkpoint = owner.save(this, ChildChange.ofState(bytesOf(state), null), Confirmation.CLUSTER);
         checkpoint.thenAcceptAsync(where -> simulation.referee.confirmed(this, state, where), Runnable::run);
     }
 

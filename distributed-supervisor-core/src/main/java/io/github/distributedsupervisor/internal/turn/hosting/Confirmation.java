@@ -5,7 +5,5 @@ public enum Confirmation {
     /** Nobody waits for it. */
     NONE,
     /** The cluster has it. Unless the child follows its row, the store gets only a moment to save it, and otherwise does so later. */
-    CLUSTER,
-    /** The backups have it, and the store if there is one. */
-    DURABLE
+    CLUSTER
 }
