@@ -323,7 +323,7 @@ class DefaultContextTest {
             TENANT.set("beta");
             assertThat(regional.draw("key")).isOne();
             REGION.set("south");
-            assertThatThrownBy(() -> regional.draw("key")).isInstanceOf(RequestKeyException.class);
+            assertThat(regional.draw("key")).isEqualTo(2);
         });
     }
 

@@ -95,6 +95,10 @@ class RefusedAccessorsTest {
         cartOf(context).tenant();
 
         TENANT.set("globex");
+        assertThat(cartOf(context).tenant()).isEqualTo("globex");
+        assertThat(context.getBean(DistributedSupervisor.class).children()).hasSize(1);
+
+        TENANT.remove();
         assertThatThrownBy(cartOf(context)::tenant).isInstanceOf(OtherTenantException.class);
     }
 

@@ -85,6 +85,10 @@ class RegisteredAccessorsTest {
         assertThat(cartOf(context).tenant()).isEqualTo("acme");
 
         TENANT.set("globex");
+        assertThat(cartOf(context).tenant()).isEqualTo("globex");
+        assertThat(context.getBean(DistributedSupervisor.class).children()).hasSize(1);
+
+        TENANT.remove();
         assertThatThrownBy(cartOf(context)::tenant).isInstanceOf(OtherTenantException.class);
     }
 

@@ -15,6 +15,7 @@ import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.SupervisedChild;
 import io.github.distributedsupervisor.boot.DistributedSupervisorCustomizer;
 import io.github.distributedsupervisor.boot.applications.Applications;
+import io.github.distributedsupervisor.exception.ChildNotFoundException;
 import io.github.distributedsupervisor.exception.RequestKeyException;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.turn.hosting.ChildWatch;
@@ -198,8 +199,6 @@ class KeyedCallsTest {
         assertThatThrownBy(call::run).hasStackTraceContaining("context 'security'");
         enter(null, "acme");
         assertThatThrownBy(call::run).hasStackTraceContaining("context 'security'");
-        enter("ann", "other");
-        assertThatThrownBy(call::run).hasStackTraceContaining("context 'tenant'");
         enter("ann", "acme", "ROLE_PROMOTED");
     }
 
@@ -230,11 +229,19 @@ class KeyedCallsTest {
         account.release();
         assertThat(List.of(running.join(), repeated.join())).containsOnly(6);
 
+        enter("ann", "other");
+        assertThat(account.deposit("1", 5)).as("a request of its own").isEqualTo(11);
+        assertThat(account.deposit("back", -5)).isEqualTo(6);
+        assertThat(account.deposit("1", 5)).isEqualTo(11);
+        enter("ann", "acme");
+
         assertThat(account.close("3")).isEqualTo(6);
         assertOnlyAnnGets(() -> account.close("3"));
         assertThat(account.close("3")).as("from the tombstone").isEqualTo(6);
         enter("bob", "acme");
         assertThatThrownBy(() -> account.close("3")).isInstanceOf(RequestKeyException.class);
+        enter("ann", "other");
+        assertThatThrownBy(() -> account.close("3")).isInstanceOf(ChildNotFoundException.class);
     }
 
     @Test

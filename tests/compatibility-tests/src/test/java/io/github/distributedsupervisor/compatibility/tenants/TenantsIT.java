@@ -9,7 +9,6 @@ import io.github.distributedsupervisor.Due;
 import io.github.distributedsupervisor.EntityChild;
 import io.github.distributedsupervisor.SupervisedEntity;
 import io.github.distributedsupervisor.exception.OtherTenantException;
-import io.github.distributedsupervisor.operations.FailedMessage;
 import io.micrometer.context.ThreadLocalAccessor;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EntityListeners;
@@ -17,7 +16,6 @@ import jakarta.persistence.EntityManager;
 import jakarta.persistence.GeneratedValue;
 import jakarta.persistence.Id;
 import java.time.Duration;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
@@ -201,22 +199,26 @@ class TenantsIT {
             contact.change("first@acme.example");
 
             logIn("bob", "beta");
-            assertThatThrownBy(contact::email).isInstanceOf(OtherTenantException.class);
+            assertThat(contact.email()).isNotEqualTo("first@acme.example");
             messages.change("bob@beta.example");
             logIn("ada", "acme");
             messages.change("second@acme.example");
-            logOut();
             contact.remindSoon();
+            logOut();
+            assertThatThrownBy(contact::email).isInstanceOf(OtherTenantException.class);
 
             String notes = "select concat(tenant, ' ', author, ' ', content) from contact_note";
             await().atMost(Duration.ofMinutes(1))
                     .untilAsserted(() -> assertThat(jdbc.queryForList(notes, String.class))
                             .containsExactlyInAnyOrder(
-                                    "acme ann first@acme.example", "acme ada second@acme.example", "acme  reminder"));
+                                    "acme ann first@acme.example",
+                                    "acme ada second@acme.example",
+                                    "acme  reminder",
+                                    "beta bob bob@beta.example"));
+            logIn("ann", "acme");
             assertThat(contact.email()).isEqualTo("second@acme.example");
-            assertThat(supervisor.operations().messages().failed(10))
-                    .extracting(FailedMessage::status)
-                    .isEqualTo(List.of(FailedMessage.Status.REFUSED));
+            logIn("bob", "beta");
+            assertThat(contact.email()).isEqualTo("bob@beta.example");
         }
     }
 }
