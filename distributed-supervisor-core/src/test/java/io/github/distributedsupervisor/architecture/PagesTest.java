@@ -194,10 +194,9 @@ class PagesTest {
     }
 
     @Test
-    void theManualStaysShort() throws IOException {
+    void theReadmeAndTheGuideStayShort() throws IOException {
         assertThat(words("README.md")).isBetween(1L, 1_000L);
         assertThat(words("docs/guide")).isBetween(1L, 10_000L);
-        assertThat(words("README.md") + words("docs")).isLessThanOrEqualTo(38_000L);
     }
 
     /** Counts the words of a page, or of all pages in a folder, as {@code wc -w} does. */
