@@ -272,6 +272,7 @@ public final class DistributedSupervisorBuilder extends SupervisorTuning<Distrib
     /**
      * Gives all code of a child a value that follows from its id, such as its tenant. Unlike the value of a caller, it also
      * reaches the constructor, {@code onStart}, reminders, timers and {@code onStop}. It replaces the value of the caller.
+     * A child whose tenant is derived refuses the callers that do not have that tenant.
      *
      * <pre>{@code
      * builder.deriveContext("tenant", (type, id) -> type.equals("cart") ? id.substring(0, id.indexOf('/')) : null);

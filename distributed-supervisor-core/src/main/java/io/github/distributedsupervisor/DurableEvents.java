@@ -16,9 +16,8 @@ import java.time.Duration;
  * <p>All events of a tenant share their names, so put an id into each. {@linkplain DurableMessages#named Messages} have their
  * own names. Only a hash of a name is saved.
  *
- * <p>Only code that runs for a tenant can replace or cancel that tenant's events. A name that was published without a tenant, or
- * by an entity that is {@linkplain SupervisedEntity#sharedByTenants shared}, belongs to everybody: any tenant can replace or
- * cancel its event, and so can work without a tenant.
+ * <p>In an application with tenants, code needs one to use a name, and replaces or cancels only its own tenant's events. The names of a
+ * {@linkplain SupervisedEntity#sharedByTenants shared} entity belong to everybody, so any tenant can replace or cancel their events.
  *
  * <table>
  *   <caption>When the transaction of a replacement or a cancellation commits</caption>

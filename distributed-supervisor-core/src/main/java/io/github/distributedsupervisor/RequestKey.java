@@ -22,7 +22,7 @@ import java.lang.annotation.Target;
  * <p>{@code keepFor} takes no placeholder. An unchecked refusal by validation or security leaves the key free.
  *
  * <p>A retry does not pass the child's method security. A receipt therefore goes only to
- * a caller with the same user name and tenant. A {@code ContextPropagator} of the application says in
+ * a caller with the same user name. Each tenant has its own keys. A {@code ContextPropagator} of the application says in
  * {@code identityOf} whether its value counts too.
  *
  * <h2>Inherited and default methods</h2>

@@ -99,7 +99,7 @@ public @interface SupervisedEntity {
 
     /**
      * Whether all tenants use the same entities of this type, such as exchange rates. Each call then runs for the tenant
-     * of its caller. Otherwise an entity belongs to the tenant that has created it, and refuses all others.
+     * of its caller. Otherwise each tenant has its own entity for an id, and code without a tenant reaches none.
      *
      * @return false by default
      * @since 0.7.0

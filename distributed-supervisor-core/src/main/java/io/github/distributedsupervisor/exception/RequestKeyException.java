@@ -22,7 +22,7 @@ public final class RequestKeyException extends SupervisorException {
     }
 
     /**
-     * Whether the key was used with another method or other arguments, or by another user or tenant.
+     * Whether the key was used with another method or other arguments, or by another user.
      *
      * @return false when the key is null or blank
      */

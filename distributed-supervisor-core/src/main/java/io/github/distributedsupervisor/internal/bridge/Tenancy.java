@@ -17,9 +17,9 @@ import org.jspecify.annotations.Nullable;
  * for that.
  *
  * @param contexts all that are propagated
- * @param entities the classes of the entities, by their types
+ * @param classes the classes of the children, by their types
  */
-public record Tenancy(List<CarriedContext> contexts, Map<String, Class<?>> entities) {
+public record Tenancy(List<CarriedContext> contexts, Map<String, Class<?>> classes) {
 
     private static volatile @Nullable Function<DistributedSupervisorBuilder, Tenancy> reader;
 
@@ -34,11 +34,16 @@ public record Tenancy(List<CarriedContext> contexts, Map<String, Class<?>> entit
 
     /** What a supervisor with these settings knows about tenants. */
     public static Tenancy describe(Collection<ContextPropagator> propagators, Map<String, ChildFactory> types) {
-        Map<String, Class<?>> entities = new TreeMap<>();
-        types.forEach((name, factory) -> factory.childClass()
-                .filter(type -> entityOf(type) != null)
-                .ifPresent(type -> entities.put(name, type)));
-        return new Tenancy(propagators.stream().map(CarriedContext::of).toList(), entities);
+        Map<String, Class<?>> classes = new TreeMap<>();
+        types.forEach((name, factory) -> factory.childClass().ifPresent(type -> classes.put(name, type)));
+        return new Tenancy(propagators.stream().map(CarriedContext::of).toList(), classes);
+    }
+
+    /** The classes of the entities, by their types. */
+    public Map<String, Class<?>> entities() {
+        Map<String, Class<?>> entities = new TreeMap<>(classes);
+        entities.values().removeIf(type -> entityOf(type) == null);
+        return entities;
     }
 
     public static @Nullable SupervisedEntity entityOf(Class<?> type) {
@@ -48,7 +53,7 @@ public record Tenancy(List<CarriedContext> contexts, Map<String, Class<?>> entit
 
     /** The types of the entities that are not shared by tenants. */
     public List<String> ownedTypes() {
-        return entities.entrySet().stream()
+        return entities().entrySet().stream()
                 .filter(each ->
                         !Objects.requireNonNull(entityOf(each.getValue())).sharedByTenants())
                 .map(Map.Entry::getKey)

@@ -1,5 +1,8 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
+import io.github.distributedsupervisor.RequestKey;
+import java.util.stream.Stream;
+import org.springframework.util.ClassUtils;
 import io.github.distributedsupervisor.boot.internal.context.TenantCheck;
 import io.github.distributedsupervisor.boot.internal.setup.InvalidSupervisorSetupException;
 import io.github.distributedsupervisor.boot.internal.threadlocals.WithoutDefault;
@@ -32,11 +35,24 @@ final class UnknownTenant {
 
     private final Set<String> entities = new ConcurrentSkipListSet<>();
     private final Set<String> ownedTypes = new ConcurrentSkipListSet<>();
+    private final Set<String> withRequestKeys = new ConcurrentSkipListSet<>();
 
     void add(Tenancy supervisor, TenantChoice choice) {
         choices.add(choice);
         entities.addAll(supervisor.entities().keySet());
         ownedTypes.addAll(supervisor.ownedTypes());
+        supervisor.classes().forEach((type, child) -> {
+            if (hasRequestKey(child)) {
+                withRequestKeys.add(type);
+            }
+        });
+    }
+
+    private static boolean hasRequestKey(Class<?> child) {
+        return Stream.concat(Stream.of(child), ClassUtils.getAllInterfacesForClassAsSet(child).stream())
+                .flatMap(type -> Stream.of(type.getMethods()))
+                .flatMap(method -> Stream.of(method.getParameters()))
+                .anyMatch(parameter -> parameter.isAnnotationPresent(RequestKey.class));
     }
 
     /** Null if no context carries the tenant. */
@@ -55,6 +71,8 @@ final class UnknownTenant {
             choices.forEach(each -> each.requireAnswer("the entities " + entities + " and their request keys"));
         } else if (!listenersWithKeys.isEmpty()) {
             choices.forEach(each -> each.requireAnswer("the keys of the durable listeners " + listenersWithKeys));
+        } else if (!withRequestKeys.isEmpty()) {
+            choices.forEach(each -> each.requireAnswer("the request keys of " + withRequestKeys));
         }
     }
 

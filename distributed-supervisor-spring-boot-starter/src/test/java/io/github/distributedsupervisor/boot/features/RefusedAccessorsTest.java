@@ -95,10 +95,11 @@ class RefusedAccessorsTest {
         cartOf(context).tenant();
 
         TENANT.set("globex");
-        assertThat(cartOf(context).tenant()).isEqualTo("globex");
+        cartOf(context).tenant();
         assertThat(context.getBean(DistributedSupervisor.class).children()).hasSize(1);
 
         TENANT.remove();
+        assertThat(context.getBean(DistributedSupervisor.class).children()).hasSize(2);
         assertThatThrownBy(cartOf(context)::tenant).isInstanceOf(OtherTenantException.class);
     }
 

@@ -93,8 +93,7 @@ class ReleasedTenantsTest {
         await("nobody has called it").until(() -> storedNames().contains("draft:~(globex)2002"));
         assertThatThrownBy(() -> existing("draft", "imported").clauses()).isInstanceOf(OtherTenantException.class);
 
-        assertThat(supervisor.operations().assignTenant("draft:imported", "acme"))
-                .isTrue();
+        supervisor.operations().assignTenant("draft:imported", "acme");
 
         Tenant.as(
                 "acme",

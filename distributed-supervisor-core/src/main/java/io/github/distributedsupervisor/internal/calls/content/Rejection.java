@@ -21,7 +21,7 @@ public enum Rejection {
     NOT_KEPT,
     /** No node can read the state of the child. This applies to all calls. */
     UNREADABLE,
-    /** The child is an entity of another tenant. This applies to all calls. */
+    /** The child belongs to a tenant that the caller does not have. This applies to all calls. */
     OTHER_TENANT;
 
     /** No class has such a name. */

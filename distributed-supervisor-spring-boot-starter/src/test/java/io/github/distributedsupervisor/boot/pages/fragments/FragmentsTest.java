@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.boot.pages.fragments;
 
 import static io.github.distributedsupervisor.boot.Clusters.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.hazelcast.core.HazelcastInstance;
 import com.zaxxer.hikari.HikariDataSource;
@@ -16,6 +17,7 @@ import io.github.distributedsupervisor.boot.DistributedSupervisorCustomizer;
 import io.github.distributedsupervisor.boot.DurableEventListener;
 import io.github.distributedsupervisor.boot.once.OncePerCluster;
 import io.github.distributedsupervisor.boot.web.ServerSentEvents;
+import io.github.distributedsupervisor.exception.OtherTenantException;
 import io.github.distributedsupervisor.exception.StreamEndedException;
 import io.github.distributedsupervisor.operations.FailedMessage;
 import io.github.distributedsupervisor.operations.HistoryEvent;
@@ -28,6 +30,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import javax.sql.DataSource;
 import net.javacrumbs.shedlock.spring.annotation.SchedulerLock;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.ApplicationRunner;
@@ -297,6 +300,7 @@ class FragmentsTest {
 
     @Test
     void jobsBeansAndListenersRun() {
+        TENANT.set("acme");
         events.publishEvent(new Order("ann"));
         new Edges(supervisor, "").receive(new Order("bob"));
 
@@ -319,13 +323,23 @@ class FragmentsTest {
         await().until(() -> DONE.contains("mailed to ann"));
     }
 
+    @AfterEach
+    void leaveTenant() {
+        TENANT.remove();
+    }
+
     @Test
     void aCartRunsForTheTenantOfItsId() {
+        TENANT.set("acme");
         assertThat(supervisor.entity(Cart.class, "acme/17").tenant()).isEqualTo("acme");
+
+        TENANT.set("globex");
+        assertThatThrownBy(supervisor.entity(Cart.class, "acme/17")::tenant).isInstanceOf(OtherTenantException.class);
     }
 
     @Test
     void operatorsSeeNoCard() {
+        TENANT.set("acme");
         supervisor.messages().to(Cart.class, "acme/1").charge(250, "4111");
         supervisor.messages().to(Cart.class, "acme/2").pay(new Payment("Ann", "4111"));
 
@@ -380,6 +394,7 @@ class FragmentsTest {
         pool.getHikariPoolMXBean().softEvictConnections();
 
         await().until(() -> jdbc.sql("SELECT CURRENT_USER").query(String.class).single(), user::equals);
+        TENANT.set("acme");
         assertThat(supervisor.entity(Cart.class, "acme/18").tenant()).isEqualTo("acme");
     }
 
