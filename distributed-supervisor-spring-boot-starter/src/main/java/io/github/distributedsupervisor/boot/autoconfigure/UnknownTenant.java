@@ -1,8 +1,6 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
 import io.github.distributedsupervisor.RequestKey;
-import java.util.stream.Stream;
-import org.springframework.util.ClassUtils;
 import io.github.distributedsupervisor.boot.internal.context.TenantCheck;
 import io.github.distributedsupervisor.boot.internal.setup.InvalidSupervisorSetupException;
 import io.github.distributedsupervisor.boot.internal.threadlocals.WithoutDefault;
@@ -16,7 +14,9 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.util.ClassUtils;
 
 /**
  * Refuses an application that has or may have tenants if the library does not know them. They would share its entities and keys,

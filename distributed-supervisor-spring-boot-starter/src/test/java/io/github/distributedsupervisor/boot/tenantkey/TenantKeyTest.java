@@ -1,11 +1,15 @@
 package io.github.distributedsupervisor.boot.tenantkey;
 
+import io.github.distributedsupervisor.Child;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.DistributedSupervisorBuilder;
 import io.github.distributedsupervisor.EntityChild;
+import io.github.distributedsupervisor.RequestKey;
+import io.github.distributedsupervisor.SupervisedChild;
 import io.github.distributedsupervisor.SupervisedEntity;
 import io.github.distributedsupervisor.boot.DistributedSupervisorCustomizer;
 import io.github.distributedsupervisor.boot.DurableEventListener;
@@ -29,7 +33,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.test.context.FilteredClassLoader;
+import org.springframework.boot.test.context.assertj.AssertableApplicationContext;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.context.runner.ContextConsumer;
 import org.springframework.context.ApplicationContext;
 
 /** Which accessor or propagator is the tenant. */
@@ -100,7 +106,7 @@ class TenantKeyTest {
             customized(new ApplicationContextRunner().withUserConfiguration(Application.class), "built", built::set);
     private final ApplicationContextRunner notes = withEntity(NoteEntity.class);
 
-    private ApplicationContextRunner withEntity(Class<? extends NoteEntity> type) {
+    private ApplicationContextRunner withEntity(Class<? extends Child> type) {
         return customized(empty, "entity", builder -> builder.childType(type));
     }
 
@@ -234,6 +240,38 @@ class TenantKeyTest {
                 assertThat(contextOf("orgId").role()).isEqualTo(Role.TENANT);
             });
         }
+    }
+
+    interface Printer {
+        void print(@RequestKey String key);
+    }
+
+    @SupervisedChild("printer")
+    static class PrinterWorker extends EntityChild<String> implements Printer {
+
+        PrinterWorker() {
+            super("");
+        }
+
+        @Override
+        public void print(String key) {}
+    }
+
+    @Test
+    void aWorkerWithARequestKeyIsAskedToo() {
+        assertAsks(withAccessor(withEntity(PrinterWorker.class), "orgId"), "orgId");
+    }
+
+    @Test
+    void aNameIsRefusedWhileTheQuestionIsOpen() {
+        ApplicationContextRunner open = withAccessor(empty, "orgId").withBean(PlainListener.class);
+        ContextConsumer<AssertableApplicationContext> cancels = context -> {
+            ORG.set("acme");
+            context.getBean(DistributedSupervisor.class).events().cancel("1001");
+        };
+
+        assertThatThrownBy(() -> open.run(cancels)).hasMessageContaining("tenant-key");
+        open.withPropertyValues(KEY + "none").run(cancels);
     }
 
     @Test
