@@ -389,7 +389,7 @@ public interface SupervisorOperations {
      * @param tenant the value that a thread of that tenant has
      * @return false when there is neither such an entity nor a message to it, as after an earlier assignment
      * @throws OtherTenantException when the entity has another tenant
-     * @throws ChildUnavailableException when this was not done in time, for example because a node of release 0.7.0 still runs
+     * @throws ChildUnavailableException when this was not done in time, for example because it is awake while a node of release 0.7.0 still runs
      * @since 0.8.0
      */
     boolean assignTenant(String name, Object tenant);

@@ -37,8 +37,8 @@ public interface TenantUpgrade {
     }
 
     /**
-     * Returns the name under which an entity is stored, after it has renamed the entity if that is due. Null while its host is
-     * stopping it for that.
+     * Returns the name under which an entity is stored, after it has renamed the entity if that is due. A running one keeps its name until
+     * its host stops it. Null while it can be neither reached nor renamed.
      *
      * @param plain its plain name; null for the hint of a durable message
      * @throws ChildUnavailableException when an entity with its plain name has no owner
@@ -52,6 +52,8 @@ public interface TenantUpgrade {
         return false;
     }
 
-    /** Gives the messages to a plain name the names of their tenants' entities. */
-    default void forwardMessages(String plain) {}
+    /** Gives the messages to a plain name the names of their tenants' entities. Returns false while it is still {@linkplain #isPendingNow pending}. */
+    default boolean forwardMessages(String plain) {
+        return true;
+    }
 }

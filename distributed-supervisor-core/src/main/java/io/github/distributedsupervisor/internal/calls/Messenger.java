@@ -29,6 +29,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -132,6 +133,11 @@ public final class Messenger {
     /** A view of this messenger for the reference of a tenant's child to itself. */
     public Messenger forTenant(String owner) {
         return new Messenger(this, creates, api, owner);
+    }
+
+    /** Whether both views are bound to the same tenant, or to none. */
+    public boolean hasTenantOf(Messenger other) {
+        return Objects.equals(tenant, other.tenant);
     }
 
     public TenantScope scope() {

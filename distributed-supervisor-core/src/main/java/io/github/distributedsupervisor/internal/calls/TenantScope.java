@@ -59,7 +59,8 @@ public record TenantScope(ChildTypes types, CallerContexts contexts, Predicate<S
         return tenants().exist() && !type.isEmpty() && (types.knows(type) ? hasOwner(type) : ofOtherNodes.test(type));
     }
 
-    private boolean hasOwner(String type) {
+    /** Whether the class of a type is that of an entity that tenants do not share. */
+    public boolean hasOwner(String type) {
         return types.classOf(type).filter(Tenants::own).isPresent();
     }
 
@@ -70,11 +71,16 @@ public record TenantScope(ChildTypes types, CallerContexts contexts, Predicate<S
 
     /** The receiver of a call, a message or a start. Throws an exception if this tenant, or nobody's code, may not reach it. */
     public Address addressOf(String name, @Nullable String tenant) {
-        if (!tenants().exist()) {
+        boolean named = TenantNames.hasTenant(name);
+        if (!named && !tenants().exist()) {
             return new Address(name, null);
         }
         String type = MessageTable.typeOf(name);
-        boolean named = TenantNames.hasTenant(name);
+        if (named && (types.knows(type) ? !separates(type) : !tenants().exist())) {
+            throw new InvalidNameException(
+                    "'" + EntityName.readable(name) + "' names a tenant, but the children of its type have none."
+                            + " If that is a part of the id, use supervisor.entity(type, id) or EntityName.of");
+        }
         if (!named && !separates(type)) {
             return new Address(name, null);
         }

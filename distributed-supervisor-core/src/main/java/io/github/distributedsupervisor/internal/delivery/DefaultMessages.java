@@ -318,7 +318,7 @@ public record DefaultMessages(
         return ask(() -> parts.table().hasAny() ? statement.get() : withoutMessages);
     }
 
-    static <T> T ask(Supplier<T> statement) {
+    public static <T> T ask(Supplier<T> statement) {
         try {
             return statement.get();
         } catch (RuntimeException e) {

@@ -94,7 +94,7 @@ final class TenantKeyRows implements KeyRows {
     /** An earlier event with a plain key has committed by the time that a later one was chosen. The choice is then made again. */
     @Override
     public List<StoredMessage> withIds(String receiver, List<Long> ids) {
-        if (!tenants.upgrade.isPending() && (mayHavePlainKeys || tenants.upgrade.isRecent())) {
+        if (!tenants.upgrade.isPendingNow() && (mayHavePlainKeys || tenants.upgrade.isRecent())) {
             replacePlainKeys();
         }
         boolean outdated = hasReplaced;
@@ -105,8 +105,9 @@ final class TenantKeyRows implements KeyRows {
     private void replacePlainKeys() {
         for (String receiver : Stream.concat(Stream.of(scope.receiver()), scope.formerReceivers().stream())
                 .toList()) {
-            List<Keyed> some;
-            while (!(some = rows.withPlainKeys(receiver, REPLACED_AT_ONCE)).isEmpty()) {
+            for (List<Keyed> some = rows.withPlainKeys(receiver, REPLACED_AT_ONCE);
+                    !some.isEmpty();
+                    some = rows.withPlainKeys(receiver, REPLACED_AT_ONCE)) {
                 hasReplaced = true;
                 rows.replaceKeys(some.stream()
                         .collect(Collectors.toMap(

@@ -46,6 +46,7 @@ final class ChildStarter {
     private final SharedSpace space;
     private final SharedSpace.Part starting;
     private final Duration timeout;
+    private final Executor blocking;
 
     /**
      * @param specIfHere returns null unless this node runs a child
@@ -60,7 +61,9 @@ final class ChildStarter {
             Function<String, @Nullable StoredSpec> specIfHere,
             Function<String, ChildRef> refs,
             SharedSpace space,
-            Duration timeout) {
+            Duration timeout,
+            Executor blocking) {
+        this.blocking = blocking;
         this.coordinators = coordinators;
         this.types = types;
         this.scope = scope;
@@ -203,9 +206,21 @@ final class ChildStarter {
                             + " of child '" + name
                             + "'; slow down, or raise distributed-supervisor.mailbox.max-memory");
         }
-        return coordinators
+        CompletableFuture<NodeReply> asked = coordinators
                 .ask(new ChildRequest.Start(stored, UUID.randomUUID()), timeout, remote)
                 .whenCompleteAsync((reply, failure) -> starting.release(size), Runnable::run);
+        return place.name().equals(place.address().name())
+                ? asked
+                : asked.thenComposeAsync(reply -> againIfRenamed(spec, place, reply), blocking);
+    }
+
+    /** A start under a plain name is declined if names have got their tenants meanwhile. */
+    private CompletableFuture<NodeReply> againIfRenamed(ChildSpec spec, Place place, NodeReply reply) {
+        ChildFailure failure = reply.status() == NodeReply.Status.FAILED ? reply.failure() : null;
+        String name = failure != null && records.isOutage(failure) ? storedNames.apply(place.address()) : place.name();
+        return name.equals(place.name())
+                ? CompletableFuture.completedFuture(reply)
+                : ask(spec, new Place(place.tenant(), place.address(), name), coordinators::send);
     }
 
     private void requireStarted(ChildSpec spec, NodeReply reply) {

@@ -389,7 +389,7 @@ final class DefaultOperations implements SupervisorOperations, NodeCondition.Sou
     public boolean purge(String name) {
         requireNode("purge child '" + name + "'");
         TenantScope.Address child = reads.addressOf(name);
-        return reads.change(child, stored -> new Purge(parts, terminate, stored, child.plain()).run());
+        return reads.change(child, stored -> new Purge(parts, terminate, stored, child).run());
     }
 
     @Override

@@ -131,7 +131,8 @@ public final class DefaultSupervisor implements DistributedSupervisor {
                 this::specIfHere,
                 this::ref,
                 parts.channels().capacity().space(),
-                settings.startTimeout());
+                settings.startTimeout(),
+                parts.threads().callbacks());
         this.descriptions = new ChildDescriptions(
                 parts.directory(), settings.sweepInterval().toMillis());
         this.operations = new DefaultOperations(parts, descriptions, child -> terminate(child, 0));

@@ -2,14 +2,18 @@ package io.github.distributedsupervisor.internal.node;
 
 import io.github.distributedsupervisor.internal.bridge.MessageTable;
 import io.github.distributedsupervisor.internal.bridge.StoredMessage;
+import io.github.distributedsupervisor.internal.bridge.StoredReceipt;
 import io.github.distributedsupervisor.internal.bridge.TenantNames;
 import io.github.distributedsupervisor.internal.calls.TenantScope;
+import io.github.distributedsupervisor.internal.calls.content.KeyedCaller;
 import io.github.distributedsupervisor.internal.calls.content.MessageContent;
 import io.github.distributedsupervisor.internal.calls.content.OwnerNote;
 import io.github.distributedsupervisor.internal.calls.content.Tenants;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Phase;
+import io.github.distributedsupervisor.internal.records.ReceiptEntries;
+import io.github.distributedsupervisor.internal.records.ReceiptStore;
 import io.github.distributedsupervisor.internal.support.LogText;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -19,6 +23,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -94,13 +99,61 @@ record EntityRenamer(NodeContext context, TenantScope scope, MessageTable table)
         if (twin != null) {
             await(context.saves().erase(twin));
         }
+        boolean done = write(entity, name, owner);
+        if (done && !name.equals(plain)) { // a search finds them under either name
+            receipts().move(plain, ofTenant(owner, KeyedCaller.Tenant.OTHER).negate(), name);
+        }
+        return done;
+    }
+
+    /** Gives an entity without a host an owner, and maybe another name. */
+    boolean write(ChildRecord entity, String name, String owner) {
         ChildRecord renamed =
-                entity.withSpec(entity.spec().named(name).ownedBy(new OwnerNote(owner, plain).textFor(name)));
+                entity.withSpec(entity.spec().named(name).ownedBy(new OwnerNote(owner, entity.name()).textFor(name)));
         boolean neverSleeps = entity.phase() == Phase.PASSIVE && entity.spec().passivateMillis() == 0;
-        return context.upkeep()
-                .rename(
-                        entity,
-                        neverSleeps ? renamed.resumed(null, context.time().epochMillis()) : renamed);
+        return entity.host() == null
+                && context.upkeep()
+                        .rename(
+                                entity,
+                                neverSleeps
+                                        ? renamed.resumed(null, context.time().epochMillis())
+                                        : renamed);
+    }
+
+    private ReceiptStore receipts() {
+        return Objects.requireNonNull(context.lookup().receipts());
+    }
+
+    private Predicate<StoredReceipt> ofTenant(String tenant, KeyedCaller.Tenant relation) {
+        KeyedCaller caller = scope.contexts().callerIn(scope.tenants().addTo(Map.of(), tenant));
+        return receipt -> caller.tenantIn(ReceiptEntries.detailsOf(receipt)) == relation;
+    }
+
+    /**
+     * Deletes the messages and receipts that the tenant of a name has left under the plain one. Returns whether there were any.
+     *
+     * @param tenant null if only the name tells it, which is not enough to find its receipts
+     */
+    boolean eraseUnder(String plain, String name, @Nullable String tenant) {
+        boolean any = tenant != null && receipts().move(plain, ofTenant(tenant, KeyedCaller.Tenant.SAME), null);
+        List<StoredMessage> page = table.addressedTo(plain, 0, FORWARDED_AT_ONCE);
+        while (!page.isEmpty()) {
+            List<Long> ids = page.stream()
+                    .filter(message -> {
+                        String sender = senderOf(
+                                MessageContent.headersOf(table.complete(message).orElse(message)));
+                        return sender != null && nameOf(plain, sender).equals(name);
+                    })
+                    .map(StoredMessage::id)
+                    .toList();
+            any |= !ids.isEmpty() && table.deleteByIds(ids) > 0;
+            page = table.addressedTo(plain, page.get(page.size() - 1).id(), FORWARDED_AT_ONCE);
+        }
+        return any;
+    }
+
+    private @Nullable String senderOf(@Nullable Map<String, String> headers) {
+        return headers == null ? null : usable(() -> scope.tenants().in(headers));
     }
 
     /** A start that came too late leaves a row that has never run, and a repair after a restore can write back a renamed one. */
@@ -109,7 +162,7 @@ record EntityRenamer(NodeContext context, TenantScope scope, MessageTable table)
             await(context.saves().erase(entity));
         } else {
             LOG.error(
-                    "child '{}' keeps its name and gets no calls, because its tenant has '{}' too. Compare their states, and purge one",
+                    "child '{}' keeps its name and gets no calls, because its tenant has '{}' too. Compare their states in the console, and purge one",
                     entity.name(),
                     twin.name());
         }
@@ -156,7 +209,7 @@ record EntityRenamer(NodeContext context, TenantScope scope, MessageTable table)
         StoredMessage message = table.complete(beginning).orElse(beginning);
         Map<String, String> before = MessageContent.headersOf(message);
         Map<String, String> known = Objects.requireNonNullElse(before, Map.of());
-        String sender = usable(() -> scope.tenants().in(known));
+        String sender = senderOf(before);
         String tenant = derived != null ? derived : sender != null ? sender : ofEntity;
         if (tenant == null) {
             return Optional.empty();

@@ -91,7 +91,10 @@ final class NamedRef implements ChildRef, TenantRef {
 
     @Override
     public boolean equals(@Nullable Object other) {
-        return other instanceof NamedRef ref && supervisor == ref.supervisor && name.equals(ref.name);
+        return other instanceof NamedRef ref
+                && supervisor == ref.supervisor
+                && name.equals(ref.name)
+                && messenger.hasTenantOf(ref.messenger);
     }
 
     @Override

@@ -6,11 +6,12 @@ import io.github.distributedsupervisor.internal.calls.content.Tenants;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
-import io.github.distributedsupervisor.internal.records.Group;
 import io.github.distributedsupervisor.internal.support.LimitedWarnings;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.Timer;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -58,7 +59,7 @@ final class PlainNameSweep {
     /** Null when this node has seen all receivers. */
     private @Nullable String afterReceiver = "";
 
-    private long restoredInTerm = Group.NONE.term();
+    private long tenantsSince;
 
     PlainNameSweep(TenantMigration migration, ChildHost host, Consumer<String> wake) {
         this.migration = migration;
@@ -89,8 +90,8 @@ final class PlainNameSweep {
 
     /** Returns whether more is to be done soon. */
     private boolean work() {
-        if (restoredInTerm != migration.restoredInTerm()) {
-            restoredInTerm = migration.restoredInTerm();
+        if (tenantsSince != migration.tenantsSince()) {
+            tenantsSince = migration.tenantsSince();
             needsPass = true;
             afterReceiver = "";
         }
@@ -109,28 +110,35 @@ final class PlainNameSweep {
         Set<String> affected = renamer.scope().separatedTypes().stream()
                 .filter(migration::hasPlainNames)
                 .collect(Collectors.toSet());
-        boolean any = false;
+        Map<String, String> owned = new HashMap<>();
+        List<String> others = new ArrayList<>();
         for (ChildRecord record : affected.isEmpty() ? List.<ChildRecord>of() : host.records()) {
             String name = record.name();
-            if (affected.contains(MessageTable.typeOf(name)) && !TenantNames.hasTenant(name)) {
+            if (owned.size() < PAGE && affected.contains(MessageTable.typeOf(name)) && !TenantNames.hasTenant(name)) {
                 String owner = renamer.ownerOf(record);
-                String newName = owner == null ? null : renamer.nameOf(name, owner);
-                any |= owner != null;
-                context.threads().control().execute(() -> {
-                    if (host.stops().interruptForRenaming(name, newName == null) && newName != null) {
-                        interrupted.put(name, newName);
-                    }
-                });
+                if (owner != null) {
+                    owned.put(name, renamer.nameOf(name, owner));
+                } else if (others.size() < PAGE) {
+                    others.add(name);
+                }
             }
         }
-        needsPass |= any;
-        return any;
+        context.threads().control().execute(() -> {
+            others.forEach(name -> host.stops().interruptForRenaming(name, true));
+            owned.forEach((plain, name) -> {
+                if (host.stops().interruptForRenaming(plain, false)) {
+                    interrupted.put(plain, name);
+                }
+            });
+        });
+        needsPass |= !owned.isEmpty();
+        return !owned.isEmpty() || others.size() == PAGE;
     }
 
     private void wakeInterrupted() {
         long until = context.time().millis() + PAGE_MILLIS;
         interrupted.forEach((plain, name) -> {
-            if (context.time().millis() <= until && migration.locate(name, plain) != null) {
+            if (context.time().millis() <= until && name.equals(migration.locate(name, plain))) {
                 interrupted.remove(plain);
                 wake.accept(name);
             }

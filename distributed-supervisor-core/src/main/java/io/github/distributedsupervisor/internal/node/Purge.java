@@ -4,6 +4,8 @@ import io.github.distributedsupervisor.exception.CallCycleException;
 import io.github.distributedsupervisor.exception.ChildUnavailableException;
 import io.github.distributedsupervisor.exception.SupervisorException;
 import io.github.distributedsupervisor.internal.bridge.CurrentEvent;
+import io.github.distributedsupervisor.internal.calls.TenantScope;
+import io.github.distributedsupervisor.internal.calls.content.OwnerNote;
 import io.github.distributedsupervisor.internal.delivery.DefaultMessages;
 import io.github.distributedsupervisor.internal.delivery.MessageSender;
 import io.github.distributedsupervisor.internal.delivery.SentRows;
@@ -39,14 +41,17 @@ public final class Purge {
     /** The name without a tenant, under which messages may still wait. */
     private final String plain;
 
+    private final @Nullable OwnerNote owner;
+
     private final DirectChange change;
 
     private boolean found;
     /** The highest incarnation that the child is known to have had. */
     private long incarnation;
 
-    Purge(DefaultSupervisor.Parts parts, Predicate<String> terminate, String name, String plain) {
-        this.plain = plain;
+    Purge(DefaultSupervisor.Parts parts, Predicate<String> terminate, String name, TenantScope.Address address) {
+        this.plain = address.plain();
+        this.owner = address.owner();
         this.parts = parts;
         this.terminate = terminate;
         this.name = name;
@@ -56,15 +61,24 @@ public final class Purge {
     /** Returns whether there was anything to erase. */
     boolean run() {
         requireOtherThread(name);
-        if (!plain.equals(name)) {
-            parts.scope().tenants().upgrade.forwardMessages(plain);
-        }
+        eraseUnderPlainName();
         awaitWhatItHasSent();
         for (String obstacle = attempt(); obstacle != null; obstacle = attempt()) {
             change.pause(obstacle);
         }
         removeHistory();
         return found;
+    }
+
+    private void eraseUnderPlainName() {
+        EntityRenamer renamer = parts.renamer();
+        if (renamer != null && !plain.equals(name)) {
+            ChildRecord record = owner != null ? null : change.read();
+            String tenant = owner != null
+                    ? owner.tenant()
+                    : record == null ? null : record.spec().notes().owner();
+            found |= DefaultMessages.ask(() -> renamer.eraseUnder(plain, name, tenant));
+        }
     }
 
     /** Refuses a purge that could not be rolled back, or that would wait for its own caller. */

@@ -67,10 +67,9 @@ record RecordReads(DefaultSupervisor.Parts parts) {
 
     /** Runs an operation that returns false if it finds no child. It is repeated if the child may have been renamed meanwhile. */
     boolean change(Address child, Predicate<String> operation) {
-        TenantUpgrade upgrade = parts.scope().tenants().upgrade;
-        boolean wasPending = TenantNames.hasTenant(child.name()) && upgrade.isPendingNow();
+        boolean mayBeRenamed = !storedName(child).equals(child.name());
         return operation.test(locate(child))
-                || (wasPending && !upgrade.isPendingNow() && operation.test(locate(child)));
+                || (mayBeRenamed && storedName(child).equals(child.name()) && operation.test(child.name()));
     }
 
     TenantView view() {

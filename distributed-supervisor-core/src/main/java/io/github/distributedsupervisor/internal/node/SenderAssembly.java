@@ -22,7 +22,10 @@ import io.github.distributedsupervisor.internal.records.rows.ClusterDatabase;
 import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.support.ThreadPools;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The parts that send calls and durable messages to children. */
@@ -41,10 +44,7 @@ record SenderAssembly(
         NodeContext context = cluster.context();
         NodeDirectory directory = context.directory();
         ChildHost host = children.host();
-        TenantScope scope = new TenantScope(
-                base.types(),
-                children.calls().contexts(),
-                type -> directory.others().stream().anyMatch(node -> node.hasType(TenantNames.prefixOf(type))));
+        TenantScope scope = new TenantScope(base.types(), children.calls().contexts(), separatedBy(directory));
         RegistryWhereabouts whereabouts = new RegistryWhereabouts(
                 directory,
                 cluster.records(),
@@ -116,6 +116,18 @@ record SenderAssembly(
             host.onClose(messages.borrower()::close);
         }
         return new SenderAssembly(messenger, messages, hostList, bottlenecks, causes);
+    }
+
+    /** Remembers each type, because its nodes may all be restarting when a call begins. */
+    private static Predicate<String> separatedBy(NodeDirectory directory) {
+        Set<String> seen = ConcurrentHashMap.newKeySet();
+        return type -> {
+            if (!seen.contains(type)
+                    && directory.others().stream().anyMatch(node -> node.hasType(TenantNames.prefixOf(type)))) {
+                seen.add(type);
+            }
+            return seen.contains(type);
+        };
     }
 
     /** The part of {@link #sweep} that a client needs. */

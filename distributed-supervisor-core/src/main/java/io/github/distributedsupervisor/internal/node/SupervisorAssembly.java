@@ -146,10 +146,13 @@ public final class SupervisorAssembly {
     private static @Nullable TenantMigration migrationOf(NodePlan plan, NodeContext context, TenantScope scope) {
         ClusterDatabase database = plan.database();
         MessageTable table = plan.messages().orElse(null);
-        if (database == null
-                || table == null
-                || !scope.tenants().exist()
-                || !(context.guard() instanceof GroupGuard guard)) {
+        if (database == null || table == null || !(context.guard() instanceof GroupGuard guard)) {
+            return null;
+        }
+        if (!scope.tenants().exist()) {
+            if (scope.types().known().stream().anyMatch(scope::hasOwner)) {
+                guard.needPlainNames();
+            }
             return null;
         }
         TenantMigration migration = new TenantMigration(context, scope, database::readGroup, table);

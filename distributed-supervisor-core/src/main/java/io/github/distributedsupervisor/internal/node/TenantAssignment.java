@@ -41,21 +41,24 @@ public record TenantAssignment(DefaultSupervisor.Parts parts, String name, Objec
             return false;
         }
         DirectChange change = new DirectChange(parts, name, "the assignment");
-        while (parts.scope().tenants().upgrade.isPendingNow()) {
-            change.pause("a node or client of the earlier release is still running");
-        }
         while (true) {
+            boolean keepsName = parts.scope().tenants().upgrade.isPendingNow();
             ChildRecord entity = renamer.readLive(name);
             if (entity == null) {
-                return renamer.forwardMessages(name, () -> tenant);
+                return !keepsName && renamer.forwardMessages(name, () -> tenant);
             }
             requireFree(renamer, entity, tenant);
-            if (renamer.rename(entity, tenant)) {
+            if (keepsName ? renamer.write(entity, name, tenant) : renamer.rename(entity, tenant)) {
+                String receiver = keepsName ? name : renamer.nameOf(name, tenant);
                 Optional.ofNullable(parts.messages())
-                        .ifPresent(messages -> new DefaultMessages(messages).retryOf(renamer.nameOf(name, tenant)));
+                        .map(DefaultMessages::new)
+                        .ifPresent(messages -> messages.retryOf(receiver));
                 return true;
             }
-            change.pause("it is still awake");
+            change.pause(
+                    keepsName
+                            ? "it is awake, and a node or client of an earlier release is still running"
+                            : "it is still awake");
         }
     }
 
@@ -74,7 +77,7 @@ public record TenantAssignment(DefaultSupervisor.Parts parts, String name, Objec
         String renamed = renamer.nameOf(name, tenant);
         if (!renamed.equals(name) && renamer.readLive(renamed) != null) {
             throw new SupervisorException(subject + "the tenant has '" + EntityName.readable(renamed)
-                    + "' too. Compare their states, and purge one");
+                    + "' too. Compare their states in the console, and purge one");
         }
     }
 }

@@ -13,6 +13,7 @@ import io.github.distributedsupervisor.internal.cluster.ClientMember;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Group;
+import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.SleepingChildren;
 import java.util.List;
 import java.util.Map;
@@ -49,7 +50,6 @@ final class TenantMigration implements TenantUpgrade {
 
     private volatile long tenantsSince;
     private volatile @Nullable Long listReadAt;
-    private volatile long restoredInTerm = Group.NONE.term();
     private volatile boolean messagesAreForwarded;
 
     TenantMigration(NodeContext context, TenantScope scope, Supplier<Group> storedList, MessageTable table) {
@@ -71,8 +71,7 @@ final class TenantMigration implements TenantUpgrade {
             return;
         }
         for (String type : others) {
-            boolean lacksTenants =
-                    scope.types().classOf(type).filter(Tenants::own).isPresent();
+            boolean lacksTenants = scope.hasOwner(type);
             SleepingChildren.Filter ofTenants =
                     new SleepingChildren.Filter(TenantNames.prefixOf(type), "", null).withAwake();
             if (lacksTenants || hasRows.test(ofTenants)) {
@@ -101,25 +100,21 @@ final class TenantMigration implements TenantUpgrade {
 
     /** Whether this node knows that names have tenants. It never forgets that. Does not block. */
     boolean hasBegun() {
-        Group list = Objects.requireNonNull(context.guard().standing()).row();
-        learn(list);
-        if (list.isRewritten() && restoredInTerm != list.term()) {
-            restoredInTerm = list.term();
-            withoutPlainNames.clear();
-            messagesAreForwarded = false;
-        }
+        learn(Objects.requireNonNull(context.guard().standing()).row());
         return tenantsSince != 0;
     }
 
+    /** The time begins again when the database has gone back, which can bring back plain names. */
     private void learn(Group list) {
-        if (list.hasTenants()) {
+        if (list.tenantsSince() > tenantsSince) {
+            withoutPlainNames.clear();
+            messagesAreForwarded = false;
             tenantsSince = list.tenantsSince();
         }
     }
 
-    /** Changes when the database has gone back. */
-    long restoredInTerm() {
-        return restoredInTerm;
+    long tenantsSince() {
+        return tenantsSince;
     }
 
     @Override
@@ -208,7 +203,11 @@ final class TenantMigration implements TenantUpgrade {
         }
         String owner = renamer.ownerOf(entity);
         if (owner != null) {
-            return !renamer.nameOf(plain, owner).equals(name) || renamer.rename(entity, owner) ? name : null;
+            if (!renamer.nameOf(plain, owner).equals(name)) {
+                return name;
+            }
+            boolean stillServes = entity.phase() == Phase.RUNNING && given != null;
+            return stillServes ? plain : renamer.rename(entity, owner) ? name : null;
         }
         if (renamer.readLive(name) != null) {
             return name;
@@ -241,9 +240,11 @@ final class TenantMigration implements TenantUpgrade {
     }
 
     @Override
-    public void forwardMessages(String plain) {
-        if (!isPending()) {
-            renamer.forwardMessages(plain);
+    public boolean forwardMessages(String plain) {
+        if (isPendingNow()) {
+            return false;
         }
+        renamer.forwardMessages(plain);
+        return true;
     }
 }

@@ -67,6 +67,13 @@ public final class ReceiptEntries {
         return rows;
     }
 
+    /** Who has made the call of a row, and what else identifies its request. They are the value of its second entry. */
+    public static byte[] detailsOf(StoredReceipt row) {
+        ByteBuffer in = ByteBuffer.wrap(row.content());
+        int second = endOf(in, 0);
+        return Arrays.copyOfRange(row.content(), second + BYTES, endOf(in, second));
+    }
+
     private static boolean hasDetailsAt(ByteBuffer in, int at, int next) {
         return in.getLong(at + UNTIL_AT) != 0 && idAt(in, next).equals(idOfDetails(idAt(in, at)));
     }

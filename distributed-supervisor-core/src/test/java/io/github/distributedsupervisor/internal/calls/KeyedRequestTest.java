@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.internal.calls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.distributedsupervisor.internal.calls.content.KeyedCaller;
 import io.github.distributedsupervisor.internal.calls.content.KeyedRequest;
 import io.github.distributedsupervisor.internal.calls.content.OnceMethod;
 import io.github.distributedsupervisor.internal.codec.DefaultCodec;
@@ -151,7 +152,7 @@ class KeyedRequestTest {
     private static KeyedRequest request(Versions version, String method) {
         Object value = version.get(method);
         Object[] call = {"pay(java.lang.String," + value.getClass().getName() + ")", "key", value};
-        return new KeyedRequest(METHOD, call, Map.of(), Set.of(), version.codec());
+        return new KeyedRequest(METHOD, call, new KeyedCaller(Map.of(), Set.of(), version.codec()), version.codec());
     }
 
     record Order(String article, Object count) {}
@@ -163,7 +164,11 @@ class KeyedRequestTest {
     }
 
     private KeyedRequest request(String method, Object value) {
-        return new KeyedRequest(METHOD, new Object[] {method + "(java.lang.Object)", value}, Map.of(), Set.of(), codec);
+        return new KeyedRequest(
+                METHOD,
+                new Object[] {method + "(java.lang.Object)", value},
+                new KeyedCaller(Map.of(), Set.of(), codec),
+                codec);
     }
 
     @Test
@@ -201,7 +206,8 @@ class KeyedRequestTest {
     @Test
     void detailsAreStableAndDoNotGrowWithTheValues() {
         Object[] call = {"pay(java.lang.Object)", new Order("a", TimeUnit.DAYS)};
-        KeyedRequest request = new KeyedRequest(METHOD, call, Map.of("tenant", "acme"), Set.of(), codec);
+        KeyedRequest request =
+                new KeyedRequest(METHOD, call, new KeyedCaller(Map.of("tenant", "acme"), Set.of(), codec), codec);
         assertThat(HexFormat.of().formatHex(request.details(true)))
                 .isEqualTo(
                         "01cbb4e8aacd75182238a53d38a2d319e5b4b3af5801a5e100000000011a3d0aa84faa0263dd4bd0827f00bcb00000000001b0f80aa84faa00");

@@ -64,6 +64,7 @@ class ReleasedTenantsTest {
             checkRecurringReminders();
             checkKeyedEvents();
             checkDelayedAndNamed();
+            checkThatAPurgeErasesOnlyItsTenantsReceipts();
 
             await().until(messages::backlog, MessageBacklog.NONE::equals);
         }
@@ -143,6 +144,22 @@ class ReleasedTenantsTest {
         } finally {
             Tenant.current().remove();
         }
+    }
+
+    private void checkThatAPurgeErasesOnlyItsTenantsReceipts() {
+        String receipts = "SELECT COUNT(*) FROM supervised_receipt WHERE child_name LIKE 'contract:%ended'";
+        Tenant.as(
+                "globex",
+                () -> assertThat(supervisor.operations().purge("contract:ended"))
+                        .isFalse());
+        assertThat(sql.queryForObject(receipts, Integer.class)).isEqualTo(2);
+
+        Tenant.as(
+                "acme",
+                () -> assertThat(supervisor.operations().purge("contract:ended"))
+                        .isTrue());
+
+        assertThat(sql.queryForObject(receipts, Integer.class)).isZero();
     }
 
     private void checkRecurringReminders() {

@@ -15,6 +15,7 @@ import io.github.distributedsupervisor.DurableMessages;
 import io.github.distributedsupervisor.EntityName;
 import io.github.distributedsupervisor.boot.tenants.Crm.Customer;
 import io.github.distributedsupervisor.exception.ChildNotFoundException;
+import io.github.distributedsupervisor.exception.InvalidNameException;
 import io.github.distributedsupervisor.exception.OtherTenantException;
 import io.github.distributedsupervisor.exception.RequestKeyException;
 import io.github.distributedsupervisor.operations.ChildQuery;
@@ -328,6 +329,8 @@ abstract class TenantContract {
         runAs("acme", () -> supplier.change(EMAIL));
 
         assertThat(as("beta", supplier::email)).isEqualTo(EMAIL);
+        assertThatThrownBy(() -> as("acme", supervisor.child("supplier:~(acme)" + id, Customer.class)::email))
+                .isInstanceOf(InvalidNameException.class);
         assertThat(as("beta", supplier::tenant)).isEqualTo("beta");
         assertThat(supplier.tenant()).isNull();
     }

@@ -301,8 +301,13 @@ public final class CallerContexts {
         return identities;
     }
 
+    /** The sender of a message with a request key. Runs user code. */
+    public KeyedCaller callerIn(Map<String, String> headers) {
+        return new KeyedCaller(identitiesIn(headers), namesOfTenant(), codec);
+    }
+
     /** The names under which {@link #identitiesIn} has the tenant. */
-    public Set<String> namesOfTenant() {
+    private Set<String> namesOfTenant() {
         ContextPropagator context = tenants.context();
         TenantHeader header = tenants.header();
         Map<String, @Nullable Object> names = new HashMap<>();

@@ -3,13 +3,8 @@ package io.github.distributedsupervisor.internal.calls.content;
 import io.github.distributedsupervisor.spi.MessageCodec;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -28,38 +23,21 @@ public final class KeyedRequest {
 
     private final OnceMethod method;
     private final @Nullable Object[] call;
-    private final Map<String, Long> caller = new HashMap<>();
+    private final KeyedCaller caller;
     private final MessageCodec codec;
     private final long hash;
 
-    /** The names under which receipts have the tenant; none in an application without tenants. */
-    private final Set<String> ofTenant;
-
-    /** For whom an earlier call was made. */
-    public enum Tenant {
-        /** For the tenant of this call, or that is not known. */
-        SAME,
-        NONE,
-        OTHER
-    }
-
-    /**
-     * @param call the signature, then the arguments
-     * @param identities who makes the call, by the name of each context
-     */
-    public KeyedRequest(
-            OnceMethod method,
-            @Nullable Object[] call,
-            Map<String, @Nullable Object> identities,
-            Set<String> ofTenant,
-            MessageCodec codec) {
-        this.ofTenant = ofTenant;
+    /** @param call the signature, then the arguments */
+    public KeyedRequest(OnceMethod method, @Nullable Object[] call, KeyedCaller caller, MessageCodec codec) {
         this.method = method;
         this.call = call;
+        this.caller = caller;
         this.codec = codec;
-        ValueHash values = new ValueHash(codec);
-        this.hash = values.of(call);
-        identities.forEach((context, identity) -> caller.put(context, values.of(identity)));
+        this.hash = new ValueHash(codec).of(call);
+    }
+
+    public KeyedCaller caller() {
+        return caller;
     }
 
     public long hash() {
@@ -69,52 +47,22 @@ public final class KeyedRequest {
     /** Empty when there are none. The bytes are stored. */
     public byte[] details(boolean withFields) {
         byte[] fields = withFields ? new FieldHashes(call, codec).toBytes() : new byte[0];
-        if (caller.isEmpty() && fields.length == 0) {
+        if (caller.isUnknown() && fields.length == 0) {
             return fields;
         }
-        byte[] details = new byte[1 + caller.size() * (Integer.BYTES + Long.BYTES) + fields.length];
-        ByteBuffer out = ByteBuffer.wrap(details).put((byte) caller.size());
-        caller.forEach((context, identity) -> out.putInt(context.hashCode()).putLong(identity));
-        out.put(fields);
-        return details;
-    }
-
-    /** The hash of this call's tenant; empty in an application without tenants. */
-    public Optional<Long> tenant() {
-        return ofTenant.stream().map(caller::get).filter(Objects::nonNull).findFirst();
-    }
-
-    public Tenant tenantIn(byte[] details) {
-        Map<String, Long> other = otherIdentitiesIn(ByteBuffer.wrap(details));
-        other.keySet().retainAll(ofTenant);
-        if (other.isEmpty()) {
-            return Tenant.SAME;
-        }
-        return other.containsValue(new ValueHash(codec).of(null)) ? Tenant.NONE : Tenant.OTHER;
-    }
-
-    /** Reads who has made an earlier call, and returns what differs from this caller. */
-    private Map<String, Long> otherIdentitiesIn(ByteBuffer details) {
-        Map<String, Long> other = new TreeMap<>();
-        for (int left = details.hasRemaining() ? details.get() : 0; left > 0; left--) {
-            int name = details.getInt();
-            long identity = details.getLong();
-            caller.forEach((context, own) -> {
-                if (context.hashCode() == name && own != identity) {
-                    other.put(context, identity);
-                }
-            });
-        }
-        return other;
+        byte[] who = caller.toBytes();
+        return ByteBuffer.allocate(who.length + fields.length)
+                .put(who)
+                .put(fields)
+                .array();
     }
 
     /** Describes the earlier call with this hash and these details; null when this call repeats it. Its tenant does not count. */
     public @Nullable String differenceFrom(long earlierHash, byte[] details) {
         ByteBuffer in = ByteBuffer.wrap(details);
-        for (String context : otherIdentitiesIn(in).keySet()) {
-            if (!ofTenant.contains(context)) {
-                return "a call with another value of the context '" + context + "', such as another user";
-            }
+        Optional<String> context = caller.differenceIn(in);
+        if (context.isPresent()) {
+            return "a call with another value of the context '" + context.get() + "', such as another user";
         }
         byte[] fields = new byte[in.remaining()];
         in.get(fields);

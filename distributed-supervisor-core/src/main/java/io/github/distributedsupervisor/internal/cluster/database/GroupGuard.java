@@ -72,6 +72,8 @@ public class GroupGuard extends Authority {
     /** Whether this node has tenants, and knows of no member that needs plain names. */
     private volatile BooleanSupplier wantsTenants = () -> false;
 
+    private volatile boolean needsPlainNames;
+
     private final AtomicBoolean lossesAccepted = new AtomicBoolean();
 
     public GroupGuard(GroupSetup setup, GroupRules rules, ListChanges changes, ClusterTime time, Lease lease) {
@@ -109,9 +111,9 @@ public class GroupGuard extends Authority {
                 setup.id(),
                 row,
                 proposal,
-                row.marked()
+                row.marked() // so no node can put this one into a list without the mark
                         && seeksPlace()
-                        && mayShareList(), // so no node can put this one into a list without the mark
+                        && mayShareList(),
                 takesChildren && !resting,
                 !beaten.isOver(),
                 lease().length().toMillis(),
@@ -121,12 +123,20 @@ public class GroupGuard extends Authority {
 
     /** Whether this node wants to be listed, is not, and runs no children. */
     synchronized boolean seeksPlace() {
-        return wantsToBeListed && !row.lists(setup.id()) && leases().childrenAreStopped();
+        return wantsToBeListed
+                && !(needsPlainNames && row.hasTenants())
+                && !row.lists(setup.id())
+                && leases().childrenAreStopped();
     }
 
     /** Nodes that start together, and those of a merge, pass no check of their releases. Only one release gets places. */
     private boolean mayShareList() {
         return peers.values().stream().noneMatch(Announcement::isTooOld);
+    }
+
+    /** Keeps a node with entities and no tenants out of a list that has got tenants since its start was checked. */
+    public void needPlainNames() {
+        needsPlainNames = true;
     }
 
     public void addsTenantsWhen(BooleanSupplier wanted) {

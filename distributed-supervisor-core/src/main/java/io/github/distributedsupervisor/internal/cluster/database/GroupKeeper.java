@@ -331,7 +331,8 @@ final class GroupKeeper {
                         + self.row().term());
         Set<String> nodes =
                 Objects.requireNonNullElse(self.proposal(), self.row().nodes());
-        Group next = next(self.row(), nodes, self, true, 0).rewritten();
+        Group again = next(self.row(), nodes, self, true, 0).rewritten();
+        Group next = again.hasTenants() ? again.withTenantsSince(context.time().epochMillis()) : again;
         write(next, () -> outdated.equals(Group.NONE) ? store.insert(next) : store.replace(outdated, next));
     }
 

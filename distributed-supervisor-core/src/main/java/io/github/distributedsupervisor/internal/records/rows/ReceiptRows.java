@@ -12,8 +12,11 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds and deletes the rows of receipts. Any thread.
@@ -88,11 +91,35 @@ final class ReceiptRows implements ReceiptStore {
         }
     }
 
-    /** Gives the receipts of a renamed child its new name, so that a purge finds them. A search finds them under either. */
-    void move(String child, String renamed) {
-        boolean more = true;
-        while (more) {
-            more = rows.query(same -> table.move(child, renamed));
+    @Override
+    public boolean move(String child, Predicate<StoredReceipt> which, @Nullable String other) {
+        boolean any = false;
+        List<StoredReceipt> page = rows.query(same -> table.of(child, null, Rows.PAGE));
+        while (!page.isEmpty()) {
+            List<UUID> keys =
+                    page.stream().filter(which).map(StoredReceipt::key).toList();
+            if (!keys.isEmpty()) {
+                any = true;
+                move(child, keys, other);
+            }
+            UUID last = page.get(page.size() - 1).key();
+            page = page.size() < Rows.PAGE ? List.of() : rows.query(same -> table.of(child, last, Rows.PAGE));
+        }
+        return any;
+    }
+
+    /** The other child may have written a receipt again, which its record had. */
+    private void move(String child, List<UUID> keys, @Nullable String other) {
+        if (other != null && rows.query(same -> table.move(child, keys, other))) {
+            return;
+        }
+        if (other != null && keys.size() > 1) {
+            keys.forEach(key -> move(child, List.of(key), other));
+        } else {
+            rows.query(same -> {
+                table.delete(child, keys);
+                return true;
+            });
         }
     }
 

@@ -513,9 +513,6 @@ public class RowRecords extends RecordsInMap implements GroupRecords {
         repair.note(child.name());
         repair.note(renamed.name());
         sleeping.changed(1);
-        if (!child.name().equals(renamed.name())) {
-            receipts.move(child.name(), renamed.name());
-        }
         return true;
     }
 

@@ -4,6 +4,7 @@ import io.github.distributedsupervisor.exception.ChildUnavailableException;
 import io.github.distributedsupervisor.internal.bridge.StoredReceipt;
 import io.github.distributedsupervisor.internal.calls.content.CallNumber;
 import io.github.distributedsupervisor.internal.calls.content.CallRules;
+import io.github.distributedsupervisor.internal.calls.content.KeyedCaller;
 import io.github.distributedsupervisor.internal.calls.content.KeyedRequest;
 import io.github.distributedsupervisor.internal.calls.content.OnceMethod;
 import io.github.distributedsupervisor.internal.calls.content.Rejection;
@@ -39,10 +40,9 @@ public record OnceCall(Receipts.Id id, @Nullable KeyedRequest request) {
         if (key == null) {
             return number == null ? null : new OnceCall(new Receipts.Id(number.sender(), number.number()), null);
         }
-        Map<String, @Nullable Object> caller = rules.contexts().identitiesIn(headers);
         return new OnceCall(
                 Receipts.Id.ofKey(new ValueHash(codec).ofKey(key)),
-                new KeyedRequest(method, message, caller, rules.contexts().namesOfTenant(), codec));
+                new KeyedRequest(method, message, rules.contexts().callerIn(headers), codec));
     }
 
     /** The receipt of this call before its method begins, which may change the arguments. */
@@ -63,7 +63,7 @@ public record OnceCall(Receipts.Id id, @Nullable KeyedRequest request) {
         @Nullable
         Reply reply() {
             if (mayBeOfOther) {
-                return refusal("a call without a tenant");
+                return refusal("a call of an earlier release that may be another tenant's");
             }
             return earlier == null ? null : call.replyFrom(earlier);
         }
@@ -92,26 +92,33 @@ public record OnceCall(Receipts.Id id, @Nullable KeyedRequest request) {
         }
     }
 
-    /** Finds the earlier call at a child of one tenant. One that has ended under its plain name has left its receipts there. */
+    /**
+     * Finds the earlier call at a child of one tenant. A child with its plain name, which may have been another tenant's, can have left
+     * receipts under that name, or passed them on in its record.
+     */
     Search searchOwn(Places places, String plain) {
         Receipts.Receipt receipt = places.inRecord.find(id);
         if (receipt != null || request == null) {
-            return new Search(this, receipt, false);
+            return ofOwn(receipt);
         }
         if (plain.equals(places.child)) {
-            return new Search(this, places.rowsOf(places.keyOf(id)).get(0).orElse(null), false);
+            return ofOwn(places.rowsOf(places.keyOf(id)).get(0).orElse(null));
         }
         List<Optional<Receipts.Receipt>> rows =
                 places.rowsOf(places.keyOf(id), new StoredReceipt.Key(plain, id.source()));
-        Optional<Receipts.Receipt> left = rows.get(1).filter(row -> tenantIn(row) != KeyedRequest.Tenant.OTHER);
+        Optional<Receipts.Receipt> left = rows.get(1).filter(row -> tenantIn(row) != KeyedCaller.Tenant.OTHER);
         return rows.get(0).isPresent() || left.isEmpty()
-                ? new Search(this, rows.get(0).orElse(null), false)
-                : new Search(this, left.get(), tenantIn(left.get()) == KeyedRequest.Tenant.NONE);
+                ? ofOwn(rows.get(0).orElse(null))
+                : new Search(this, left.get(), tenantIn(left.get()) != KeyedCaller.Tenant.SAME);
+    }
+
+    private Search ofOwn(Receipts.@Nullable Receipt receipt) {
+        return new Search(this, receipt, receipt != null && tenantIn(receipt) == KeyedCaller.Tenant.OTHER);
     }
 
     /** Finds it at a child that all tenants use. The first tenant with a key keeps its id, and each further one has its own. */
     Search searchShared(Places places) {
-        Long tenant = request == null ? null : request.tenant().orElse(null);
+        Long tenant = request == null ? null : request.caller().tenant().orElse(null);
         if (tenant == null) {
             return searchOwn(places, places.child);
         }
@@ -133,11 +140,12 @@ public record OnceCall(Receipts.Id id, @Nullable KeyedRequest request) {
     }
 
     private boolean isOfThisTenant(Receipts.@Nullable Receipt receipt) {
-        return receipt != null && tenantIn(receipt) == KeyedRequest.Tenant.SAME;
+        return receipt != null
+                && List.of(KeyedCaller.Tenant.SAME, KeyedCaller.Tenant.UNKNOWN).contains(tenantIn(receipt));
     }
 
-    private KeyedRequest.Tenant tenantIn(Receipts.Receipt receipt) {
-        return request == null ? KeyedRequest.Tenant.SAME : request.tenantIn(receipt.details());
+    private KeyedCaller.Tenant tenantIn(Receipts.Receipt receipt) {
+        return request == null ? KeyedCaller.Tenant.UNKNOWN : request.caller().tenantIn(receipt.details());
     }
 
     /** The refusal of a call that only has the key of this receipt; null when it is a repetition. */

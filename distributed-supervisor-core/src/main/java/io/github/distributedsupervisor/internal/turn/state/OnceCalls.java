@@ -142,7 +142,7 @@ public final class OnceCalls {
         }
         OnceCall.Search search = search(call);
         Begun original = running.get(search.call().id());
-        if (original != null) {
+        if (original != null && !search.mayBeOfOther()) {
             return join(original, search.call(), delivery);
         }
         return answerOrBegin(search, method, deadline);

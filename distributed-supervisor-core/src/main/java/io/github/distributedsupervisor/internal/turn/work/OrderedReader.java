@@ -242,8 +242,10 @@ public final class OrderedReader implements Attempt.Receiver {
     private MessageTable.Batch readInOrder() {
         TenantUpgrade upgrade = parts.services().calls().contexts().tenants().upgrade;
         MessageTable.Batch read = table.next(parts.name());
-        while (!read.messages().isEmpty() && upgrade.mayMissMessages() && upgrade.concerns(plain)) {
-            upgrade.forwardMessages(plain);
+        while (!read.messages().isEmpty()
+                && upgrade.mayMissMessages()
+                && upgrade.concerns(plain)
+                && upgrade.forwardMessages(plain)) {
             MessageTable.Batch again = table.next(parts.name());
             if (Collections.indexOfSubList(idsOf(again), idsOf(read)) == 0) {
                 break;

@@ -52,7 +52,8 @@ class CallerContextsTest {
     }
 
     private KeyedRequest request(Map<String, @Nullable Object> caller) {
-        return new KeyedRequest(METHOD, new Object[] {"pay()"}, caller, Set.of("tenant"), codec);
+        return new KeyedRequest(
+                METHOD, new Object[] {"pay()"}, new KeyedCaller(caller, Set.of("tenant"), codec), codec);
     }
 
     private KeyedRequest sentWith(Map<String, String> headers) {
@@ -65,7 +66,7 @@ class CallerContextsTest {
 
     private static boolean repeats(KeyedRequest retry, KeyedRequest first) {
         return retry.differenceFrom(first.hash(), first.details(true)) == null
-                && retry.tenantIn(first.details(true)) == KeyedRequest.Tenant.SAME;
+                && retry.caller().tenantIn(first.details(true)) != KeyedCaller.Tenant.OTHER;
     }
 
     @Test

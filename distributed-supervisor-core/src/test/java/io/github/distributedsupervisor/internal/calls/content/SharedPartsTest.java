@@ -124,7 +124,7 @@ class SharedPartsTest {
 
     private KeyedRequest requestWith(@Nullable Object argument) {
         @Nullable Object[] call = {"take(java.lang.Object)", argument};
-        return new KeyedRequest(new OnceMethod(0, 0, true), call, Map.of(), Set.of(), codec);
+        return new KeyedRequest(new OnceMethod(0, 0, true), call, new KeyedCaller(Map.of(), Set.of(), codec), codec);
     }
 
     private EntityState<Object> stateOfNewEntity(Object initial) {

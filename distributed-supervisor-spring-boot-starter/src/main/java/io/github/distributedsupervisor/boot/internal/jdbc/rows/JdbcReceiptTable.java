@@ -17,11 +17,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /** Reads and deletes the receipts of one supervisor. {@link ReceiptWrites} writes them. */
 record JdbcReceiptTable(Statements statements, String table, Owner owner) implements ReceiptTable {
 
-    private static final int MOVED_AT_ONCE = 500;
     private static final String SELECT = "SELECT key_hash, expires_at, content";
     private static final String OF_CHILD = Owner.WHERE + " AND child_name = ?";
 
@@ -61,20 +61,40 @@ record JdbcReceiptTable(Statements statements, String table, Owner owner) implem
     }
 
     @Override
-    public boolean move(String child, String other) {
-        List<byte[]> keys = statements
+    public List<StoredReceipt> of(String child, @Nullable UUID after, int limit) {
+        String sql = SELECT + " FROM " + table + OF_CHILD + (after == null ? "" : " AND key_hash > ?")
+                + " ORDER BY cluster_name, supervisor_name, child_name, key_hash"
+                + statements.dialect().limit(limit);
+        return statements
                 .of(ConnectionPurpose.READ)
                 .query(
-                        "SELECT key_hash FROM " + table + OF_CHILD
-                                + statements.dialect().limit(MOVED_AT_ONCE),
-                        (row, number) -> row.getBytes(1),
+                        sql,
+                        (row, number) -> read(row),
                         owner.key(),
-                        child);
-        String sql = "UPDATE " + table + " SET child_name = ?" + OF_CHILD + " AND key_hash IN ("
-                + Sql.repeated("?", keys.size()) + ")";
-        return !keys.isEmpty()
-                && statements.of(ConnectionPurpose.WRITE).write(sql, other, owner.key(), child, keys)
-                && keys.size() == MOVED_AT_ONCE;
+                        child,
+                        after == null ? List.of() : ReceiptWrites.bytesOf(after));
+    }
+
+    @Override
+    public boolean move(String child, List<UUID> keys, String other) {
+        Sql these = these(child, keys);
+        return statements
+                .of(ConnectionPurpose.WRITE)
+                .write("UPDATE " + table + " SET child_name = ?" + these.text(), other, these.values());
+    }
+
+    @Override
+    public void delete(String child, List<UUID> keys) {
+        Sql these = these(child, keys);
+        statements.of(ConnectionPurpose.WRITE).write("DELETE FROM " + table + these.text(), these.values());
+    }
+
+    private Sql these(String child, List<UUID> keys) {
+        return Sql.of(
+                OF_CHILD + " AND key_hash IN (" + Sql.repeated("?", keys.size()) + ")",
+                owner.key(),
+                child,
+                keys.stream().map(ReceiptWrites::bytesOf).toList());
     }
 
     /** Looks first, because a deletion that finds nothing would still lock a gap on MySQL, where turns insert. */
