@@ -20,7 +20,7 @@ public interface SupervisorListener {
 
     /**
      * Limits the events to children whose name starts with this prefix. Events about nodes are not limited. Called
-     * once, when the supervisor is built.
+     * once, when the supervisor is built. {@code cart:4} selects the entities of all tenants, and {@code cart:~(acme)} those of one.
      *
      * @return empty by default: all children
      */

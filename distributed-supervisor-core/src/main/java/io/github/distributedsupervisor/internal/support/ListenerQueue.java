@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.internal.support;
 
-import io.github.distributedsupervisor.EntityName;
 import io.github.distributedsupervisor.SupervisorListener;
 import java.util.ArrayDeque;
 import java.util.Objects;
@@ -45,7 +44,7 @@ final class ListenerQueue {
     }
 
     boolean wants(String child) {
-        return child.startsWith(namePrefix) || EntityName.readable(child).startsWith(namePrefix);
+        return NamePrefix.matches(child, namePrefix);
     }
 
     synchronized void offer(long extraBytes, Consumer<SupervisorListener> event) {

@@ -8,6 +8,7 @@ import io.github.distributedsupervisor.StartReason;
 import io.github.distributedsupervisor.StopReason;
 import io.github.distributedsupervisor.SupervisorListener;
 import io.github.distributedsupervisor.SupervisorNode;
+import io.github.distributedsupervisor.internal.support.NamePrefix;
 import io.github.distributedsupervisor.operations.ChildReport.RunReport;
 import io.github.distributedsupervisor.operations.FailedMessage;
 import io.github.distributedsupervisor.operations.NodeRole;
@@ -58,8 +59,7 @@ final class LateListener implements SupervisorListener {
 
     private void tellOf(String child, Consumer<SupervisorListener> event) {
         SupervisorListener listener = listener();
-        String prefix = listener.namePrefix();
-        if (child.startsWith(prefix) || EntityName.readable(child).startsWith(prefix)) {
+        if (NamePrefix.matches(child, listener.namePrefix())) {
             event.accept(listener);
         }
     }
