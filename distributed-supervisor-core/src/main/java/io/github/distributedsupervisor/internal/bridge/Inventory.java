@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Tells the console what the types of children are. The operations of a node implement this. Both methods block. */
+/** Tells the console what the types of children are. The operations of a node implement this. Its methods may block. */
 public interface Inventory {
 
     /**
@@ -20,6 +20,11 @@ public interface Inventory {
     record Types(Set<String> all, Set<String> onDemand, Map<String, Map<String, Long>> handled, boolean complete) {}
 
     Types types();
+
+    TenantRules tenants();
+
+    /** Whether the entity with this stored name was saved without a tenant, or messages wait for one that has none. */
+    boolean lacksOwner(String name);
 
     /**
      * Reads the records of these children at once, without asking their hosts. Leaves out those that do not exist, and

@@ -32,6 +32,12 @@ public final class TenantText {
         return false;
     }
 
+    /** The type of the only field of a class; null if it has none or several. */
+    public static @Nullable Class<?> wrappedBy(Class<?> type) {
+        List<Field> fields = fieldsOf(type);
+        return fields.size() == 1 ? fields.get(0).getType() : null;
+    }
+
     /** Null if the value is no id, and does not wrap one. */
     public static @Nullable String of(Object tenant) {
         Object value = tenant;

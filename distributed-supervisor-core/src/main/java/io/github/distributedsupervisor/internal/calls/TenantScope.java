@@ -3,15 +3,18 @@ package io.github.distributedsupervisor.internal.calls;
 import io.github.distributedsupervisor.EntityName;
 import io.github.distributedsupervisor.exception.InvalidNameException;
 import io.github.distributedsupervisor.exception.OtherTenantException;
+import io.github.distributedsupervisor.internal.bridge.CarriedContext;
 import io.github.distributedsupervisor.internal.bridge.MessageTable;
 import io.github.distributedsupervisor.internal.bridge.OperatorAccess;
 import io.github.distributedsupervisor.internal.bridge.TenantNames;
+import io.github.distributedsupervisor.internal.bridge.TenantRules;
 import io.github.distributedsupervisor.internal.calls.content.CallerContexts;
 import io.github.distributedsupervisor.internal.calls.content.OwnerNote;
 import io.github.distributedsupervisor.internal.calls.content.Tenants;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
+import io.github.distributedsupervisor.spi.ContextPropagator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -26,7 +29,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param ofOtherNodes whether another node keeps the entities of a type apart, which this one lacks
  */
-public record TenantScope(ChildTypes types, CallerContexts contexts, Predicate<String> ofOtherNodes) {
+public record TenantScope(ChildTypes types, CallerContexts contexts, Predicate<String> ofOtherNodes)
+        implements TenantRules {
 
     /**
      * A child as a caller means it.
@@ -54,7 +58,18 @@ public record TenantScope(ChildTypes types, CallerContexts contexts, Predicate<S
         return contexts.tenants();
     }
 
-    /** Whether each tenant has its own entities of this type. */
+    @Override
+    public @Nullable ContextPropagator carrier() {
+        return tenants().context() instanceof CarriedContext context ? context.carrier() : null;
+    }
+
+    @Override
+    public @Nullable String currentText() {
+        String current = current();
+        return current == null ? null : tenants().textOf(current);
+    }
+
+    @Override
     public boolean separates(String type) {
         return tenants().exist() && !type.isEmpty() && (types.knows(type) ? hasOwner(type) : ofOtherNodes.test(type));
     }

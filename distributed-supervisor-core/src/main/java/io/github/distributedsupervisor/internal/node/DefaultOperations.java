@@ -9,7 +9,10 @@ import io.github.distributedsupervisor.exception.NodeUnavailableException;
 import io.github.distributedsupervisor.exception.SupervisorException;
 import io.github.distributedsupervisor.internal.bridge.FailingRuns;
 import io.github.distributedsupervisor.internal.bridge.Inventory;
+import io.github.distributedsupervisor.internal.bridge.MessageTable;
 import io.github.distributedsupervisor.internal.bridge.NoMessages;
+import io.github.distributedsupervisor.internal.bridge.TenantNames;
+import io.github.distributedsupervisor.internal.bridge.TenantRules;
 import io.github.distributedsupervisor.internal.calls.TenantScope;
 import io.github.distributedsupervisor.internal.cluster.NodeCondition;
 import io.github.distributedsupervisor.internal.cluster.NodeNames;
@@ -32,6 +35,7 @@ import io.github.distributedsupervisor.operations.ChildQuery;
 import io.github.distributedsupervisor.operations.ChildReport;
 import io.github.distributedsupervisor.operations.HistoryEvent;
 import io.github.distributedsupervisor.operations.LossForecast;
+import io.github.distributedsupervisor.operations.MessageBacklog;
 import io.github.distributedsupervisor.operations.MessageOperations;
 import io.github.distributedsupervisor.operations.NodeReport;
 import io.github.distributedsupervisor.operations.NodeRole;
@@ -131,6 +135,21 @@ final class DefaultOperations implements SupervisorOperations, NodeCondition.Sou
         Map<SupervisorNode, NodeReply> replies =
                 questions.gather(new Query.Count(), parts.directory().nodes(), unreachable);
         return TypeReplies.read(replies, unreachable.isEmpty());
+    }
+
+    @Override
+    public TenantRules tenants() {
+        return parts.scope();
+    }
+
+    @Override
+    public boolean lacksOwner(String name) {
+        TenantScope scope = parts.scope();
+        return !TenantNames.hasTenant(name)
+                && reads.record(name)
+                        .map(child -> scope.separates(child.spec().type()) && scope.tenantOf(child.spec()) == null)
+                        .orElseGet(() -> scope.separates(MessageTable.typeOf(name))
+                                && !messages().backlogOf(name).equals(MessageBacklog.NONE));
     }
 
     @Override

@@ -2,8 +2,8 @@ package io.github.distributedsupervisor.internal.node;
 
 import io.github.distributedsupervisor.EntityName;
 import io.github.distributedsupervisor.exception.ChildUnavailableException;
+import io.github.distributedsupervisor.exception.NodeUnavailableException;
 import io.github.distributedsupervisor.exception.OtherTenantException;
-import io.github.distributedsupervisor.exception.SupervisorException;
 import io.github.distributedsupervisor.internal.bridge.TenantNames;
 import io.github.distributedsupervisor.internal.calls.TenantScope;
 import io.github.distributedsupervisor.internal.delivery.DefaultMessages;
@@ -76,7 +76,7 @@ public record TenantAssignment(DefaultSupervisor.Parts parts, String name, Objec
         }
         String renamed = renamer.nameOf(name, tenant);
         if (!renamed.equals(name) && renamer.readLive(renamed) != null) {
-            throw new SupervisorException(subject + "the tenant has '" + EntityName.readable(renamed)
+            throw new NodeUnavailableException(subject + "the tenant has '" + EntityName.readable(renamed)
                     + "' too. Compare their states in the console, and purge one");
         }
     }

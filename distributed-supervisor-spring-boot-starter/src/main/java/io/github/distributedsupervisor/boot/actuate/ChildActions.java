@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.boot.actuate;
 
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.SupervisorNode;
+import io.github.distributedsupervisor.internal.bridge.Inventory;
 import io.github.distributedsupervisor.operations.ChildReport.ScheduleReport;
 import io.github.distributedsupervisor.operations.SupervisorOperations;
 import java.util.List;
@@ -10,6 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The actions on a child that the endpoint offers. */
 final class ChildActions {
+
+    static final String ASSIGN_TENANT = "assign-tenant";
 
     private final DistributedSupervisor supervisor;
     private final SupervisorOperations operations;
@@ -27,7 +30,7 @@ final class ChildActions {
      * @throws IllegalArgumentException when there is no such action, or one of its parameters is missing or ambiguous;
      *     the action may throw it too
      */
-    BooleanSupplier find(String action, @Nullable String node, @Nullable String schedule) {
+    BooleanSupplier find(String action, @Nullable String node, @Nullable String schedule, @Nullable String tenant) {
         return switch (action) {
             case "restart" -> () -> operations.restart(child);
             case "update" -> () -> operations.applyDeclaration(child);
@@ -37,6 +40,10 @@ final class ChildActions {
             case "pause" -> () -> operations.pauseSchedules(child);
             case "resume" -> () -> operations.resumeSchedules(child);
             case "run-now" -> () -> operations.runNow(child, schedule == null ? onlySchedule() : schedule);
+            case ASSIGN_TENANT -> {
+                Object value = valueOf(tenant);
+                yield () -> operations.assignTenant(child, value);
+            }
             case "move" -> {
                 SupervisorNode target = SupervisorEndpoint.nodeOf(supervisor, node == null ? "" : node)
                         .orElseThrow(() -> new IllegalArgumentException("'node' is to name a node"));
@@ -44,8 +51,17 @@ final class ChildActions {
             }
             default ->
                 throw new IllegalArgumentException(
-                        "'action' is to be restart, move, unpin, release, run-now, pause, resume, update or purge");
+                        "'action' is to be restart, move, unpin, release, run-now, pause, resume, update, purge or assign-tenant");
         };
+    }
+
+    private Object valueOf(@Nullable String tenant) {
+        if (tenant == null) {
+            throw new IllegalArgumentException("'tenant' is missing. Only the web has this parameter");
+        }
+        return TenantValues.of(
+                tenant,
+                operations instanceof Inventory inventory ? inventory.tenants().carrier() : null);
     }
 
     private String onlySchedule() {

@@ -2,8 +2,10 @@ package io.github.distributedsupervisor.boot.actuate;
 
 import io.github.distributedsupervisor.ChildStatus;
 import io.github.distributedsupervisor.DistributedSupervisor;
+import io.github.distributedsupervisor.EntityName;
 import io.github.distributedsupervisor.boot.actuate.SupervisorViews.Summary;
 import io.github.distributedsupervisor.exception.SupervisorException;
+import io.github.distributedsupervisor.internal.bridge.Inventory;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -101,6 +103,7 @@ final class Console implements InitializingBean, DisposableBean {
      * @param supervisors the names of the supervisors, the first supervisor first
      * @param actions whether the page may change anything
      * @param states whether the page may show saved states
+     * @param tenants whether the application has tenants
      * @param now the time of this node in epoch millis, because the clock of a browser may be wrong
      * @param csrf the token that Spring Security expects with an action; null without Spring Security
      */
@@ -108,6 +111,7 @@ final class Console implements InitializingBean, DisposableBean {
             List<String> supervisors,
             boolean actions,
             boolean states,
+            boolean tenants,
             long now,
             @Nullable Csrf csrf) {}
 
@@ -157,10 +161,12 @@ final class Console implements InitializingBean, DisposableBean {
                                 .toList(),
                         access == Access.UNRESTRICTED,
                         states != null,
+                        hasTenants(request),
                         System.currentTimeMillis(),
                         csrf));
             case "children" -> children(request);
             case "child" -> found(endpoint.child(required(request, "name"), text(request, "supervisor")));
+            case "owner" -> ask(request, supervisor -> Map.of("missing", lacksOwner(supervisor, request)));
             case "state" -> state(request);
             case "placement" -> tell("explain", request);
             case "history" -> tell("history", request);
@@ -239,8 +245,23 @@ final class Console implements InitializingBean, DisposableBean {
                 limit == null ? null : Integer.valueOf(limit),
                 text(request, "after"),
                 events == null ? null : Integer.valueOf(events),
-                text(request, "sort"));
+                text(request, "sort"),
+                text(request, "tenant"));
         return found(RoleViews.withRole(supervisors.find(supervisor), ofCluster));
+    }
+
+    private boolean hasTenants(WebRequest request) {
+        DistributedSupervisor supervisor = supervisors.find(text(request, "supervisor"));
+        return supervisor != null
+                && supervisor.operations() instanceof Inventory inventory
+                && inventory.tenants().carrier() != null;
+    }
+
+    private static boolean lacksOwner(DistributedSupervisor supervisor, WebRequest request) {
+        String name = required(request, "name");
+        return TypedNames.isName(name)
+                && supervisor.operations() instanceof Inventory inventory
+                && inventory.lacksOwner(EntityName.stored(name));
     }
 
     private static ChildStatus statusOf(String text) {
@@ -279,6 +300,7 @@ final class Console implements InitializingBean, DisposableBean {
                                 action,
                                 text(request, "node"),
                                 text(request, "schedule"),
+                                action.equals(ChildActions.ASSIGN_TENANT) ? required(request, "tenant") : null,
                                 supervisor,
                                 SecurityContext.NONE));
     }

@@ -4,7 +4,6 @@ import io.github.distributedsupervisor.ChildStatus;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.boot.actuate.SupervisorViews.Outcome;
 import io.github.distributedsupervisor.exception.SupervisorException;
-import io.github.distributedsupervisor.internal.bridge.OperatorAccess;
 import io.github.distributedsupervisor.operations.SavedState;
 import io.github.distributedsupervisor.operations.StateNode;
 import java.util.Map;
@@ -36,14 +35,12 @@ record StateViews(ApplicationEventPublisher publisher) {
     Object read(DistributedSupervisor supervisor, String name, @Nullable String user) {
         Optional<SavedState> saved;
         try {
-            saved = TypedNames.isName(name)
-                    ? OperatorAccess.get(() -> supervisor.operations().state(name))
-                    : Optional.empty();
+            saved = TypedNames.isName(name) ? supervisor.operations().state(name) : Optional.empty();
         } catch (SupervisorException e) {
             return Outcome.late(ACTION, name, String.valueOf(e.getMessage()));
         }
         if (saved.isEmpty()) {
-            return null;
+            return TypedNames.needsTenant(supervisor, ACTION, name);
         }
         publisher.publishEvent(new AuditApplicationEvent(
                 user == null ? "" : user,

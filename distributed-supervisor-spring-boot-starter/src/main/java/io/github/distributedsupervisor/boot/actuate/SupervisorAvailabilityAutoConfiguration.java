@@ -9,11 +9,13 @@ import org.springframework.boot.availability.ApplicationAvailability;
 import org.springframework.boot.availability.ApplicationAvailabilityBean;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.core.env.Environment;
 
 /** Lets Spring's liveness and readiness follow the supervisor, with or without the actuator. */
 @AutoConfiguration(before = ApplicationAvailabilityAutoConfiguration.class)
 @ConditionalOnBooleanProperty(name = "distributed-supervisor.enabled", matchIfMissing = true)
+@ImportRuntimeHints(OperatorProxy.Hints.class)
 class SupervisorAvailabilityAutoConfiguration {
 
     @Bean

@@ -13,13 +13,14 @@ import io.github.distributedsupervisor.boot.actuate.SupervisorViews.Stuck;
 import io.github.distributedsupervisor.boot.actuate.SupervisorViews.Summary;
 import io.github.distributedsupervisor.exception.ChildStartException;
 import io.github.distributedsupervisor.exception.NodeUnavailableException;
+import io.github.distributedsupervisor.exception.OtherTenantException;
 import io.github.distributedsupervisor.exception.SupervisorException;
-import io.github.distributedsupervisor.internal.bridge.OperatorAccess;
 import io.github.distributedsupervisor.operations.ChildQuery;
 import io.github.distributedsupervisor.operations.HistoryEvent;
 import io.github.distributedsupervisor.operations.MessageOperations;
 import io.github.distributedsupervisor.operations.SpecDifference;
 import java.security.Principal;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -53,6 +54,9 @@ import org.springframework.context.ApplicationEventPublisher;
  *
  * <p>A child is named as in {@code cart:42}. Servers refuse some characters in a path, such as a slash. On the web, such
  * an entity is therefore named by its type and the parameter {@code id}, as in {@code /subscription?id=acme/17}.
+ *
+ * <p>The endpoint shows and changes the children of all tenants, whatever tenant the request has. A tenant's entity is named as in
+ * {@code cart:~(acme)42}. On the web, the parameter {@code tenant} does the same, and also filters the list of children.
  *
  * <h2>Responses</h2>
  *
@@ -145,6 +149,22 @@ public final class SupervisorEndpoint {
             @Nullable String after,
             @Nullable Integer events,
             @Nullable String sort) {
+        return summary(supervisor, prefix, contains, status, type, node, limit, after, events, sort, null);
+    }
+
+    @Nullable
+    Summary summary(
+            @Nullable String supervisor,
+            @Nullable String prefix,
+            @Nullable String contains,
+            @Nullable ChildStatus status,
+            @Nullable String type,
+            @Nullable String node,
+            @Nullable Integer limit,
+            @Nullable String after,
+            @Nullable Integer events,
+            @Nullable String sort,
+            @Nullable String tenant) {
         DistributedSupervisor found = supervisors.find(supervisor);
         if (found == null) {
             return null;
@@ -158,7 +178,7 @@ public final class SupervisorEndpoint {
                     node,
                     limit == null ? ChildQuery.ALL.limit() : limit,
                     after,
-                    null);
+                    tenant);
             List<HistoryEvent> latest = events == null || events <= 0 ? List.of() : latest(found, events);
             return Summary.of(
                     found.name(), found.operations(), ChildOrder.of(sort).find(found.operations(), query), latest);
@@ -199,7 +219,10 @@ public final class SupervisorEndpoint {
         try {
             return found == null || !TypedNames.isName(child)
                     ? null
-                    : found.operations().child(child).map(Detail::of).orElse(null);
+                    : found.operations()
+                            .child(child)
+                            .<Object>map(Detail::of)
+                            .orElseGet(() -> TypedNames.needsTenant(found, "read", child));
         } catch (SupervisorException e) {
             return Outcome.late("read", child, String.valueOf(e.getMessage()));
         } catch (IllegalArgumentException e) {
@@ -240,15 +263,10 @@ public final class SupervisorEndpoint {
                     TypedNames.isName(subject)
                             ? found.operations()
                                     .explain(subject)
-                                    .map(Explanation::of)
-                                    .orElse(null)
+                                    .<Object>map(Explanation::of)
+                                    .orElseGet(() -> TypedNames.needsTenant(found, topic, subject))
                             : null;
-                case "history" ->
-                    TypedNames.isName(subject)
-                            ? History.of(
-                                    EntityName.readable(subject),
-                                    found.operations().history(subject))
-                            : null;
+                case "history" -> TypedNames.isName(subject) ? historyOf(found, subject) : null;
                 case "declarations" ->
                     subject.equals("differences") ? found.operations().differences() : null;
                 case "children" -> subject.equals("stuck") ? Stuck.allOf(found.operations()) : null;
@@ -266,6 +284,14 @@ public final class SupervisorEndpoint {
         }
     }
 
+    private static Object historyOf(DistributedSupervisor supervisor, String child) {
+        List<HistoryEvent> events = supervisor.operations().history(child);
+        Object advice = events.isEmpty() ? TypedNames.needsTenant(supervisor, "history", child) : null;
+        return advice != null && supervisor.whereis(child).isEmpty()
+                ? advice
+                : History.of(EntityName.readable(child), events);
+    }
+
     /**
      * Restarts, moves, releases or purges a child, or controls its schedules.
      *
@@ -273,7 +299,8 @@ public final class SupervisorEndpoint {
      * @param action {@code update}, which applies the declaration or template of this node;
      *     {@code restart}; {@code move} to {@code node}; {@code unpin}, which lets the child run on any node
      *     again; {@code release} from quarantine; {@code run-now} for one schedule or reminder; {@code pause} and
-     *     {@code resume} for all of them; {@code purge}, which erases the child with its receipts, messages and history
+     *     {@code resume} for all of them; {@code purge}, which erases the child with its receipts, messages and history;
+     *     {@code assign-tenant}, which gives an entity without an owner to {@code tenant}, on the web only
      * @param node id, name or address of the new node, for {@code move}
      * @param schedule the name of the schedule or reminder, for {@code run-now}; optional when the child has only one
      * @param supervisor the name of the supervisor; by default the first one
@@ -289,12 +316,25 @@ public final class SupervisorEndpoint {
             @Nullable String schedule,
             @Nullable String supervisor,
             SecurityContext security) {
+        return act(child, action, node, schedule, null, supervisor, security);
+    }
+
+    /** The tenant is the one that gets the child, for {@code assign-tenant}. */
+    WebEndpointResponse<Outcome> act(
+            String child,
+            String action,
+            @Nullable String node,
+            @Nullable String schedule,
+            @Nullable String tenant,
+            @Nullable String supervisor,
+            SecurityContext security) {
         return onChild(
                 action,
                 child,
+                tenant,
                 supervisor,
                 security,
-                found -> new ChildActions(found, child).find(action, node, schedule));
+                found -> new ChildActions(found, child).find(action, node, schedule, tenant));
     }
 
     /**
@@ -308,12 +348,13 @@ public final class SupervisorEndpoint {
     @DeleteOperation
     public WebEndpointResponse<Outcome> terminate(
             @Selector String child, @Nullable String supervisor, SecurityContext security) {
-        return onChild("terminate", child, supervisor, security, found -> () -> found.terminateChild(child));
+        return onChild("terminate", child, null, supervisor, security, found -> () -> found.terminateChild(child));
     }
 
     private WebEndpointResponse<Outcome> onChild(
             String action,
             String child,
+            @Nullable String tenant,
             @Nullable String supervisor,
             SecurityContext security,
             Function<DistributedSupervisor, BooleanSupplier> finder) {
@@ -327,9 +368,10 @@ public final class SupervisorEndpoint {
             return Outcome.unknown(action, child);
         }
         try {
-            BooleanSupplier act = finder.apply(found);
-            return outcome(
-                    found, security, action, EntityName.readable(child), () -> OperatorAccess.get(act::getAsBoolean));
+            WebEndpointResponse<Outcome> outcome =
+                    attempt(found, action, EntityName.readable(child), finder.apply(found));
+            audit(found, security, outcome, tenant);
+            return outcome;
         } catch (IllegalArgumentException e) {
             throw invalid(e);
         }
@@ -417,21 +459,31 @@ public final class SupervisorEndpoint {
             String target,
             BooleanSupplier attempt) {
         WebEndpointResponse<Outcome> outcome = attempt(supervisor, action, target, attempt);
-        String problem = Objects.requireNonNull(outcome.getBody()).problem();
+        audit(supervisor, security, outcome, null);
+        return outcome;
+    }
+
+    private void audit(
+            DistributedSupervisor supervisor,
+            SecurityContext security,
+            WebEndpointResponse<Outcome> response,
+            @Nullable String tenant) {
+        Outcome outcome = Objects.requireNonNull(response.getBody());
+        Map<String, Object> data = new HashMap<>(Map.of(
+                "supervisor",
+                supervisor.name(),
+                "action",
+                outcome.action(),
+                "target",
+                outcome.target(),
+                "outcome",
+                Objects.requireNonNullElse(outcome.problem(), "done")));
+        if (tenant != null) {
+            data.put("tenant", tenant);
+        }
         Principal principal = security.getPrincipal(); // null when the console calls, which knows the request
         publisher.publishEvent(new AuditApplicationEvent(
-                principal == null ? WebRequests.user() : principal.getName(),
-                AUDIT_TYPE,
-                Map.of(
-                        "supervisor",
-                        supervisor.name(),
-                        "action",
-                        action,
-                        "target",
-                        target,
-                        "outcome",
-                        problem == null ? "done" : problem)));
-        return outcome;
+                principal == null ? WebRequests.user() : principal.getName(), AUDIT_TYPE, data));
     }
 
     private static WebEndpointResponse<Outcome> attempt(
@@ -440,10 +492,14 @@ public final class SupervisorEndpoint {
             if (attempt.getAsBoolean()) {
                 return Outcome.done(action, target);
             }
-            return TypedNames.isName(target) && supervisor.whereis(target).isPresent()
-                    ? Outcome.conflict(action, target, "this is not possible in its current state")
-                    : Outcome.unknown(action, target);
-        } catch (NodeUnavailableException | ChildStartException e) {
+            if (TypedNames.isName(target) && supervisor.whereis(target).isPresent()) {
+                return Outcome.conflict(action, target, "this is not possible in its current state");
+            }
+            WebEndpointResponse<Outcome> advice = action.equals(ChildActions.ASSIGN_TENANT)
+                    ? null
+                    : TypedNames.needsTenant(supervisor, action, target);
+            return advice != null ? advice : Outcome.unknown(action, target);
+        } catch (NodeUnavailableException | ChildStartException | OtherTenantException e) {
             return Outcome.conflict(action, target, String.valueOf(e.getMessage()));
         } catch (SupervisorException e) {
             return Outcome.late(action, target, String.valueOf(e.getMessage()));

@@ -18,8 +18,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Registers the meters of this node. Each node reports only its own values; add them up for the whole cluster. No tag
@@ -33,8 +35,12 @@ final class SupervisorMeters implements MeterBinder, DistributedSupervisorCustom
     private final ListableBeanFactory beanFactory;
     private final List<MeterRegistry> registries = new CopyOnWriteArrayList<>();
 
+    /** A counter has only a weak reference to its source. */
+    private final Supplier<Supervisors> supervisors;
+
     SupervisorMeters(ListableBeanFactory beanFactory) {
         this.beanFactory = beanFactory;
+        this.supervisors = SingletonSupplier.of(() -> Supervisors.of(beanFactory));
     }
 
     /** Adds a listener to a supervisor that is being built. The listener counts events of its children. */
@@ -46,7 +52,7 @@ final class SupervisorMeters implements MeterBinder, DistributedSupervisorCustom
     @Override
     public void bindTo(MeterRegistry registry) {
         registries.add(registry);
-        for (DistributedSupervisor supervisor : Supervisors.of(beanFactory).all()) {
+        for (DistributedSupervisor supervisor : supervisors.get().all()) {
             bind(supervisor, registry);
             beanFactory
                     .getBeanProvider(OwnMember.class)

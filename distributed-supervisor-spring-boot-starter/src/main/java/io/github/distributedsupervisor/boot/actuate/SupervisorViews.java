@@ -361,8 +361,12 @@ final class SupervisorViews {
         }
 
         static WebEndpointResponse<Outcome> unknown(String action, String target) {
+            return unknown(action, target, "not found");
+        }
+
+        static WebEndpointResponse<Outcome> unknown(String action, String target, String problem) {
             return new WebEndpointResponse<>(
-                    new Outcome(action, target, "not found"), WebEndpointResponse.STATUS_NOT_FOUND);
+                    new Outcome(action, target, problem), WebEndpointResponse.STATUS_NOT_FOUND);
         }
 
         static WebEndpointResponse<Outcome> refused(String action, String target, String problem) {

@@ -34,14 +34,15 @@ final class SupervisorWebExtension {
             @Nullable String supervisor,
             @Nullable String type,
             @Nullable String after,
-            @Nullable String id) {
-        return endpoint.about(topic, TypedNames.nameOf(subject, id), supervisor, type, after);
+            @Nullable String id,
+            @Nullable String tenant) {
+        return endpoint.about(topic, TypedNames.nameOf(subject, id, tenant), supervisor, type, after);
     }
 
     @ReadOperation
     @Nullable
-    Object child(@Selector String child, @Nullable String supervisor, @Nullable String id) {
-        return endpoint.child(TypedNames.nameOf(child, id), supervisor);
+    Object child(@Selector String child, @Nullable String supervisor, @Nullable String id, @Nullable String tenant) {
+        return endpoint.child(TypedNames.nameOf(child, id, tenant), supervisor);
     }
 
     @WriteOperation
@@ -52,14 +53,21 @@ final class SupervisorWebExtension {
             @Nullable String schedule,
             @Nullable String supervisor,
             @Nullable String id,
+            @Nullable String tenant,
             SecurityContext security) {
-        return endpoint.act(TypedNames.nameOf(child, id), action, node, schedule, supervisor, security);
+        boolean assigns = action.equals(ChildActions.ASSIGN_TENANT);
+        String name = TypedNames.nameOf(child, id, assigns ? null : tenant);
+        return endpoint.act(name, action, node, schedule, assigns ? tenant : null, supervisor, security);
     }
 
     @DeleteOperation
     WebEndpointResponse<Outcome> terminate(
-            @Selector String child, @Nullable String supervisor, @Nullable String id, SecurityContext security) {
-        return endpoint.terminate(TypedNames.nameOf(child, id), supervisor, security);
+            @Selector String child,
+            @Nullable String supervisor,
+            @Nullable String id,
+            @Nullable String tenant,
+            SecurityContext security) {
+        return endpoint.terminate(TypedNames.nameOf(child, id, tenant), supervisor, security);
     }
 
     @ReadOperation
@@ -74,9 +82,11 @@ final class SupervisorWebExtension {
             @Nullable Integer limit,
             @Nullable String after,
             @Nullable Integer events,
-            @Nullable String sort) {
+            @Nullable String sort,
+            @Nullable String tenant) {
         return RoleViews.withRole(
                 supervisors.find(supervisor),
-                () -> endpoint.summary(supervisor, prefix, contains, status, type, node, limit, after, events, sort));
+                () -> endpoint.summary(
+                        supervisor, prefix, contains, status, type, node, limit, after, events, sort, tenant));
     }
 }

@@ -12,7 +12,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ListableBeanFactory;
 
-/** The supervisors of the application by name. The first one is the one that is injected without a qualifier. */
+/** The supervisors of the application by name, as {@linkplain OperatorProxy an operator} sees them. The first one is the one that is injected without a qualifier. */
 final class Supervisors {
 
     private final Map<String, DistributedSupervisor> byName = new LinkedHashMap<>();
@@ -31,7 +31,7 @@ final class Supervisors {
         beanFactory.getBeanProvider(DistributedSupervisor.class).ifUnique(all::add);
         all.addAll(beanFactory.getBeansOfType(DistributedSupervisor.class).values());
         all.removeIf(each -> each.name() == null); // a mock in the tests of an application
-        return new Supervisors(all);
+        return new Supervisors(all.stream().map(OperatorProxy::of).toList());
     }
 
     /**

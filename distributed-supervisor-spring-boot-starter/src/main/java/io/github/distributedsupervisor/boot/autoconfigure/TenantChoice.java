@@ -46,7 +46,7 @@ final class TenantChoice {
                     "The application has both the contexts " + USUAL + ", and only one can be the tenant.", USUAL);
         }
         this.carrier = named.isEmpty() ? null : named.get(0).carrier();
-        this.tenant = carrier == null ? null : new WithoutDefault(carrier);
+        this.tenant = carrier == null ? null : withoutDefault(carrier);
     }
 
     static boolean isNone(@Nullable String setting) {
@@ -128,10 +128,18 @@ final class TenantChoice {
         }
     }
 
-    private static void requireId(ContextPropagator carrier) {
-        Class<?> type = carrier instanceof FieldPropagator field
+    private static WithoutDefault withoutDefault(ContextPropagator carrier) {
+        return new WithoutDefault(carrier, () -> valueTypeOf(carrier));
+    }
+
+    private static Class<?> valueTypeOf(ContextPropagator carrier) {
+        return carrier instanceof FieldPropagator field
                 ? field.valueType().toClass()
                 : carrier instanceof AccessorPropagator accessor ? accessor.valueType() : Object.class;
+    }
+
+    private static void requireId(ContextPropagator carrier) {
+        Class<?> type = valueTypeOf(carrier);
         if (!TenantText.canName(type)) {
             throw new InvalidSupervisorSetupException(
                     "The tenant '" + carrier.name() + "' is a " + type.getName()

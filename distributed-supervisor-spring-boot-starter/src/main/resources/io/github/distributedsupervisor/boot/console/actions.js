@@ -5,6 +5,7 @@ import { make } from './dom.js';
 import { EFFECTS } from './effects.js';
 import { sentence } from './format.js';
 import { hurry, known } from './knowledge.js';
+import { nameText } from './names.js';
 
 /** An action keeps the focus when it turns into its opposite. */
 const OPPOSITES = { resume: 'pause', undrain: 'drain', release: 'restart' };
@@ -36,19 +37,21 @@ async function change(kind, action, target) {
     return;
   }
   const forecast = action === 'drain' ? await read('forecast', { name: target.id }).catch(() => null) : null;
-  const choice = await confirm(`${label}: ${target.name}`, text(target, forecast), { go: label, danger, nodes });
+  const subject = kind === 'child' ? nameText(target.name) : target.name;
+  const asksTenant = action === 'assign-tenant';
+  const choice = await confirm(`${label}: ${subject}`, text(target, forecast), { go: label, danger, nodes, asksTenant });
   if (!choice) {
     return;
   }
   try {
-    await act(kind, { name: kind === 'child' ? target.name : target.id, action, node: choice.node, schedule: target.schedule });
-    if (action === 'terminate') {
+    await act(kind, { name: kind === 'child' ? target.name : target.id, action, ...choice, schedule: target.schedule });
+    if (action === 'terminate' || asksTenant) { // the name is gone
       go({ child: '' });
     }
-    say(done(target.name));
+    say(done(subject));
   } catch ({ status, message }) {
-    say(status >= 400 && status < 500 ? `${target.name} is as it was. ${sentence(message)}`
-      : `It is not known what happened to ${target.name}. ${sentence(message)} Look before you try again.`, true);
+    say(status >= 400 && status < 500 ? `${subject} is as it was. ${sentence(message)}`
+      : `It is not known what happened to ${subject}. ${sentence(message)} Look before you try again.`, true);
   }
   hurry();
 }

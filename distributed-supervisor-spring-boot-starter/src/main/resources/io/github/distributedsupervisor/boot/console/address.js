@@ -1,5 +1,5 @@
-const NAMES = ['supervisor', 'search', 'status', 'type', 'node', 'sort', 'after', 'child'];
-const FILTERS = ['search', 'status', 'type', 'node'];
+const NAMES = ['supervisor', 'search', 'tenant', 'status', 'type', 'node', 'sort', 'after', 'child'];
+const FILTERS = ['search', 'tenant', 'status', 'type', 'node'];
 
 /** All that the page shows is in its address, so that it can be sent to somebody. */
 export const state = {};

@@ -9,7 +9,7 @@ import { showMessages } from './messages.js';
 import { showNodes } from './nodes.js';
 import { select } from './parts.js';
 import { model } from './sources.js';
-import { showTable, startTable } from './table.js';
+import { TYPED, showTable, startTable } from './table.js';
 import { showTypes } from './types.js';
 import { showWarnings } from './warnings.js';
 
@@ -28,9 +28,7 @@ function showAbout({ about: { value }, cluster }) {
 }
 
 function followAddress() {
-  if (document.activeElement !== byId('search')) {
-    byId('search').value = state.search;
-  }
+  TYPED.filter((name) => document.activeElement !== byId(name)).forEach((name) => (byId(name).value = state[name]));
   turnDrawer();
 }
 

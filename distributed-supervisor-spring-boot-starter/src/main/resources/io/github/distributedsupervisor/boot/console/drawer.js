@@ -2,8 +2,10 @@ import { actionButton } from './actions.js';
 import { go, state } from './address.js';
 import { byId, copy, make, show } from './dom.js';
 import { showFacts } from './facts.js';
+import { sentence } from './format.js';
 import { showSchedule } from './jobs.js';
 import { backlogText, showFailed } from './messages.js';
+import { partsOf, tenantLabel } from './names.js';
 import { dated, icon, moment, statusLabel } from './parts.js';
 import { stateSection } from './state.js';
 import { CONDITIONS, conditionOf, kindOf } from './statuses.js';
@@ -28,7 +30,8 @@ export function turnDrawer() {
 
 export function showDrawer(model) {
   if (state.child) {
-    show(byId('child-name'), state.child);
+    const { plain, tenant } = partsOf(state.child);
+    show(byId('child-name'), plain, tenantLabel(tenant));
     show(drawer.querySelector('.body'), make('div', { 'data-key': state.child }, dated([model.child, model.cluster], content(model))));
   }
 }
@@ -41,13 +44,17 @@ function content(model) {
   const isOld = Boolean(problem || model.cluster.problem);
   const own = (source) => (isOld ? [] : [source]); // one note is enough
   const timeline = make('section', { class: 'timeline' }, dated(own(model.history), showTimeline(model.history.value?.events, value?.detail)));
+  const assignment = value?.lacksOwner && make('div', { class: 'bar unowned' },
+    make('p', {}, 'It was saved without a tenant, so no tenant reaches it.'), actionButton('child', 'assign-tenant', { name: state.child }));
   if (!value?.detail) {
-    return value && [make('p', { class: 'condition' }, 'There is no child of this name. It has ended, or has not started yet.'), timeline];
+    const why = value?.advice ? sentence(value.advice) : 'It has ended, or has not started yet.';
+    return value && [make('p', { class: 'condition' }, `There is no child of this name. ${why}`), assignment, timeline];
   }
   const child = { ...value.detail, kind: kindOf(value.detail.type, model) };
   const condition = conditionOf(child, model, model.inbox.value?.failed);
   return [
     make('div', { class: 'condition' }, statusLabel(condition), !isOld && !model.inbox.problem && make('p', {}, CONDITIONS[condition]?.[3])),
+    assignment,
     make('div', { class: 'actions' }, actionsOf(child).map((action) => actionButton('child', action, child))),
     make('section', { class: 'inbox' }, dated(own(model.inbox), showInbox(child, model))),
     showFacts(child, value.place, model.child.read),

@@ -26,6 +26,7 @@ export const EFFECTS = {
     'run-now': effect('Run now', 'The run begins as soon as its current work is done.', '# was given the run.'),
     pause: effect('Pause', 'Its schedules and reminders run on no node until you resume them. A run that has begun is finished.', 'The schedules of # are paused.'),
     resume: effect('Resume', 'Its schedules and reminders run again. What was due meanwhile counts as missed, and usually runs once now.', 'The schedules of # run again.'),
+    'assign-tenant': effect('Assign to a tenant', 'It then belongs to this tenant for good, with its state, reminders and waiting messages. Check the spelling.', '# has its tenant.', true),
     terminate: effect('Terminate', (child) => TERMINATIONS[child.kind], '# has ended.', true),
   },
   node: {

@@ -1,7 +1,8 @@
 import { actionButton } from './actions.js';
 import { make } from './dom.js';
 import { count, due, number, span } from './format.js';
-import { fact, link, panel, select } from './parts.js';
+import { childLink, nameText } from './names.js';
+import { fact, panel, select } from './parts.js';
 import { listFailed, listed } from './sources.js';
 import { backlogOf } from './statuses.js';
 
@@ -48,11 +49,11 @@ export function typeActions({ type, paused, retrying, deadLetters, refused }) {
 
 export function showFailed({ id, receiver, method, arguments: values, status, attempts, cause, nextAttempt, heldBack }, model, read) {
   const [tone, meaning] = STATUSES[status];
-  const target = { id, name: `Message ${id} to ${receiver}` };
+  const target = { id, name: `Message ${id} to ${nameText(receiver)}` };
   const isPaused = backlogOf(receiver.split(':')[0], model)?.paused;
   return make('li', { 'data-key': id, 'data-tone': tone },
     make('div', { class: 'bar' },
-      make('p', {}, make('strong', {}, `Message ${id} to `, link({ child: receiver }, receiver)), ` ${meaning}.`),
+      make('p', {}, make('strong', {}, `Message ${id} to `, childLink(receiver)), ` ${meaning}.`),
       ['repeat', 'discard'].map((action) => actionButton('message', action, target, `message ${id}`))),
     make('dl', { class: 'pairs' },
       fact('Method', make('code', { title: method }, method.replace(/[\w.$]*[.$]/g, '').replaceAll(',', ', '))),

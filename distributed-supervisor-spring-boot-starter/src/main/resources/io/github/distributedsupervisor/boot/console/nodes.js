@@ -4,6 +4,7 @@ import { read } from './api.js';
 import { confirm, say } from './dialogs.js';
 import { make } from './dom.js';
 import { children, count, downtime } from './format.js';
+import { childLink } from './names.js';
 import { newsText, nodeNews } from './news.js';
 import { link, moment, owner, panel, swatch } from './parts.js';
 
@@ -62,5 +63,5 @@ function showRestarted(restarted) {
   const nodes = [...new Set(restarted.map((each) => each.node))].sort();
   return make('details', { open: restarted.length <= FEW }, make('summary', {}, 'Where they run now, and how long it took'),
     nodes.map((node) => make('p', {}, make('strong', {}, swatch(node), node), restarted.filter((each) => each.node === node).map(({ child, downtimeMillis }) =>
-      make('span', { 'data-key': child }, link({ child }, child), downtimeMillis ? ` ${downtime(downtimeMillis)}` : '')))));
+      make('span', { 'data-key': child }, childLink(child), downtimeMillis ? ` ${downtime(downtimeMillis)}` : '')))));
 }

@@ -2,6 +2,7 @@ import { isFiltered, state } from './address.js';
 import { read } from './api.js';
 import { nextCensus } from './census.js';
 import { follow, known, source } from './knowledge.js';
+import { partsOf } from './names.js';
 
 export const PAGE = 50;
 const EVENTS = 80;
@@ -16,7 +17,7 @@ export function listFailed(type, cursors) {
   follow();
 }
 
-const filters = ({ search, status, type, node, sort, after } = state) => ({ contains: search, status, type, node, sort, after });
+const filters = ({ search, tenant, status, type, node, sort, after } = state) => ({ contains: search, tenant, status, type, node, sort, after });
 
 /** A link can name a node that has left, or a status that never was. The rest of the page does without that filter. */
 async function readCluster(signal) {
@@ -32,12 +33,17 @@ async function readCluster(signal) {
 
 async function readChild(signal) {
   const name = state.child;
-  const [detail, place] = await Promise.all([
-    read('child', { name }, signal).catch((problem) => (problem.status === 404 ? null : Promise.reject(problem))),
+  const [detail, place, owner] = await Promise.all([
+    read('child', { name }, signal).catch(unlessMissing),
     read('placement', { name }, signal).catch(() => null),
+    known('about').value?.tenants && !partsOf(name).tenant && read('owner', { name }, signal).catch(() => null),
   ]);
-  return { detail, place };
+  return detail.name ? { detail, place, lacksOwner: owner?.missing } : { advice: detail.advice, lacksOwner: owner?.missing };
 }
+
+/** The node may know why a name finds nothing. */
+const unlessMissing = (problem) =>
+  (problem.status === 404 ? { advice: problem.message !== 'not found' && problem.message } : Promise.reject(problem));
 
 const isMember = () => known('cluster').value?.role?.kind !== 'STANDBY';
 const ofChild = () => isMember() && (state.child || false);
@@ -63,7 +69,7 @@ const SOURCES = {
   streams: { every: 2000, load: plain('streams'), subject: isMember },
   child: { every: 1000, load: readChild, subject: ofChild },
   inbox: { every: 2000, load: plain('inbox', named), subject: ofReceiver },
-  history: { every: 1000, load: plain('history', named), subject: ofChild },
+  history: { every: 1000, load: (signal) => read('history', named(), signal).catch(unlessMissing), subject: ofChild },
 };
 
 Object.entries(SOURCES).forEach(([name, each]) => source(name, each));

@@ -1,25 +1,30 @@
 import { clearFilters, go, isFiltered, state, trail } from './address.js';
 import { byId, make, show } from './dom.js';
 import { children, number, sentence } from './format.js';
-import { link, panel, select, statusLabel, swatch } from './parts.js';
+import { childLink } from './names.js';
+import { panel, select, statusLabel, swatch } from './parts.js';
 import { PAGE } from './sources.js';
 import { STATUSES, conditionOf, kindOf } from './statuses.js';
 
 const COLUMNS = { name: 'Name', status: 'Status', type: 'Type', node: 'Node', restarts: 'Restarts' };
 const ARROWS = { ascending: ' ▲', descending: ' ▼', none: '' };
 
+/** The filters that are typed, by the ids of their fields. */
+export const TYPED = ['search', 'tenant'];
+
 export function startTable() {
   let typing = 0;
-  byId('search').addEventListener('input', (event) => {
+  TYPED.forEach((name) => byId(name).addEventListener('input', () => {
     clearTimeout(typing);
-    typing = setTimeout(() => go({ search: event.target.value.trim() }, { replace: true }), 200);
-  });
+    typing = setTimeout(() => go(Object.fromEntries(TYPED.map((each) => [each, byId(each).value.trim()])), { replace: true }), 200);
+  }));
 }
 
 export function showTable(model) {
   const summary = model.cluster.value;
   const typeName = (type) => (kindOf(type, model) === 'JOB' ? `job ${type.slice(type.indexOf(':') + 1)}` : type);
   const types = [...(summary?.census?.byType.keys() ?? [])].sort().map((type) => [type, typeName(type)]);
+  byId('tenant').hidden = !model.about.value?.tenants;
   show(byId('filters'),
     select('type', 'Type', [['', 'All types'], ...types], state.type, (type) => go({ type })),
     select('node', 'Node', [['', 'All nodes'], ...(summary?.nodes ?? []).map(({ name }) => [name, name])], state.node, (node) => go({ node })),
@@ -34,7 +39,7 @@ export function showTable(model) {
 }
 
 function clear() {
-  byId('search').value = '';
+  TYPED.forEach((name) => (byId(name).value = ''));
   clearFilters();
   byId('search').focus();
 }
@@ -54,7 +59,7 @@ function row(child, model) {
   const type = kind === 'JOB' || kind === 'LISTENER' ? kind.toLowerCase() : [child.type, kind?.toLowerCase()].filter(Boolean).join(' ');
   const cell = (column, ...content) => make('td', { 'data-column': column }, content);
   return make('tr', { 'data-key': name, onclick: () => void (getSelection().toString() || go({ child: name })) },
-    make('th', { scope: 'row', 'data-column': 'name' }, link({ child: name }, name),
+    make('th', { scope: 'row', 'data-column': 'name' }, childLink(name),
       make('small', {}, type, node && ` on ${node.name}`, restarts > 0 && `, restarts: ${number(restarts)}`)),
     cell('status', statusLabel(conditionOf(child, model))),
     cell('type', type),

@@ -1,7 +1,8 @@
 import { actionButton } from './actions.js';
 import { make } from './dom.js';
 import { duration } from './format.js';
-import { link, panel } from './parts.js';
+import { childLink } from './names.js';
+import { panel } from './parts.js';
 
 const list = (id, items) => items?.length > 0 && make('ul', { class: 'news scrolls', tabindex: 0, 'aria-labelledby': `${id}-title` }, items);
 
@@ -9,7 +10,7 @@ const list = (id, items) => items?.length > 0 && make('ul', { class: 'news scrol
 export function showWarnings(model) {
   const { stuck, differences } = model;
   panel('stuck', model, [stuck], list('stuck', stuck.value?.map(({ name, node, busyMillis }) => make('li', { 'data-key': name },
-    link({ child: name }, name), ` has been in one method for at least ${duration(busyMillis)}, on ${node.name}.`))));
+    childLink(name), ` has been in one method for at least ${duration(busyMillis)}, on ${node.name}.`))));
   panel('declarations', model, [differences], list('declarations', differences.value?.map((each) => make('li', { 'data-key': each.name },
     make('strong', {}, each.name), ` ${each.difference}. ${each.advice}. `,
     each.difference.startsWith('differs') && actionButton('child', 'update', each, each.name)))));

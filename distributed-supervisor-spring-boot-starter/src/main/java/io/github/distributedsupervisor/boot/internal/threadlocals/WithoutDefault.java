@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.function.SingletonSupplier;
 
@@ -13,10 +14,17 @@ import org.springframework.util.function.SingletonSupplier;
 public final class WithoutDefault implements ContextPropagator {
 
     private final ContextPropagator carrier;
+    private final Supplier<Class<?>> valueType;
     private final SingletonSupplier<Set<Object>> defaults = SingletonSupplier.of(this::findDefaults);
 
-    public WithoutDefault(ContextPropagator carrier) {
+    public WithoutDefault(ContextPropagator carrier, Supplier<Class<?>> valueType) {
         this.carrier = carrier;
+        this.valueType = valueType;
+    }
+
+    /** What the accessor or the field declares; {@code Object} if that is not known. */
+    public Class<?> valueType() {
+        return valueType.get();
     }
 
     /** The values of a new thread, and of one whose tenant has been removed. Throws an exception if they differ by thread. */
