@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * it needs a new instance after a rollback, the message waits for that, so that up to a second passes.
  *
  * <p>The id of an entity in a probe is {@code probe}. To choose another, call
- * {@code spec(spec -> spec.name(EntityName.of("cart", "ann")))} before {@code start()}.
+ * {@code spec(spec -> spec.name(EntityName.of("cart", "ann")))} before {@code start()}. A probe has no tenants, and ignores one in the name.
  *
  * <p> A rollback does not undo what
  * the child has done to a mock. A business exception of {@code onStart} comes out of {@code start}.

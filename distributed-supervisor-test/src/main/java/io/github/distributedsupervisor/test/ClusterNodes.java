@@ -1,5 +1,8 @@
 package io.github.distributedsupervisor.test;
 
+import io.github.distributedsupervisor.EntityName;
+import io.github.distributedsupervisor.internal.bridge.Inventory;
+import io.github.distributedsupervisor.internal.bridge.TenantRules;
 import io.github.distributedsupervisor.test.internal.database.MemoryDatabase;
 import io.github.distributedsupervisor.test.internal.network.LoopbackNetwork;
 import io.github.distributedsupervisor.test.internal.node.NodeLauncher;
@@ -50,6 +53,9 @@ final class ClusterNodes {
     private final Map<Integer, Duration> wrongClocks = new HashMap<>();
     private int next;
 
+    /** Those of the node that was started last. They outlast it. */
+    private @Nullable TenantRules tenants;
+
     ClusterNodes(
             NodeLauncher launcher,
             ClusterConfigurer configurer,
@@ -67,6 +73,11 @@ final class ClusterNodes {
             throw new IllegalStateException("node " + index + " does not run; those that do are " + nodes.keySet());
         }
         return node;
+    }
+
+    /** The stored name of the child that the test's thread means. */
+    String nameOf(String child) {
+        return tenants == null ? EntityName.stored(child) : new NamesInTest(tenants).stored(child);
     }
 
     List<ClusterNode> all() {
@@ -124,6 +135,7 @@ final class ClusterNodes {
         }
         ClusterNode node = new ClusterNode(index, running, watch);
         nodes.put(index, node);
+        tenants = node.supervisor().operations() instanceof Inventory inventory ? inventory.tenants() : tenants;
         losses.watch(index, node.hazelcast().getCluster());
         return node;
     }

@@ -7,6 +7,7 @@ import io.github.distributedsupervisor.internal.bridge.ThreadTransaction;
 import io.github.distributedsupervisor.internal.bridge.Transactions;
 import io.github.distributedsupervisor.internal.calls.CallerTransactions;
 import io.github.distributedsupervisor.internal.calls.content.CallerContexts;
+import io.github.distributedsupervisor.internal.calls.content.Tenants;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
 import io.github.distributedsupervisor.internal.host.FailureReports;
 import io.github.distributedsupervisor.internal.host.HostedChild;
@@ -23,6 +24,7 @@ import io.github.distributedsupervisor.test.internal.transactions.MemoryMessages
 import io.github.distributedsupervisor.test.internal.transactions.MessageRows;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -35,7 +37,7 @@ final class LocalNode implements LocalSending {
     final CallingThreads threads;
     final NodePlan plan;
     final CallerTransactions callers;
-    final Queue<SentMessage> sent = new ConcurrentLinkedQueue<>();
+    final Queue<Sent> sent = new ConcurrentLinkedQueue<>();
     private final Application application;
     private final ChildTypes types;
     private final EventDispatcher events;
@@ -43,6 +45,15 @@ final class LocalNode implements LocalSending {
     private final Supplier<DistributedSupervisor> supervisor;
     private @Nullable LocalDelivery current;
     private @Nullable Fixture fixture;
+
+    /** A committed message, with the context of its sender. */
+    record Sent(SentMessage message, Map<String, String> headers) {
+
+        boolean isFor(String text, Tenants tenants) {
+            String tenant = tenants.in(headers);
+            return tenant != null && text.equals(tenants.findText(tenant));
+        }
+    }
 
     /** What the set-up of a test has left. It is only copied, so several tests can begin with it. */
     private record Fixture(HandTime time, List<ChildRecord> children, MessageRows messages) {}
@@ -70,7 +81,8 @@ final class LocalNode implements LocalSending {
         this.types = new ChildTypes(
                 plan.factories(), plan.onDemand(), plan.codec(), settings.sizeLimits(), settings.restartIntensity());
         this.events = new EventDispatcher(plan.listeners(), task -> {
-            Thread thread = new Thread(task, "distributed-supervisor-listener");
+            Thread thread =
+                    new Thread(null, task, "distributed-supervisor-listener", 0, /* inheritThreadLocals= */ false);
             thread.setDaemon(true);
             return thread;
         });
@@ -158,7 +170,7 @@ final class LocalNode implements LocalSending {
 
     private void note(MessageTable.NewMessage message) {
         if (types.listenerOf(MessageTable.typeOf(message.receiver())) == null) {
-            sent.add(describe(message));
+            sent.add(new Sent(describe(message), LocalSending.contentOf(message).headers()));
         }
     }
 

@@ -39,19 +39,23 @@ interface LocalSending extends SendingNode {
         return () -> {};
     }
 
-    /** Decodes a message that is committed now. */
-    default SentMessage describe(MessageTable.NewMessage message) {
-        long delay = message.delayed() ? message.dueSince() - time().epochMillis() : 0;
+    static MessageContent contentOf(MessageTable.NewMessage message) {
         try {
-            MessageContent content = MessageContent.of(message.content());
-            return new SentMessage(
-                    MessageTable.typeOf(message.receiver()),
-                    EntityName.idOf(message.receiver()),
-                    content.signature().replaceFirst("\\(.*", ""),
-                    Collections.unmodifiableList(Arrays.asList(content.decode(types().codec()))),
-                    Duration.ofMillis(Math.max(0, delay)));
+            return MessageContent.of(message.content());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** Decodes a message that is committed now. */
+    default SentMessage describe(MessageTable.NewMessage message) {
+        long delay = message.delayed() ? message.dueSince() - time().epochMillis() : 0;
+        MessageContent content = contentOf(message);
+        return new SentMessage(
+                MessageTable.typeOf(message.receiver()),
+                EntityName.idOf(content.headers().getOrDefault(MessageContent.RECEIVER, message.receiver())),
+                content.signature().replaceFirst("\\(.*", ""),
+                Collections.unmodifiableList(Arrays.asList(content.decode(types().codec()))),
+                Duration.ofMillis(Math.max(0, delay)));
     }
 }

@@ -138,7 +138,19 @@ final class LocalSupervisors
 
     @Override
     public List<SentMessage> sentMessages() {
-        return nodes().stream().flatMap(node -> node.sent.stream()).toList();
+        return nodes().stream()
+                .flatMap(node -> node.sent.stream())
+                .map(LocalNode.Sent::message)
+                .toList();
+    }
+
+    @Override
+    public List<SentMessage> sentMessages(String tenant) {
+        return nodes().stream()
+                .flatMap(node -> node.sent.stream()
+                        .filter(sent -> sent.isFor(tenant, node.contexts().tenants())))
+                .map(LocalNode.Sent::message)
+                .toList();
     }
 
     @Override
@@ -194,7 +206,7 @@ final class LocalSupervisors
     @Override
     public List<FailedMessage> failedMessages() {
         return nodes().stream()
-                .flatMap(node -> node.delivery().failed().stream())
+                .flatMap(node -> node.delivery().failed().stream().map(new NamesInTest(node.scope())::shown))
                 .toList();
     }
 

@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.test;
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.RestartBackOff;
+import io.github.distributedsupervisor.internal.bridge.TenantNames;
 import io.github.distributedsupervisor.internal.bridge.Transaction;
 import io.github.distributedsupervisor.internal.calls.content.CallRules;
 import io.github.distributedsupervisor.internal.codec.DefaultCodec;
@@ -79,7 +80,7 @@ final class LoneChild implements InstanceMaker {
         ChildRules.require(type, times.passivateAfter().isPresent());
         StoredSpec stored = StoredSpec.of(
                 ChildTypes.completed(spec, times::passivateAfter, times::expireAfter),
-                spec.name().orElse("probe"),
+                spec.name().map(TenantNames::plainOf).orElse("probe"),
                 new byte[0],
                 /* usual= */ null);
         this.life = new ProbedLife(

@@ -4,6 +4,8 @@ import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.exception.ChildStartException;
 import io.github.distributedsupervisor.exception.SupervisorClosedException;
 import io.github.distributedsupervisor.exception.SupervisorException;
+import io.github.distributedsupervisor.internal.bridge.Inventory;
+import io.github.distributedsupervisor.internal.bridge.OperatorAccess;
 import io.github.distributedsupervisor.internal.bridge.StoreTables;
 import io.github.distributedsupervisor.internal.node.DefaultSupervisor;
 import io.github.distributedsupervisor.internal.node.NodeReset;
@@ -63,7 +65,10 @@ final class RealSupervisors implements TestSupervisor {
     @Override
     public List<FailedMessage> failedMessages() {
         return all().stream()
-                .flatMap(each -> each.operations().messages().failed(MOST_LISTED).stream())
+                .flatMap(each -> OperatorAccess.get(
+                                () -> each.operations().messages().failed(MOST_LISTED))
+                        .stream()
+                        .map(new NamesInTest(((Inventory) each.operations()).tenants())::shown))
                 .toList();
     }
 
@@ -88,6 +93,11 @@ final class RealSupervisors implements TestSupervisor {
 
     @Override
     public List<SentMessage> sentMessages() {
+        throw needsAnnotation("sentMessages");
+    }
+
+    @Override
+    public List<SentMessage> sentMessages(String tenant) {
         throw needsAnnotation("sentMessages");
     }
 

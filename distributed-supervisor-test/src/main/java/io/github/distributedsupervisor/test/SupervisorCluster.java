@@ -3,8 +3,10 @@ package io.github.distributedsupervisor.test;
 import io.github.distributedsupervisor.ChildInfo;
 import io.github.distributedsupervisor.ChildStatus;
 import io.github.distributedsupervisor.DistributedSupervisor;
+import io.github.distributedsupervisor.EntityName;
 import io.github.distributedsupervisor.exception.SupervisorException;
 import io.github.distributedsupervisor.internal.bridge.DelayedMessages;
+import io.github.distributedsupervisor.internal.bridge.OperatorAccess;
 import io.github.distributedsupervisor.operations.MessageBacklog;
 import io.github.distributedsupervisor.operations.MessageOperations;
 import io.github.distributedsupervisor.test.internal.database.MemoryDatabase;
@@ -21,6 +23,9 @@ import org.jspecify.annotations.Nullable;
  * A cluster of real nodes in this JVM. A test can kill, stop and pause the nodes, and cut the network between them. The
  * nodes are numbered from 0 in the order in which they were started. A node keeps its number when it is started again.
  * For use by one thread at a time.
+ *
+ * <p>In an application with tenants, {@code cart:42} means the cart of the test's tenant, and {@link EntityName#ofTenant} names that
+ * of any tenant. The methods that wait or verify look at the children and messages of all tenants.
  *
  * <p>All operations are in this one class, because a test gets it as a single parameter.
  */
@@ -191,7 +196,7 @@ public final class SupervisorCluster implements AutoCloseable {
      * @param count how many answers; replaces an earlier count, so 0 ends the losses
      */
     public void loseAnswers(String child, int count) {
-        nodes.lostAnswers.set(child, count);
+        nodes.lostAnswers.set(nodes.nameOf(child), count);
     }
 
     /**
@@ -201,7 +206,7 @@ public final class SupervisorCluster implements AutoCloseable {
      * @param child the name of the child, which need not exist yet
      */
     public void failNextCommit(String child) {
-        nodes.commitFaults.add(child, Fault.REFUSED);
+        nodes.commitFaults.add(nodes.nameOf(child), Fault.REFUSED);
     }
 
     /**
@@ -212,7 +217,7 @@ public final class SupervisorCluster implements AutoCloseable {
      * @param child the name of the child, which need not exist yet
      */
     public void loseNextCommit(String child) {
-        nodes.commitFaults.add(child, Fault.LOST);
+        nodes.commitFaults.add(nodes.nameOf(child), Fault.LOST);
     }
 
     /**
@@ -221,7 +226,7 @@ public final class SupervisorCluster implements AutoCloseable {
      * @param child the name of the child, which need not exist yet
      */
     public void loseNextCommitAnswer(String child) {
-        nodes.commitFaults.add(child, Fault.ANSWER_LOST);
+        nodes.commitFaults.add(nodes.nameOf(child), Fault.ANSWER_LOST);
     }
 
     /**
@@ -231,7 +236,7 @@ public final class SupervisorCluster implements AutoCloseable {
      * @return the child, with the node on which it runs
      */
     public RunningChild awaitRunning(String name) {
-        return awaitRunning(name, node -> true, "");
+        return awaitRunning(nodes.nameOf(name), node -> true, "");
     }
 
     RunningChild awaitRunning(String name, IntPredicate where, String text) {
@@ -248,7 +253,8 @@ public final class SupervisorCluster implements AutoCloseable {
     private @Nullable RunningChild find(String name, IntPredicate where) {
         for (ClusterNode node : nodes.awake()) {
             if (where.test(node.index())) {
-                ChildInfo info = node.supervisor().localChildren().get(name);
+                ChildInfo info =
+                        OperatorAccess.get(node.supervisor()::localChildren).get(name);
                 if (info != null
                         && info.status() == ChildStatus.RUNNING
                         && log().living(name, info.incarnation(), node.index()).isPresent()) {
@@ -266,6 +272,10 @@ public final class SupervisorCluster implements AutoCloseable {
      * @throws AssertionError when one is a dead letter, or still waits after the cluster's timeout. It names the cause
      */
     public void awaitMessages() {
+        OperatorAccess.run(this::awaitMessagesOfAll);
+    }
+
+    private void awaitMessagesOfAll() {
         Waiting.until(patience, () -> {
             MessageOperations messages = supervisor().operations().messages();
             MessageBacklog backlog;
@@ -308,7 +318,7 @@ public final class SupervisorCluster implements AutoCloseable {
      */
     public void awaitSettled() {
         Settlement settlement = new Settlement(nodes, database::isAvailableFor);
-        Waiting.until(patience, settlement::obstacle);
+        Waiting.until(patience, () -> OperatorAccess.get(settlement::obstacle));
         if (nodes.areTogether()) {
             log().reunited();
         }

@@ -12,6 +12,8 @@ import java.util.List;
  *
  * <p>A test with a real node can inject it too, but only for {@link #deliver}, which then waits, {@link #failedMessages} and {@link #reset}.
  *
+ * <p>Its methods concern all tenants, whichever the test's thread has.
+ *
  * <h2>Real nodes</h2>
  *
  * <p>Each context has its own cluster, children and messages, also on a shared database.
@@ -35,6 +37,15 @@ public interface TestSupervisor {
      * @return the messages, oldest first
      */
     List<SentMessage> sentMessages();
+
+    /**
+     * Those of the {@link #sentMessages()} that were sent for one tenant, also to an entity that all tenants share.
+     *
+     * @param tenant its id as a text
+     * @return the messages, oldest first
+     * @since 0.8.0
+     */
+    List<SentMessage> sentMessages(String tenant);
 
     /**
      * The events that were published in this test and not rolled back, even if the context has no listener for them.
@@ -84,7 +95,8 @@ public interface TestSupervisor {
     }
 
     /**
-     * The messages and events whose last attempt has failed.
+     * The messages and events whose last attempt has failed, of all tenants. A receiver has its tenant in its name, unless that is the
+     * tenant of the current thread.
      *
      * @return those that wait for a retry, and those that were set aside
      */
