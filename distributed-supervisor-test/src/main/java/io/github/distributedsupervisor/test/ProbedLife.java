@@ -67,6 +67,9 @@ final class ProbedLife implements RecordSaves, MemoryTransactions.RowLocks {
     private ChildRecord record;
     private int restarts;
 
+    /** The tenant of the child that has ended, which its tombstone lacks. */
+    private @Nullable String lastOwner;
+
     ProbedLife(
             ProbedWorld world,
             ChildRecord first,
@@ -115,12 +118,13 @@ final class ProbedLife implements RecordSaves, MemoryTransactions.RowLocks {
         if (record.live() || template == null) {
             return false;
         }
-        beginAgain(template, StartIds.onDemand(UUID.randomUUID()));
+        beginAgain(template.ownedBy(lastOwner), StartIds.onDemand(UUID.randomUUID()));
         return true;
     }
 
     private void store(ChildRecord next) {
         if (record.live() && !next.live()) {
+            lastOwner = record.spec().notes().owner();
             world.ended().accept(record);
         }
         setRecord(next);
