@@ -46,6 +46,9 @@ interface Actor {
 
     void note(String mark);
 
+    /** The message of a {@link Jam}. */
+    void jam();
+
     void setReminder();
 
     void setTimer();

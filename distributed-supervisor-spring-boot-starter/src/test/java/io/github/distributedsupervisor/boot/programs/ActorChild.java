@@ -38,7 +38,7 @@ abstract class ActorChild implements Actor, Child, Stateful<List<String>> {
         context = started;
         // a late hint of a message can create a child again after its program
         script = Objects.requireNonNullElseGet(
-                Script.RUNNING.get(started.id()), () -> new Script(Step.of(0, Work.CALL)));
+                Script.RUNNING.get(Script.key(started.id())), () -> new Script(Step.of(0, Work.CALL)));
         script.node = started.node().name();
         script.rests = false;
         script.keepAwake(started);
@@ -142,6 +142,11 @@ abstract class ActorChild implements Actor, Child, Stateful<List<String>> {
     @Override
     public void note(String mark) {
         state.add(mark);
+    }
+
+    @Override
+    public void jam() {
+        script.jam.attempt(Jam.MESSAGE);
     }
 
     @Override

@@ -81,12 +81,13 @@ final class Attempt {
 
     CompletableFuture<Void> runAsFuture() {
         makeEffects(Callback.METHOD);
+        String tenant = Tenants.current();
         return cue.called.thenRunAsync(
                 () -> {
                     makeEffects(Callback.THEN_RUN);
                     endUnchecked();
                 },
-                task -> new Thread(task, "program-stage").start());
+                task -> new Thread(() -> Tenants.runAs(tenant, task), "program-stage").start());
     }
 
     private void makeEffects(Callback here) {

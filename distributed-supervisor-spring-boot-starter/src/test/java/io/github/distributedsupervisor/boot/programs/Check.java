@@ -4,6 +4,7 @@ import io.github.distributedsupervisor.boot.programs.Program.Kind;
 import io.github.distributedsupervisor.boot.programs.Step.Effect;
 import io.github.distributedsupervisor.boot.programs.Step.Ending;
 import io.github.distributedsupervisor.boot.programs.Step.Work;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -53,6 +54,14 @@ enum Check {
                         successful(program, transactional, step -> by(step, Work.MESSAGE, Work.KEYED_MESSAGE)),
                         runner);
         };
+    }
+
+    /** Each tenant must see what the model says of its program alone. */
+    static Optional<Mismatch> ofPair(Pair pair, Runner runner) {
+        Map<String, List<Map<Aspect, Object>>> runs = runner.run(pair);
+        return Tenants.BOTH.stream()
+                .flatMap(tenant -> againstModel(pair.programOf(tenant), runs.get(tenant)).stream())
+                .min(Comparator.comparing(mismatch -> mismatch.aspect() == Aspect.TROUBLE));
     }
 
     private static Optional<Mismatch> againstModel(Program program, List<Map<Aspect, Object>> run) {

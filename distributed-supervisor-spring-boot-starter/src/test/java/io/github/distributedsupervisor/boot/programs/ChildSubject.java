@@ -39,6 +39,7 @@ final class ChildSubject implements StarterRunner.Subject {
     private final Kind kind;
     private final Script script;
     private final String name;
+    private final String stored;
     private final Actor actor;
 
     /** The last successful call with a key. */
@@ -50,8 +51,9 @@ final class ChildSubject implements StarterRunner.Subject {
         this.kind = kind;
         this.script = script;
         this.name = EntityName.of(kind.name(), script.id);
+        this.stored = Script.stored(name);
         this.actor = supervisor.child(name, Actor.class);
-        Script.RUNNING.put(script.id, script);
+        Script.RUNNING.put(Script.key(script.id), script);
     }
 
     @Override
@@ -84,8 +86,8 @@ final class ChildSubject implements StarterRunner.Subject {
             case SLEEP -> sleepAfter(step);
             case WAIT_AN_HOUR -> {
                 actor.view();
-                runner.endDelays(name);
-                runner.awaitMessages(name);
+                runner.endDelays(stored);
+                runner.awaitMessages(stored);
             }
             case EXPIRE -> expireAfter(step);
             case TERMINATE -> {
@@ -132,7 +134,7 @@ final class ChildSubject implements StarterRunner.Subject {
     private Actor.View viewWithoutOldMessages() {
         Actor.View view = actor.view();
         if (script.terminated.getAndSet(false)) {
-            runner.awaitEndOfOwnMessages(name);
+            runner.awaitEndOfOwnMessages(stored);
         }
         return view;
     }
@@ -142,7 +144,7 @@ final class ChildSubject implements StarterRunner.Subject {
         ChildSpec usual = ChildSpec.of(kind.name()).name(name);
         supervisor.update(usual.expireAfter(Duration.ofMillis(1)));
         sleepAfter(step);
-        runner.awaitExpiry(name, hasReminders);
+        runner.awaitExpiry(stored, hasReminders);
         actor.view();
         supervisor.update(usual);
     }
@@ -176,8 +178,8 @@ final class ChildSubject implements StarterRunner.Subject {
             }
             case MESSAGE, KEYED_MESSAGE -> {
                 send(step);
-                runner.awaitMessages(name);
-                seen.put(Aspect.SET_ASIDE, runner.discardRefused(name));
+                runner.awaitMessages(stored);
+                seen.put(Aspect.SET_ASIDE, runner.discardRefused(stored));
             }
             case CAST -> begin(() -> supervisor.cast(name, "go"));
             case EVENT -> begin(this::publish);
@@ -202,6 +204,25 @@ final class ChildSubject implements StarterRunner.Subject {
                 script.cue = new Script.Cue(Step.of(0, Work.CALL)); // the runs of later instances do nothing
             }
             case JOB -> throw new IllegalArgumentException("a child is no job");
+        }
+    }
+
+    /** Makes only the first request of a step, and throws what that fails with. */
+    void trigger(Step step) {
+        switch (step.work()) {
+            case CALL, ONCE_CALL, TWO_ONCE_CALLS, KEYED_CALL -> {
+                Throwable failure = failureOf(step);
+                if (failure != null) {
+                    throw new CompletionException(failure);
+                }
+            }
+            case MESSAGE, KEYED_MESSAGE -> send(step);
+            case CAST -> supervisor.cast(name, "go");
+            case TIMER -> actor.setTimer();
+            case CONSUME -> actor.consume();
+            case REMINDER -> actor.setReminder();
+            case CANCELLATION -> actor.untilCancelled().blockFirst();
+            case EVENT, PERIODIC, JOB -> throw new IllegalArgumentException("it has no request");
         }
     }
 
@@ -302,7 +323,7 @@ final class ChildSubject implements StarterRunner.Subject {
     @Override
     public void close() {
         supervisor.terminateChild(name);
-        Script.RUNNING.remove(script.id);
+        Script.RUNNING.remove(Script.key(script.id));
         if (lastKeyedCall != null) {
             retryLastCall(lastKeyedCall);
         }

@@ -8,15 +8,18 @@ import io.github.distributedsupervisor.boot.Clusters;
 import io.github.distributedsupervisor.boot.programs.Program.Kind;
 import io.github.distributedsupervisor.operations.SupervisorOperations;
 import io.github.distributedsupervisor.test.SupervisorCluster;
+import java.sql.Connection;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.springframework.context.ApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -27,6 +30,9 @@ final class ClusterRunner extends StarterRunner implements AutoCloseable {
     final SupervisorCluster cluster;
     final JdbcTemplate jdbc;
 
+    /** That of the library's tables, with a dot. The connections of a tenant have another one. */
+    final String schema;
+
     final Loans jobs = new Loans(Jobs.BEANS);
     private final Loans bookers = new Loans(Listeners.forLoan(Kind.TRANSACTIONAL_LISTENER));
     private final Loans mailers = new Loans(Listeners.forLoan(Kind.LISTENER));
@@ -36,6 +42,8 @@ final class ClusterRunner extends StarterRunner implements AutoCloseable {
     ClusterRunner(int nodes, List<String> database, String... overrides) {
         cluster = Stage.start(nodes, database, overrides);
         jdbc = cluster.node(0).applicationContext().getBean(JdbcTemplate.class);
+        schema = jdbc.execute((Connection connection) ->
+                Objects.requireNonNullElse(connection.getSchema(), connection.getCatalog()) + ".");
         clusterName = cluster.node(0)
                 .applicationContext()
                 .getEnvironment()
@@ -46,6 +54,11 @@ final class ClusterRunner extends StarterRunner implements AutoCloseable {
         try (ClusterRunner runner = new ClusterRunner(1, database, "history-size=0")) {
             runner.assertProgramsHold(usualCount);
         }
+    }
+
+    static void assertPairsHold(List<String> database, int usualCount) {
+        assertProgramsHold(
+                Stream.concat(database.stream(), Stream.of(Tenants.ON)).toList(), usualCount);
     }
 
     /** Lets the second node join. Later, its rebalance would end the timers and streams of other programs. */
@@ -69,7 +82,7 @@ final class ClusterRunner extends StarterRunner implements AutoCloseable {
 
     @Override
     public boolean hasBystanders() {
-        return true;
+        return !hasTenants(); // the other tenant takes their place
     }
 
     @Override
@@ -120,12 +133,13 @@ final class ClusterRunner extends StarterRunner implements AutoCloseable {
         context()
                 .getBean(TransactionTemplate.class)
                 .executeWithoutResult(together -> delayedTo(receiver)
-                        .forEach(id -> jdbc.update("update supervised_message set due_at = 0 where id = ?", id)));
+                        .forEach(id -> jdbc.update(
+                                "update " + schema + "supervised_message set due_at = 0 where id = ?", id)));
     }
 
     private List<Long> delayedTo(String receiver) {
         return jdbc.queryForList(
-                "select id from supervised_message where receiver = ? and due_at > 0 order by id",
+                "select id from " + schema + "supervised_message where receiver = ? and due_at > 0 order by id",
                 Long.class,
                 receiver);
     }
@@ -156,7 +170,7 @@ final class ClusterRunner extends StarterRunner implements AutoCloseable {
     @Override
     void awaitMessages(String receiver) {
         Supplier<List<Long>> due = () -> jdbc.queryForList(
-                "select id from supervised_message"
+                "select id from " + schema + "supervised_message"
                         + " where cluster_name = ? and supervisor_name = 'default' and receiver = ? and due_at = 0",
                 Long.class,
                 clusterName,
@@ -169,20 +183,22 @@ final class ClusterRunner extends StarterRunner implements AutoCloseable {
     boolean discardRefused(String receiver) {
         return jdbc
                         .queryForList(
-                                "select id from supervised_message where cluster_name = ? and supervisor_name = 'default'"
+                                "select id from " + schema
+                                        + "supervised_message where cluster_name = ? and supervisor_name = 'default'"
                                         + " and failure is not null and receiver = ? and due_at = -1",
                                 Long.class,
                                 clusterName,
                                 receiver)
                         .stream()
-                        .mapToInt(id -> jdbc.update("delete from supervised_message where id = ?", id))
+                        .mapToInt(id -> jdbc.update("delete from " + schema + "supervised_message where id = ?", id))
                         .sum()
                 > 0;
     }
 
     Map<String, Object> rowOf(String child) {
         return jdbc.queryForMap(
-                "select phase, revision from supervised_child where cluster_name = ? and supervisor_name = 'default' and child_name = ?",
+                "select phase, revision from " + schema
+                        + "supervised_child where cluster_name = ? and supervisor_name = 'default' and child_name = ?",
                 clusterName,
                 child);
     }

@@ -47,7 +47,11 @@ final class Generator {
     }
 
     static Program program(long seed) {
-        Generator generator = new Generator(seed, KINDS);
+        return program(seed, KINDS);
+    }
+
+    static Program program(long seed, List<Kind> kinds) {
+        Generator generator = new Generator(seed, kinds);
         for (int left = generator.oneOf(LENGTHS); left > 0; left--) {
             generator.steps.add(generator.step());
         }

@@ -23,7 +23,7 @@ final class ListenerSubject implements StarterRunner.Subject {
         this.loans = loans;
         this.borrows = program.steps().stream().anyMatch(step -> step.ending().blocks() || step.then() == Then.MOVE);
         this.listener = borrows ? loans.borrow() : Listeners.shared(program.kind());
-        Script.RUNNING.put(script.id, script);
+        Script.RUNNING.put(Script.key(script.id), script);
     }
 
     @Override
@@ -40,10 +40,15 @@ final class ListenerSubject implements StarterRunner.Subject {
         until(
                 "the event is done",
                 () -> runner.jdbc
-                                .queryForList("select id from supervised_message where id = ? and due_at >= 0", row)
+                                .queryForList(
+                                        "select id from " + runner.schema
+                                                + "supervised_message where id = ? and due_at >= 0",
+                                        row)
                                 .isEmpty()
                         && script.cue.openTransactions.get() == 0);
-        seen.put(Aspect.SET_ASIDE, runner.jdbc.update("delete from supervised_message where id = ?", row) > 0);
+        seen.put(
+                Aspect.SET_ASIDE,
+                runner.jdbc.update("delete from " + runner.schema + "supervised_message where id = ?", row) > 0);
     }
 
     /** Moves the listener while its event may still wait for its deletion or its retry. */
@@ -71,7 +76,8 @@ final class ListenerSubject implements StarterRunner.Subject {
                 "the healthy event is done",
                 () -> healthy.cue.attempts.get() > 0
                         && runner.jdbc
-                                .queryForList("select id from supervised_message where id = ?", row)
+                                .queryForList(
+                                        "select id from " + runner.schema + "supervised_message where id = ?", row)
                                 .isEmpty());
         Script.RUNNING.remove(healthy.id);
     }
@@ -81,13 +87,15 @@ final class ListenerSubject implements StarterRunner.Subject {
         return runner.context().getBean(TransactionTemplate.class).execute(status -> {
             runner.context().publishEvent(event);
             return runner.jdbc.queryForObject(
-                    "select max(id) from supervised_message where receiver = ?", Long.class, receiver);
+                    "select max(id) from " + runner.schema + "supervised_message where receiver = ?",
+                    Long.class,
+                    receiver);
         });
     }
 
     @Override
     public void close() {
-        Script.RUNNING.remove(script.id);
+        Script.RUNNING.remove(Script.key(script.id));
         if (borrows) {
             loans.giveBack(listener);
         }

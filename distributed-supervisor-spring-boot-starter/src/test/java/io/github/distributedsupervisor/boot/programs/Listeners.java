@@ -44,6 +44,10 @@ class Listeners {
     @Transactional
     @DurableEventListener(value = "hearer", key = "#event.program")
     void hear(Happened event) {
+        if (event.mark().equals(Jam.EVENT)) {
+            Script.RUNNING.get(Script.key(event.program())).jam.attempt(Jam.EVENT);
+            return;
+        }
         Stage.insert(jdbc, event.program(), Aspect.HEARD, event.mark());
     }
 
@@ -139,7 +143,7 @@ class Listeners {
     }
 
     private void act(Go event) throws Exception {
-        Script script = Script.RUNNING.get(event.program());
+        Script script = Script.RUNNING.get(Script.key(event.program()));
         if (TransactionSynchronizationManager.isSynchronizationActive()) {
             script.cue.watchTransaction();
         }

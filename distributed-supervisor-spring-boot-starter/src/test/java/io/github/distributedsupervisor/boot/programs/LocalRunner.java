@@ -37,6 +37,13 @@ final class LocalRunner extends StarterRunner {
     }
 
     @Override
+    public synchronized Map<String, List<Map<Aspect, Object>>> run(Pair pair) {
+        test.reset();
+        refused.clear();
+        return super.run(pair);
+    }
+
+    @Override
     ApplicationContext context() {
         return context;
     }
@@ -55,7 +62,7 @@ final class LocalRunner extends StarterRunner {
     Subject beanSubject(Program program, Script script) {
         Program.Kind kind = program.kind();
         String name = !kind.isJob() ? script.id : kind.isTransactional() ? "jobs0.transactional" : "jobs0.plain";
-        Script.RUNNING.put(name, script);
+        Script.RUNNING.put(Script.key(name), script);
         return new Subject() {
             @Override
             public String name() {
@@ -80,7 +87,7 @@ final class LocalRunner extends StarterRunner {
 
             @Override
             public void close() {
-                Script.RUNNING.remove(name);
+                Script.RUNNING.remove(Script.key(name));
             }
         };
     }

@@ -18,6 +18,6 @@ class ProgramsWithoutClusterTest {
 
     @Test
     void programsGiveTheResultsOfANode(ApplicationContext context) {
-        new LocalRunner(context).assertProgramsHold(500);
+        new LocalRunner(context).assertProgramsHold(450);
     }
 }

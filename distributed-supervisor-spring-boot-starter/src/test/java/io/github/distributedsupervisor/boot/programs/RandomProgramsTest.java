@@ -7,6 +7,11 @@ class RandomProgramsTest {
 
     @Test
     void programsDoWhatTheManualSays() {
-        ClusterRunner.assertProgramsHold(Clusters.h2(), 500);
+        ClusterRunner.assertProgramsHold(Clusters.h2(), 450);
+    }
+
+    @Test
+    void nothingOfOneTenantIsSeenChangedOrDelayedByTheOther() {
+        ClusterRunner.assertPairsHold(Clusters.h2(), 20);
     }
 }

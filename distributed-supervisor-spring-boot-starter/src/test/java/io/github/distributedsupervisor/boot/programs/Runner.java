@@ -12,6 +12,12 @@ interface Runner {
      */
     List<Map<Aspect, Object>> run(Program program);
 
+    /** The same for each of two tenants. */
+    Map<String, List<Map<Aspect, Object>>> run(Pair pair);
+
+    /** Whether its application has {@link Tenants}, and so runs pairs. */
+    boolean hasTenants();
+
     /** Whether it can run healthy work beside a lasting ending. */
     default boolean hasBystanders() {
         return false;

@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.boot.programs;
 
 import io.github.distributedsupervisor.ChildContext;
 import io.github.distributedsupervisor.Consumption;
+import io.github.distributedsupervisor.EntityName;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -9,16 +10,20 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /** What a runner shares with all instances of one child. No rollback takes it back. */
 final class Script {
 
-    /** By the id of the child, or the name of the job. */
+    /** By the {@linkplain #key key} of the child, or the name of the job. */
     static final Map<String, Script> RUNNING = new ConcurrentHashMap<>();
 
-    final String id = UUID.randomUUID().toString();
+    final String id;
+
+    /** The last one that the tenant of this script has caused. */
+    volatile @Nullable Jam jam;
 
     /** The step that is being carried out. */
     volatile Cue cue;
@@ -72,7 +77,23 @@ final class Script {
     }
 
     Script(Step first) {
+        this(UUID.randomUUID().toString(), first);
+    }
+
+    Script(String id, Step first) {
+        this.id = id;
         cue = new Cue(first);
+    }
+
+    /** Code that runs for the wrong tenant gets the wrong script. */
+    static String key(String id) {
+        return Tenants.current() == null ? id : Tenants.current() + "/" + id;
+    }
+
+    /** The name that the tables have for a child of the current tenant. */
+    static String stored(String child) {
+        String tenant = Tenants.current();
+        return tenant == null ? child : EntityName.ofTenant(tenant, child);
     }
 
     /** Programs share a few receivers, which saves a start for each. */

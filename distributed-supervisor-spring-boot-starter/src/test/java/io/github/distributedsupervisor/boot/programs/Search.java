@@ -23,6 +23,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>With {@code -Dprograms.budget}, the seeds begin at a random one, and no program begins after so many seconds. The
  * seeds in the list {@code -Dprograms.kept} come first.
+ *
+ * <p>With tenants, each seed makes a {@link Pair}, and the pairs get a part of the count and of the budget.
  */
 final class Search {
 
@@ -33,6 +35,9 @@ final class Search {
     private static final int MOST_FAILURES = 200;
 
     private static final int PROGRAMS_PER_JOIN = 6_000;
+
+    private static final int PROGRAMS_PER_PAIR = 20;
+    private static final int BUDGET_PER_THAT_OF_PAIRS = 5;
 
     private record Failure(long seed, Mismatch mismatch) {}
 
@@ -53,7 +58,8 @@ final class Search {
 
     Search(Runner runner, int usualCount) {
         this.runner = runner;
-        this.count = Integer.getInteger("programs", usualCount);
+        int each = runner.hasTenants() ? PROGRAMS_PER_PAIR : 1;
+        this.count = Integer.getInteger("programs", usualCount * each) / each;
     }
 
     /** The seeds of the programs that hang during each join. They are negative. */
@@ -85,13 +91,17 @@ final class Search {
         System.out.println("programs: first seed=" + (only != null ? only : first) + " kept=" + kept);
         long began = System.nanoTime();
         List<Failure> failures = new ArrayList<>(duringJoins);
-        failures.addAll(
-                checkAll(seeds, () -> budget == null || System.nanoTime() - began < TimeUnit.SECONDS.toNanos(budget)));
-        System.out.printf("%d programs took %d ms%n", checked.get(), (System.nanoTime() - began) / 1_000_000);
+        int parts = runner.hasTenants() ? BUDGET_PER_THAT_OF_PAIRS : 1;
+        failures.addAll(checkAll(
+                seeds, () -> budget == null || System.nanoTime() - began < TimeUnit.SECONDS.toNanos(budget) / parts));
+        System.out.printf(
+                "%d %s took %d ms%n",
+                checked.get(), runner.hasTenants() ? "pairs" : "programs", (System.nanoTime() - began) / 1_000_000);
         if (!failures.isEmpty()) {
             throw new AssertionError(failed + " of " + checked + " programs have failed:"
                     + oneOfEachKind(concurrently(oneOfEachKind(failures), this::shrink)).stream()
-                            .map(each -> "\n-Dprograms.seed=" + each.seed() + " " + each.mismatch())
+                            .map(each -> "\n-Dprograms.seed=" + each.seed() + " " + each.mismatch()
+                                    + (runner.hasTenants() ? "\n  among" + Pair.of(each.seed()) : ""))
                             .collect(Collectors.joining()));
         }
     }
@@ -112,7 +122,9 @@ final class Search {
             return Optional.empty();
         }
         Program program = programOf(seed);
-        Optional<Mismatch> mismatch = Check.of(seed, program).apply(program, runner);
+        Optional<Mismatch> mismatch = runner.hasTenants()
+                ? Check.ofPair(Pair.of(seed), runner)
+                : Check.of(seed, program).apply(program, runner);
         checked.incrementAndGet();
         mismatch.ifPresent(found -> failed.incrementAndGet());
         return mismatch.map(found -> new Failure(seed, found));
@@ -120,7 +132,7 @@ final class Search {
 
     private Failure shrink(Failure failure) {
         Mismatch mismatch = failure.mismatch();
-        if (mismatch.step().ending().lasts()) {
+        if (runner.hasTenants() || mismatch.step().ending().lasts()) {
             return failure; // each try could cost a timeout
         }
         Program program = mismatch.check() == Check.MODEL ? mismatch.program() : programOf(failure.seed());

@@ -11,4 +11,9 @@ class ServerProgramsIT {
     void programsDoWhatTheManualSays() {
         ClusterRunner.assertProgramsHold(Clusters.server(), 20_000);
     }
+
+    @Test
+    void nothingOfOneTenantIsSeenChangedOrDelayedByTheOther() {
+        ClusterRunner.assertPairsHold(Clusters.server(), 1_000);
+    }
 }

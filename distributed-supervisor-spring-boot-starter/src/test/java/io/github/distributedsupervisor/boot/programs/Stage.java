@@ -25,7 +25,7 @@ import org.springframework.transaction.annotation.Transactional;
 /** The application in which programs run, in the recommended set-up. */
 @EnableAutoConfiguration
 @EnableScheduling
-@Import({Jobs.Registrar.class, Listeners.class})
+@Import({Jobs.Registrar.class, Listeners.class, Tenants.class})
 class Stage {
 
     interface Receiver {
@@ -105,6 +105,14 @@ class Stage {
     }
 
     static void createTable(ApplicationContext context) {
+        if (Tenants.areIn(context)) {
+            Tenants.BOTH.forEach(tenant -> Tenants.runAs(tenant, () -> createTableOfThread(context)));
+        } else {
+            createTableOfThread(context);
+        }
+    }
+
+    private static void createTableOfThread(ApplicationContext context) {
         context.getBean(JdbcTemplate.class)
                 .execute("create table if not exists program_mark (id serial,"
                         + " program varchar(36), aspect varchar(20), mark varchar(20), primary key (program, id))");

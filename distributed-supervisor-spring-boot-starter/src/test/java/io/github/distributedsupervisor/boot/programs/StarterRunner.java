@@ -86,18 +86,11 @@ abstract class StarterRunner implements Runner {
     public List<Map<Aspect, Object>> run(Program program) {
         Script script = new Script(program.steps().get(0));
         List<Map<Aspect, Object>> run = new ArrayList<>();
-        try (Subject subject = program.kind().isBean()
-                ? beanSubject(program, script)
-                : new ChildSubject(this, program.kind(), script)) {
+        try (Subject subject = subjectOf(program, script)) {
             for (Step step : program.steps()) {
                 Map<Aspect, Object> seen = new EnumMap<>(Aspect.class);
                 run.add(seen);
-                Script.Cue cue = new Script.Cue(step);
-                script.cue = cue;
-                take(program.kind(), subject, cue, seen);
-                readMarks(script, run.size() == program.steps().size() ? program.steps() : List.of(step), seen);
-                seen.put(Aspect.ATTEMPTS, cue.attempts.get());
-                seen.put(Aspect.SEND_REFUSED, cue.sendRefused);
+                take(program, script, subject, step, seen);
             }
         } catch (RuntimeException e) {
             Map<Aspect, Object> last = run.get(run.size() - 1);
@@ -105,6 +98,30 @@ abstract class StarterRunner implements Runner {
             last.put(Aspect.TROUBLE, e.toString());
         }
         return run;
+    }
+
+    @Override
+    public Map<String, List<Map<Aspect, Object>>> run(Pair pair) {
+        return new PairPlay(this, pair).run();
+    }
+
+    @Override
+    public boolean hasTenants() {
+        return Tenants.areIn(context());
+    }
+
+    Subject subjectOf(Program program, Script script) {
+        return program.kind().isBean() ? beanSubject(program, script) : new ChildSubject(this, program.kind(), script);
+    }
+
+    void take(Program program, Script script, Subject subject, Step step, Map<Aspect, Object> seen) {
+        Script.Cue cue = new Script.Cue(step);
+        script.cue = cue;
+        take(program.kind(), subject, cue, seen);
+        boolean isLast = step.equals(program.steps().get(program.steps().size() - 1));
+        readMarks(script, isLast ? program.steps() : List.of(step), seen);
+        seen.put(Aspect.ATTEMPTS, cue.attempts.get());
+        seen.put(Aspect.SEND_REFUSED, cue.sendRefused);
     }
 
     /** Asks the database only for what these steps can have written. */
