@@ -1,10 +1,9 @@
 package io.github.distributedsupervisor.boot.tenantkey;
 
-import io.github.distributedsupervisor.Child;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.DistributedSupervisorBuilder;
 import io.github.distributedsupervisor.EntityChild;
@@ -20,7 +19,6 @@ import io.github.distributedsupervisor.spi.ContextPropagator;
 import io.github.distributedsupervisor.test.AutoConfigureTestSupervisor;
 import io.micrometer.context.ContextRegistry;
 import io.micrometer.context.ThreadLocalAccessor;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
@@ -150,12 +148,11 @@ class TenantKeyTest {
             noteOf(context).write("secret");
 
             ORG.set("globex");
-            List<String> seen = new ArrayList<>();
-            var unused = catchThrowable(() -> seen.add(noteOf(context).read()));
-            unused = catchThrowable(() -> noteOf(context).write("overwritten"));
+            assertThat(noteOf(context).read()).isEmpty();
+            noteOf(context).write("own");
+            assertThat(noteOf(context).read()).isEqualTo("own of globex");
 
             ORG.set("acme");
-            assertThat(seen).doesNotContain("secret of acme");
             assertThat(noteOf(context).read()).isEqualTo("secret of acme");
         });
     }

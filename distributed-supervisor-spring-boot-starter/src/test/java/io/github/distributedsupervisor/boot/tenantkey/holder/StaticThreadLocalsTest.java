@@ -1,7 +1,6 @@
 package io.github.distributedsupervisor.boot.tenantkey.holder;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.DistributedSupervisorBuilder;
@@ -189,7 +188,7 @@ class StaticThreadLocalsTest {
                     assertThat(reportOf(context).count()).isEqualTo(1);
 
                     TenantContext.set("globex");
-                    var unused = catchThrowable(reportOf(context)::count);
+                    assertThat(reportOf(context).count()).isEqualTo(1);
 
                     TenantContext.set("acme");
                     assertThat(reportOf(context).count()).isEqualTo(2);
