@@ -158,6 +158,7 @@ public final class SupervisorAssembly {
         TenantMigration migration = new TenantMigration(context, scope, database::readGroup, table);
         scope.tenants().upgrade = migration;
         guard.addsTenantsWhen(migration::isWanted);
+        context.upkeep().expectRenaming(migration::mayHaveRenamed);
         return migration;
     }
 

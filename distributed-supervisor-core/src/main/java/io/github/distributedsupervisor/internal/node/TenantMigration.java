@@ -113,6 +113,11 @@ final class TenantMigration implements TenantUpgrade {
         }
     }
 
+    /** Whether some node may have given the row with this name its tenant by now. Blocks. */
+    boolean mayHaveRenamed(String name) {
+        return !TenantNames.hasTenant(name) && scope.separates(MessageTable.typeOf(name)) && !isPendingNow();
+    }
+
     long tenantsSince() {
         return tenantsSince;
     }

@@ -4,6 +4,7 @@ import io.github.distributedsupervisor.operations.NodeReport;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** What the sweep does for the records. The defaults are those of the memory set-up.  */
@@ -41,6 +42,9 @@ public interface RecordUpkeep {
 
     /** Has the records behind these placeholders loaded again soon, because someone may have repaired or deleted their rows. */
     default void reloadUnreadable(List<ChildRecord> placeholders) {}
+
+    /** Takes the names that any node may have {@linkplain #rename replaced} by now, so that their rows are not missed. The test may block. */
+    default void expectRenaming(Predicate<String> names) {}
 
     /** Replaces the record of a child without a host by one with another name, unless it has changed or that name has a row. Blocks. */
     default boolean rename(ChildRecord child, ChildRecord renamed) {

@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -44,6 +45,8 @@ public final class LostChanges {
     /** By name, in the order of their last saves. */
     private final Map<String, Confirmed> confirmed = new LinkedHashMap<>();
 
+    private volatile Predicate<String> mayBeRenamed = name -> false;
+
     private long checks;
     private long count;
     private long writtenBack;
@@ -75,6 +78,21 @@ public final class LostChanges {
         if (confirmed.size() > REMEMBERED) {
             confirmed.remove(confirmed.keySet().iterator().next());
         }
+    }
+
+    void expectRenaming(Predicate<String> names) {
+        mayBeRenamed = names;
+    }
+
+    /** Whether a row that was not found may have got another name, which is no loss. It is then forgotten. Blocks. */
+    boolean forgetIfRenamed(String name) {
+        if (!mayBeRenamed.test(name)) {
+            return false;
+        }
+        synchronized (this) {
+            confirmed.remove(name);
+        }
+        return true;
     }
 
     /** The revision that the row of this child has at least, unless the store has lost it; 0 if none is known. */

@@ -26,6 +26,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -499,6 +500,11 @@ public class RowRecords extends RecordsInMap implements GroupRecords {
     public CompletableFuture<@Nullable ChildRecord> readWithState(String name) {
         return RepeatedRead.of(
                 () -> map.read(name).thenComposeAsync(entry -> acquirer.confirm(name, entry), Runnable::run), timer);
+    }
+
+    @Override
+    public void expectRenaming(Predicate<String> names) {
+        writes.losses().expectRenaming(names);
     }
 
     /** No tombstone stays. A late save changes no row, and an entry without a row is dropped. */

@@ -168,6 +168,9 @@ final class RowRepair {
         if (own == null || (row == null && parts.node().hosted(own.name()) == null)) {
             return; // a child that has refused to start deletes its row
         }
+        if (row == null && rows.writes.losses().forgetIfRenamed(own.name())) {
+            return; // it has gone to sleep, and this node has yet to hear that
+        }
         if (own.followsRow()) {
             stopIfLost(own, row);
         } else if (row == null && parts.isActive()) {

@@ -258,21 +258,26 @@ public final class StoreWrites {
 
     /** Checks that the store answers, and still has what it has confirmed. Called every few seconds. */
     public void check() {
-        List<LostChanges.Confirmed> sample = losses.sample();
+        List<LostChanges.Confirmed> sample = new ArrayList<>(losses.sample());
         if (!sample.isEmpty() && !isUnavailable()) {
-            List<String> names =
-                    sample.stream().map(LostChanges.Confirmed::name).toList();
-            calls.<Map<String, RowTable.Version>>call(
-                    BRIEF_MILLIS, () -> table.versions(names), (versions, failure) -> {
-                        if (versions == null) {
-                            probe.ask();
-                        } else {
-                            losses.check(sample, versions);
-                        }
-                    });
+            calls.<Map<String, RowTable.Version>>call(BRIEF_MILLIS, () -> versionsOf(sample), (versions, failure) -> {
+                if (versions == null) {
+                    probe.ask();
+                } else {
+                    losses.check(sample, versions);
+                }
+            });
         } else if (probe.isSilentFor(BRIEF_MILLIS)) {
             probe.ask();
         }
+    }
+
+    /** Takes the rows that may have been renamed out of the sample. Blocks. */
+    private Map<String, RowTable.Version> versionsOf(List<LostChanges.Confirmed> sample) {
+        Map<String, RowTable.Version> versions =
+                table.versions(sample.stream().map(LostChanges.Confirmed::name).toList());
+        sample.removeIf(row -> !versions.containsKey(row.name()) && losses.forgetIfRenamed(row.name()));
+        return versions;
     }
 
     public NodeReport.Store report() {
