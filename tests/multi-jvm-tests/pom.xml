@@ -75,6 +75,17 @@
       <artifactId>mariadb-java-client</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- The application with tenants and users. ClassPaths keeps these from the other nodes. -->
+    <dependency>
+      <groupId>io.micrometer</groupId>
+      <artifactId>context-propagation</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.security</groupId>
+      <artifactId>spring-security-core</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- Only for the order of the build: its application.yaml must not be on the class path of the other nodes. -->
     <dependency>
       <groupId>io.github.distributedsupervisor</groupId>

@@ -20,6 +20,9 @@ final class ClassPaths {
 
     private static final String JDBC = "(spring-boot-(jdbc|sql|transaction)|spring-(jdbc|tx)|HikariCP|h2)-.*";
 
+    /** Only the application with tenants and users gets these, because they change what each message carries. */
+    private static final String CONTEXTS = "(context-propagation|spring-security)-.*";
+
     private ClassPaths() {}
 
     static String ofTheBuild() {
@@ -28,11 +31,16 @@ final class ClassPaths {
 
     /** Spring Boot finds no database and creates no data source. */
     static String withoutJdbc() {
-        return join(entries().filter(each -> !new File(each).getName().matches(JDBC)));
+        return join(entries().filter(each -> !isOneOf(JDBC, each)));
     }
 
     static String withJpa() {
-        return join(allEntries());
+        return join(allEntries().filter(each -> !isOneOf(CONTEXTS, each)));
+    }
+
+    /** Adds the libraries for tenants and users to one of the other class paths. */
+    static String withContexts(String classPath) {
+        return join(Stream.concat(allEntries().filter(each -> isOneOf(CONTEXTS, each)), Stream.of(classPath)));
     }
 
     static String withHazelcast(Path jar) {
@@ -48,7 +56,11 @@ final class ClassPaths {
     }
 
     private static Stream<String> entries() {
-        return allEntries().filter(each -> !new File(each).getName().matches(JPA));
+        return allEntries().filter(each -> !isOneOf(JPA, each) && !isOneOf(CONTEXTS, each));
+    }
+
+    private static boolean isOneOf(String jars, String entry) {
+        return new File(entry).getName().matches(jars);
     }
 
     /** Directories come last, because the JVM archives no classes that follow a directory. */
