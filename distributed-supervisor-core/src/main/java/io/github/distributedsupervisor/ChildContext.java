@@ -28,6 +28,17 @@ public interface ChildContext {
     String name();
 
     /**
+     * A name that no other child has. Two tenants' entities can have the same {@link #name} and {@link #id}, so use this one as
+     * the key in a cache or a table that all tenants share.
+     *
+     * @return for a tenant's entity, what {@link EntityName#ofTenant} returns; otherwise the name
+     * @since 0.8.0
+     */
+    default String nameWithTenant() {
+        return name();
+    }
+
+    /**
      * The id of this entity, as it was given to {@link DistributedSupervisor#entity}.
      *
      * @return the text after the first colon of the name; the whole name if it has none

@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
 import io.github.distributedsupervisor.DistributedSupervisorBuilder;
+import io.github.distributedsupervisor.boot.internal.children.AnnotationRules;
 import io.github.distributedsupervisor.boot.internal.context.AuthenticationPropagator;
 import io.github.distributedsupervisor.boot.internal.context.PrincipalPropagator;
 import io.github.distributedsupervisor.boot.internal.context.Routers;
@@ -27,6 +28,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -118,6 +120,9 @@ final class CallSettings {
         WithoutDefault tenant = choice.tenant();
         if (tenant != null) {
             checks.add(tenant::defaults);
+            tenancy.ownedTypes().stream()
+                    .map(type -> Objects.requireNonNull(tenancy.classes().get(type)))
+                    .forEach(type -> checks.add(() -> AnnotationRules.requireTenantInCacheKeys(type)));
         }
         asksRouters |= isPresent(Routers.CLASS_NAME) && !excepted.contains(TenantCheck.NAME);
         if (!excepted.contains(ALL)) {

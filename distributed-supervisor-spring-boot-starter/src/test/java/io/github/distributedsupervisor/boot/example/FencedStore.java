@@ -12,7 +12,7 @@ record FencedStore(JdbcClient database) {
                                 + " where name = :name and incarnation <= :incarnation")
                         .param("text", value)
                         .param("incarnation", writer.incarnation())
-                        .param("name", writer.name())
+                        .param("name", writer.nameWithTenant())
                         .update()
                 == 1;
     }

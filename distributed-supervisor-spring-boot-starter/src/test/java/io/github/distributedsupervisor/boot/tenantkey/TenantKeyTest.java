@@ -7,6 +7,7 @@ import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.DistributedSupervisorBuilder;
 import io.github.distributedsupervisor.EntityChild;
+import io.github.distributedsupervisor.EntityName;
 import io.github.distributedsupervisor.RequestKey;
 import io.github.distributedsupervisor.SupervisedChild;
 import io.github.distributedsupervisor.SupervisedEntity;
@@ -34,7 +35,12 @@ import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.assertj.AssertableApplicationContext;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.context.runner.ContextConsumer;
+import org.springframework.cache.CacheManager;
+import org.springframework.cache.annotation.Cacheable;
+import org.springframework.cache.annotation.EnableCaching;
+import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.support.GenericApplicationContext;
 
 /** Which accessor or propagator is the tenant. */
 class TenantKeyTest {
@@ -68,6 +74,35 @@ class TenantKeyTest {
 
     @SupervisedEntity(value = "price", sharedByTenants = true)
     static class SharedEntity extends NoteEntity {}
+
+    @SupervisedEntity("note")
+    public static class CachedById extends NoteEntity {
+
+        public String cacheKey() {
+            return id();
+        }
+
+        @Override
+        @Cacheable(cacheNames = "notes", key = "target.cacheKey()")
+        public String read() {
+            return state();
+        }
+    }
+
+    @SupervisedEntity("note")
+    public static class CachedByName extends CachedById {
+
+        @Override
+        public String cacheKey() {
+            return context().nameWithTenant();
+        }
+    }
+
+    @SupervisedEntity(value = "note", sharedByTenants = true)
+    public static class SharedAndCachedById extends CachedById {}
+
+    @EnableCaching(proxyTargetClass = true)
+    static class Caching {}
 
     record Paid(String invoice) {}
 
@@ -106,6 +141,11 @@ class TenantKeyTest {
 
     private ApplicationContextRunner withEntity(Class<? extends Child> type) {
         return customized(empty, "entity", builder -> builder.childType(type));
+    }
+
+    private ApplicationContextRunner withPrototype(Class<? extends Child> type) {
+        return empty.withInitializer(context -> ((GenericApplicationContext) context)
+                .registerBean(type, definition -> definition.setScope("prototype")));
     }
 
     private static ApplicationContextRunner customized(
@@ -175,6 +215,33 @@ class TenantKeyTest {
     void anyOtherKeyIsAskedFor(String key) {
         assertAsks(withAccessor(notes, key), key);
         assertIsolates(withAccessor(notes, key).withPropertyValues(KEY + key));
+    }
+
+    @Test
+    void aCacheKeyNeedsTheTenantOnlyInATenantsEntity() {
+        withAccessor(withPrototype(CachedById.class), "tenant")
+                .run(context -> assertThat(context).getFailure().hasStackTraceContaining("lack its tenant"));
+        withAccessor(withPrototype(SharedAndCachedById.class), "tenant")
+                .run(context -> assertThat(context).hasNotFailed());
+        withPrototype(CachedById.class).run(context -> assertThat(context).hasNotFailed());
+    }
+
+    @Test
+    void tenantsWithTheSameIdHaveTheirOwnCacheEntries() {
+        ConcurrentMapCacheManager caches = new ConcurrentMapCacheManager();
+        withAccessor(withPrototype(CachedByName.class), "tenant")
+                .withUserConfiguration(Caching.class)
+                .withBean(CacheManager.class, () -> caches)
+                .run(context -> {
+                    ORG.set("acme");
+                    noteOf(context).write("secret");
+                    assertThat(noteOf(context).read()).isEqualTo("secret of acme");
+
+                    ORG.set("globex");
+                    assertThat(noteOf(context).read()).isEmpty();
+                    assertThat(caches.getCache("notes").get(EntityName.ofTenant("acme", "note:7"), String.class))
+                            .isEqualTo("secret of acme");
+                });
     }
 
     @Test

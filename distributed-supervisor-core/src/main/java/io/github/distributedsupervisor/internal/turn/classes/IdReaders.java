@@ -21,7 +21,11 @@ public final class IdReaders {
     /** The entity, its superclasses and its interfaces by name, in the order in which a method is looked up. */
     private final Map<String, ClassFile> files = new LinkedHashMap<>();
 
-    public IdReaders(Class<?> entity) {
+    private final boolean withTenant;
+
+    /** @param withTenant whether only the name with the tenant counts, because each tenant has an entity with that id */
+    public IdReaders(Class<?> entity, boolean withTenant) {
+        this.withTenant = withTenant;
         Stream.concat(
                         DataTypes.withSuperclasses(entity),
                         Stream.of(entity.getMethods())
@@ -49,10 +53,10 @@ public final class IdReaders {
     private boolean readsId(Use use, Set<Use> seen) {
         Member member = use.member();
         if (!files.containsKey(member.owner())) {
-            return SOURCES.contains(member.owner()) && member.name().equals("id");
+            return SOURCES.contains(member.owner()) && (member.name().equals("nameWithTenant") || isId(member));
         }
         if (use.instruction() == ClassFile.GETFIELD) {
-            return member.name().equals("id")
+            return isId(member)
                     || files.values().stream()
                             .anyMatch(file -> file.code().keySet().stream()
                                     .anyMatch(method -> assignsId(file.uses(method), member.name(), seen)));
@@ -65,6 +69,10 @@ public final class IdReaders {
                 .filter(file -> file.code().containsKey(method))
                 .limit(1)
                 .anyMatch(file -> anyReadsId(file.uses(method), seen));
+    }
+
+    private boolean isId(Member member) {
+        return !withTenant && member.name().equals("id");
     }
 
     /** Whether the code reads the id between an assignment of the field and the assignment before that. */

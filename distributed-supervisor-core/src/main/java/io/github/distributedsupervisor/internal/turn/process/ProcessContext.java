@@ -155,6 +155,11 @@ final class ProcessContext implements ChildContext, JobContext {
     }
 
     @Override
+    public String nameWithTenant() {
+        return owner.nameWithTenant();
+    }
+
+    @Override
     public long incarnation() {
         return parts.link().incarnation();
     }

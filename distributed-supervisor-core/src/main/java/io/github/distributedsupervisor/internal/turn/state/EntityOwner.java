@@ -18,6 +18,7 @@ import io.github.distributedsupervisor.internal.turn.transactions.NotCommittedEx
 import io.github.distributedsupervisor.spi.ChildFactory;
 import java.io.IOException;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +32,9 @@ public final class EntityOwner {
     private final Tenants tenants;
 
     private volatile @Nullable OwnerNote owner;
+
+    /** Set for a tenant's entity that is still stored under its plain name. */
+    private volatile @Nullable String futureName;
 
     /** Whether it is an entity that was saved without a tenant. */
     private boolean lacksOwner;
@@ -61,6 +65,8 @@ public final class EntityOwner {
         if (isEntity && !named && MessageTable.typeOf(child.name).equals(child.maker.type())) {
             requirePlainNames();
         }
+        String text = isEntity && !named && found != null ? tenants.findText(found.tenant()) : null;
+        futureName = text == null || child.name.indexOf(':') < 1 ? null : TenantNames.of(text, child.name);
         CallerContexts contexts = ofNode.forChild(child.maker.type(), name());
         return found == null || derived != null ? contexts : contexts.ownedBy(found.tenant());
     }
@@ -128,6 +134,11 @@ public final class EntityOwner {
     public String name() {
         OwnerNote known = owner;
         return known == null ? parts.name() : known.plain();
+    }
+
+    /** The same before and after the entity is renamed. Any thread. */
+    public String nameWithTenant() {
+        return Objects.requireNonNullElse(futureName, parts.name());
     }
 
     /** Null for a child that all tenants use. Any thread. */

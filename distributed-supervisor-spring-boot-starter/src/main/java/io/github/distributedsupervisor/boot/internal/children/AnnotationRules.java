@@ -7,6 +7,7 @@ import io.github.distributedsupervisor.boot.NodeUpEvent;
 import io.github.distributedsupervisor.boot.RoleChangedEvent;
 import io.github.distributedsupervisor.boot.internal.ScheduledAnnotations;
 import io.github.distributedsupervisor.boot.internal.jdbc.transactions.MethodAnnotations;
+import io.github.distributedsupervisor.boot.internal.setup.InvalidSupervisorSetupException;
 import io.github.distributedsupervisor.internal.turn.classes.ChildClass;
 import io.github.distributedsupervisor.internal.turn.classes.ChildRule;
 import io.github.distributedsupervisor.operations.HistoryEvent;
@@ -62,7 +63,7 @@ public final class AnnotationRules implements ChildRule {
     }
 
     private static void checkCacheKeys(Class<?> type, List<Slip> slips) {
-        CacheKeys keys = new CacheKeys(type);
+        CacheKeys keys = new CacheKeys(type, false);
         Set<String> methods = namesOf(type, keys::lacksId);
         if (!methods.isEmpty()) {
             slips.add(
@@ -70,7 +71,7 @@ public final class AnnotationRules implements ChildRule {
                             "The cache keys of the methods " + methods + " of the entity " + type.getName()
                                     + " do not call a public method that returns its id, so one entity could get, replace or"
                                     + " miss another's entry.",
-                            "A key cannot call id(), which is protected. Add a public method cacheKey() that returns id(), and"
+                            "A key cannot call id(), which is protected. Add a public method cacheKey() that returns context().nameWithTenant(), and"
                                     + " for an argument sku write key = \"{target.cacheKey(), #sku}\", also in place of the default key"
                                     + " generator or of JCache. If all entities share the entry, move the cache annotation to a bean."));
         }
@@ -81,6 +82,19 @@ public final class AnnotationRules implements ChildRule {
                             + " lack an argument, so a call would get the result for another value of it.",
                     "Put each argument into the key, as in key = \"{target.cacheKey(), #sku}\". If the result does not"
                             + " depend on an argument, remove it, or move the cache annotation to a bean."));
+        }
+    }
+
+    /** Refuses a tenant's entity that would share its cache entries with another tenant's entity of the same id. */
+    public static void requireTenantInCacheKeys(Class<?> type) {
+        Set<String> methods = namesOf(type, new CacheKeys(type, true)::lacksId);
+        if (!methods.isEmpty()) {
+            throw new InvalidSupervisorSetupException(
+                    "The cache keys of the methods " + methods + " of the entity " + type.getName()
+                            + " lack its tenant, so one tenant could get the result of another's entity with the same id.",
+                    "Let a public method cacheKey() return context().nameWithTenant(), and for an argument sku write"
+                            + " key = \"{target.cacheKey(), #sku}\". A bean that evicts such an entry gets that name from"
+                            + " EntityName.ofTenant(tenant, EntityName.of(type, id)).");
         }
     }
 

@@ -36,7 +36,11 @@ final class CacheKeys {
     private final CacheOperationSource source = new AnnotationCacheOperationSource(false);
     private final Class<?> type;
 
-    CacheKeys(Class<?> type) {
+    private final boolean withTenant;
+
+    /** @param withTenant whether a key needs the tenant too */
+    CacheKeys(Class<?> type, boolean withTenant) {
+        this.withTenant = withTenant;
         this.type = type;
     }
 
@@ -111,7 +115,7 @@ final class CacheKeys {
     }
 
     private boolean givesId(List<SpelNode> path) {
-        return methodsOf(path.get(0)).anyMatch(new IdReaders(type)::include)
+        return methodsOf(path.get(0)).anyMatch(new IdReaders(type, withTenant)::include)
                 && path.stream()
                         .skip(1)
                         .allMatch(step -> step instanceof MethodReference call && KEEPING.contains(call.getName()));

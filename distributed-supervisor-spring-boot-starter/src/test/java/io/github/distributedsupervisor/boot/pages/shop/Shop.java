@@ -108,7 +108,7 @@ final class Shop {
         }
 
         public String cacheKey() {
-            return id();
+            return context().nameWithTenant();
         }
 
         @Override
