@@ -134,7 +134,7 @@ public final class RegistryWhereabouts implements Whereabouts {
         if (stored == null) {
             return CompletableFuture.completedFuture(Found.ON_ITS_WAY);
         }
-        return findUnder(stored, owner, creates)
+        return findUnder(stored, owner, creates && (owner != null || stored.equals(name)))
                 .thenComposeAsync(
                         found -> {
                             if (found.exists() || owner == null) {

@@ -132,7 +132,16 @@ public record TenantScope(ChildTypes types, CallerContexts contexts, Predicate<S
             return context;
         }
         requireSame(name, bound, Objects.requireNonNullElse(tenant, bound));
-        return tenant == null ? tenants().addTo(context, bound) : context;
+        if (tenant != null) {
+            return context;
+        }
+        Runnable leave =
+                contexts.ownedBy(bound).enterDerived(); // other contexts follow the tenant, such as Hibernate's
+        try {
+            return tenants().addTo(contexts.capture(name), bound);
+        } finally {
+            leave.run();
+        }
     }
 
     /** The tenant of the current thread; null for none, and for an operator. */
@@ -143,9 +152,13 @@ public record TenantScope(ChildTypes types, CallerContexts contexts, Predicate<S
     /** The child that an operation of the current thread means. Without a tenant, it can put one into the name. */
     public Address addressOfOperation(String name) {
         String tenant = current();
-        return tenant == null && (OperatorAccess.isGranted() || TenantNames.hasTenant(name))
-                ? new Address(name, null)
-                : addressOf(name, tenant);
+        if (tenant == null && (OperatorAccess.isGranted() || TenantNames.hasTenant(name))) {
+            return new Address(name, null);
+        }
+        if (tenant == null && separates(MessageTable.typeOf(name))) {
+            throw refusal(name, Tenants.NO_TENANT + ". An operation also takes EntityName.ofTenant(tenant, name)");
+        }
+        return addressOf(name, tenant);
     }
 
     /** Throws an exception if a child has a tenant that is not in its name, and the current thread may not reach it. */

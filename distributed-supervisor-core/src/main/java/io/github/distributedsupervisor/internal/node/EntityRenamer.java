@@ -15,6 +15,7 @@ import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.ReceiptEntries;
 import io.github.distributedsupervisor.internal.records.ReceiptStore;
 import io.github.distributedsupervisor.internal.support.LogText;
+import io.github.distributedsupervisor.internal.turn.state.Receipts;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -82,7 +83,7 @@ record EntityRenamer(NodeContext context, TenantScope scope, MessageTable table)
     }
 
     /**
-     * Returns whether the plain name no longer hides the tenant's. The messages go first, because those without a tenant need the
+     * Returns whether the plain name no longer hides the tenant's. Messages and receipts go first, because those without a tenant need the
      * record to tell theirs.
      */
     boolean rename(ChildRecord entity, String owner) {
@@ -99,11 +100,10 @@ record EntityRenamer(NodeContext context, TenantScope scope, MessageTable table)
         if (twin != null) {
             await(context.saves().erase(twin));
         }
-        boolean done = write(entity, name, owner);
-        if (done && !name.equals(plain)) { // a search finds them under either name
+        if (!name.equals(plain)) { // if the entity wakes before it is renamed, it looks under both names
             receipts().move(plain, ofTenant(owner, KeyedCaller.Tenant.OTHER).negate(), name);
         }
-        return done;
+        return write(entity, name, owner);
     }
 
     /** Gives an entity without a host an owner, and maybe another name. */
@@ -125,8 +125,19 @@ record EntityRenamer(NodeContext context, TenantScope scope, MessageTable table)
     }
 
     private Predicate<StoredReceipt> ofTenant(String tenant, KeyedCaller.Tenant relation) {
-        KeyedCaller caller = scope.contexts().callerIn(scope.tenants().addTo(Map.of(), tenant));
+        KeyedCaller caller = callerOf(tenant);
         return receipt -> caller.tenantIn(ReceiptEntries.detailsOf(receipt)) == relation;
+    }
+
+    private KeyedCaller callerOf(String tenant) {
+        return scope.contexts().callerIn(scope.tenants().addTo(Map.of(), tenant));
+    }
+
+    /** Only its receipts tell whose entity a tombstone has been. */
+    boolean hasReceiptOf(String tenant, ChildRecord tombstone) {
+        KeyedCaller caller = callerOf(tenant);
+        return Receipts.of(tombstone.state(), 0)
+                .hasDetails(details -> caller.tenantIn(details) == KeyedCaller.Tenant.SAME);
     }
 
     /**

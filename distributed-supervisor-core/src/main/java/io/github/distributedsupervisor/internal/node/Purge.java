@@ -58,6 +58,16 @@ public final class Purge {
         this.change = new DirectChange(parts, name, "the purge");
     }
 
+    /** Erases what the same entity has left under its plain name. */
+    private Purge(Purge ofTenant) {
+        this.plain = ofTenant.plain;
+        this.owner = ofTenant.owner;
+        this.parts = ofTenant.parts;
+        this.terminate = ofTenant.terminate;
+        this.name = ofTenant.plain;
+        this.change = new DirectChange(parts, name, "the purge");
+    }
+
     /** Returns whether there was anything to erase. */
     boolean run() {
         requireOtherThread(name);
@@ -72,12 +82,29 @@ public final class Purge {
 
     private void eraseUnderPlainName() {
         EntityRenamer renamer = parts.renamer();
-        if (renamer != null && !plain.equals(name)) {
-            ChildRecord record = owner != null ? null : change.read();
-            String tenant = owner != null
-                    ? owner.tenant()
-                    : record == null ? null : record.spec().notes().owner();
-            found |= DefaultMessages.ask(() -> renamer.eraseUnder(plain, name, tenant));
+        if (renamer == null || plain.equals(name)) {
+            return;
+        }
+        ChildRecord record = owner != null ? null : change.read();
+        String tenant = owner != null
+                ? owner.tenant()
+                : record == null ? null : record.spec().notes().owner();
+        // the tombstone comes first, because it would write its receipts again
+        found |= tenant != null && new Purge(this).emptyTombstone(ended -> renamer.hasReceiptOf(tenant, ended));
+        found |= DefaultMessages.ask(() -> renamer.eraseUnder(plain, name, tenant));
+    }
+
+    private boolean emptyTombstone(Predicate<ChildRecord> isOwn) {
+        while (true) {
+            ChildRecord ended = change.read();
+            if (ended == null || ended.live() || !isOwn.test(ended)) {
+                return false;
+            }
+            if (empty(ended)) {
+                removeHistory();
+                return true;
+            }
+            change.pause("its record was not written");
         }
     }
 

@@ -65,6 +65,18 @@ record RecordReads(DefaultSupervisor.Parts parts) {
         return stored;
     }
 
+    /** Once names have tenants, a plain name also has the rows of other tenants, and lacks the later ones of its entity. */
+    void awaitRenaming(Address child) {
+        if (storedName(child).equals(child.name())) {
+            return;
+        }
+        DirectChange change = new DirectChange(parts, child.name(), "the renaming");
+        while (!parts.scope().tenants().upgrade.isPendingNow()
+                && !storedName(child).equals(child.name())) {
+            change.pause("it still runs under its name without the tenant");
+        }
+    }
+
     /** Runs an operation that returns false if it finds no child. It is repeated if the child may have been renamed meanwhile. */
     boolean change(Address child, Predicate<String> operation) {
         boolean mayBeRenamed = !storedName(child).equals(child.name());

@@ -5,6 +5,7 @@ import io.github.distributedsupervisor.exception.ChildUnavailableException;
 import io.github.distributedsupervisor.exception.NodeUnavailableException;
 import io.github.distributedsupervisor.exception.OtherTenantException;
 import io.github.distributedsupervisor.internal.bridge.TenantNames;
+import io.github.distributedsupervisor.internal.bridge.TypedTenant;
 import io.github.distributedsupervisor.internal.calls.TenantScope;
 import io.github.distributedsupervisor.internal.delivery.DefaultMessages;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
@@ -22,6 +23,9 @@ public record TenantAssignment(DefaultSupervisor.Parts parts, String name, Objec
         if (TenantNames.hasTenant(name)) {
             throw new IllegalArgumentException(
                     "'" + EntityName.readable(name) + "' has a tenant already. Give only the type and the id");
+        }
+        if (scope.carrier() instanceof TypedTenant typed) {
+            typed.requireTenant(value); // the entity runs with this value for good
         }
         String tenant = scope.tenants().of(value);
         String current = scope.current();

@@ -211,7 +211,8 @@ final class TenantMigration implements TenantUpgrade {
             if (!renamer.nameOf(plain, owner).equals(name)) {
                 return name;
             }
-            boolean stillServes = entity.phase() == Phase.RUNNING && given != null;
+            boolean stillServes =
+                    entity.phase() == Phase.RUNNING && entity.established() && renamer.readLive(name) == null;
             return stillServes ? plain : renamer.rename(entity, owner) ? name : null;
         }
         if (renamer.readLive(name) != null) {

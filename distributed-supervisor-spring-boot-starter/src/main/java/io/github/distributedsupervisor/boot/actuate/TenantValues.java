@@ -37,9 +37,7 @@ final class TenantValues {
             throw new IllegalArgumentException("'tenant' is to be of the type "
                     + tenant.valueType().getSimpleName() + ", written as in the names of that tenant's entities");
         }
-        if (tenant.defaults().contains(value)) {
-            throw new IllegalArgumentException("'tenant' is the value of a thread that has no tenant");
-        }
+        tenant.requireTenant(value);
         return value;
     }
 

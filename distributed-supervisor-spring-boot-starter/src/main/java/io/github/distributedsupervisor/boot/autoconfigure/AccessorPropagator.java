@@ -132,7 +132,7 @@ final class AccessorPropagator implements ContextPropagator {
                         "distributed-supervisor.propagate or tenant-key contains '" + key + "', which is not"
                                 + " the key of a ThreadLocalAccessor, and no static ThreadLocal. The keys are "
                                 + all.stream().map(ThreadLocalAccessor::key).toList() + ".",
-                        "Write 'mdc' for the entries of the MDC. Otherwise correct the name, or define the accessor as a bean, or register it in Micrometer's"
+                        "Correct the name: a field needs its class, as in com.example.TenantContext.CURRENT, and 'mdc' stands for the entries of the MDC. Or define the accessor as a bean, or register it in Micrometer's"
                                 + " ContextRegistry before the application has started."));
     }
 

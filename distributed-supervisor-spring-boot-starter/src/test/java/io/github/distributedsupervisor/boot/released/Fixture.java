@@ -13,6 +13,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -70,7 +71,7 @@ final class Fixture {
             written.queryForList(
                             "SELECT table_name FROM information_schema.tables WHERE table_schema = 'PUBLIC'",
                             String.class)
-                    .forEach(table -> copyToPostgres(table, written, database.sql()));
+                    .forEach(table -> copy(table, written, database));
             written.execute("SHUTDOWN");
         }
         return new Fixture(database, dump);
@@ -81,9 +82,16 @@ final class Fixture {
         return new Fixture(database, "");
     }
 
-    private static void copyToPostgres(String table, JdbcTemplate from, JdbcTemplate to) {
-        if (TABLES_OF_THE_SHOP.containsKey(table)) {
-            to.execute("CREATE TABLE " + table + " (" + TABLES_OF_THE_SHOP.get(table) + ")");
+    private static void copy(String table, JdbcTemplate from, ScratchDatabase target) {
+        JdbcTemplate to = target.sql();
+        boolean isMysql = target.platform().equals("mysql");
+        String name = table.toLowerCase(Locale.ROOT);
+        String definition = TABLES_OF_THE_SHOP.get(table);
+        if (definition != null) {
+            String ofMysql = definition
+                    .replace("VARCHAR", "TEXT")
+                    .replace("GENERATED ALWAYS AS IDENTITY", "AUTO_INCREMENT PRIMARY KEY");
+            to.execute("CREATE TABLE " + name + " (" + (isMysql ? ofMysql : definition) + ")");
         }
         String columns = String.join(
                 ", ",
@@ -94,8 +102,8 @@ final class Fixture {
         for (List<Object> row :
                 from.query("SELECT " + columns + " FROM " + table, (found, number) -> valuesOf(found))) {
             to.update(
-                    "INSERT INTO " + table + " (" + columns + ") OVERRIDING SYSTEM VALUE VALUES ("
-                            + String.join(", ", Collections.nCopies(row.size(), "?")) + ")",
+                    "INSERT INTO " + name + " (" + columns + ")" + (isMysql ? "" : " OVERRIDING SYSTEM VALUE")
+                            + " VALUES (" + String.join(", ", Collections.nCopies(row.size(), "?")) + ")",
                     row.toArray());
         }
         if (table.equals("BILL") || table.equals("SUPERVISED_MESSAGE")) {
@@ -103,7 +111,8 @@ final class Fixture {
                     "SELECT identity_base FROM information_schema.columns WHERE table_name = ? AND column_name = 'ID'",
                     Long.class,
                     table);
-            to.execute("ALTER TABLE " + table + " ALTER COLUMN id RESTART WITH " + next);
+            to.execute(
+                    "ALTER TABLE " + name + (isMysql ? " AUTO_INCREMENT = " : " ALTER COLUMN id RESTART WITH ") + next);
         }
     }
 

@@ -160,6 +160,11 @@ class ReleasedTenantsTest {
                         .isTrue());
 
         assertThat(sql.queryForObject(receipts, Integer.class)).isZero();
+        Tenant.as(
+                "acme",
+                () -> assertThatThrownBy(() -> existing("contract", "ended").end("last"))
+                        .as("the answer in its tombstone is gone too")
+                        .isInstanceOf(ChildNotFoundException.class));
     }
 
     private void checkRecurringReminders() {

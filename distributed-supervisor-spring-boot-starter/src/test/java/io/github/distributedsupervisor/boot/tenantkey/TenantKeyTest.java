@@ -365,6 +365,18 @@ class TenantKeyTest {
         assertIsolates(runner);
     }
 
+    @Test
+    void anEntityIsAssignedOnlyToAValueThatAThreadOfATenantHas() {
+        notes.withPropertyValues(KEY + TenantKeyTest.class.getName() + ".ORG").run(context -> {
+            var operations = context.getBean(DistributedSupervisor.class).operations();
+
+            assertThatThrownBy(() -> operations.assignTenant("note:7", 7L))
+                    .isInstanceOf(IllegalArgumentException.class)
+                    .hasMessageContaining("must be a java.lang.String");
+            assertThat(operations.assignTenant("note:7", "7")).isFalse();
+        });
+    }
+
     record OrgId(String id) {}
 
     record Org(String id, String name) {}

@@ -23,7 +23,7 @@ public record DerivedContext(ContextPropagator carrier, BiFunction<String, Strin
             if (carrier == null) {
                 throw new IllegalArgumentException(
                         "the context '" + name + "' cannot be derived, because only " + all.keySet()
-                                + " are propagated. Define its ThreadLocalAccessor as a bean, add it to distributed-supervisor.propagate, or call propagate on the builder");
+                                + " are propagated. For the tenant, use the value of tenant-key. Otherwise define its ThreadLocalAccessor as a bean, add it to distributed-supervisor.propagate, or call propagate on the builder");
             }
             all.put(name, new DerivedContext(carrier, function));
         });

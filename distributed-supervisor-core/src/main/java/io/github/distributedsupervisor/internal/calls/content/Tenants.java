@@ -25,8 +25,9 @@ public final class Tenants {
     public static final String MISSING = CallerContexts.HEADER + ".outsider";
 
     /** Follows the name of a child. It does not name the owner. */
-    public static final String OTHER_TENANT = "belongs to another tenant; nothing was executed. If all tenants use the"
-            + " same entities, set @SupervisedEntity(sharedByTenants = true), and derive no tenant for them";
+    public static final String OTHER_TENANT =
+            "belongs to another tenant; nothing was executed. Work on it from a thread"
+                    + " of its own tenant. Only if all tenants may use the same entities, set @SupervisedEntity(sharedByTenants = true), and derive no tenant for them";
 
     public static final String SET_TENANT = "Set the tenant first, as for JPA: in a job or a runner, and on each thread"
             + " that continues a request, such as with @Async or supplyAsync";

@@ -27,6 +27,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class ReceiptRows implements ReceiptStore {
 
+    /** MariaDB turns a list of 1,000 keys into a join, which can lock the whole table. */
+    private static final int MOVED_AT_ONCE = 500;
+
     private static final int FOUND_TOGETHER = 32;
 
     private final RowParts parts;
@@ -94,7 +97,7 @@ final class ReceiptRows implements ReceiptStore {
     @Override
     public boolean move(String child, Predicate<StoredReceipt> which, @Nullable String other) {
         boolean any = false;
-        List<StoredReceipt> page = rows.query(same -> table.of(child, null, Rows.PAGE));
+        List<StoredReceipt> page = rows.query(same -> table.of(child, null, MOVED_AT_ONCE));
         while (!page.isEmpty()) {
             List<UUID> keys =
                     page.stream().filter(which).map(StoredReceipt::key).toList();
@@ -103,7 +106,7 @@ final class ReceiptRows implements ReceiptStore {
                 move(child, keys, other);
             }
             UUID last = page.get(page.size() - 1).key();
-            page = page.size() < Rows.PAGE ? List.of() : rows.query(same -> table.of(child, last, Rows.PAGE));
+            page = page.size() < MOVED_AT_ONCE ? List.of() : rows.query(same -> table.of(child, last, MOVED_AT_ONCE));
         }
         return any;
     }

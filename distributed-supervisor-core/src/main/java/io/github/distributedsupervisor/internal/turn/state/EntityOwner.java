@@ -141,6 +141,11 @@ public final class EntityOwner {
         return Objects.requireNonNullElse(futureName, parts.name());
     }
 
+    /** The name that it had before its renaming, or will have after it; its own if it keeps that. Any thread. */
+    String otherName() {
+        return Objects.requireNonNullElseGet(futureName, this::name);
+    }
+
     /** Null for a child that all tenants use. Any thread. */
     public @Nullable String tenant() {
         OwnerNote known = owner;

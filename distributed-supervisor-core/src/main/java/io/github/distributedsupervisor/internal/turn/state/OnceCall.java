@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.internal.turn.state;
 
 import io.github.distributedsupervisor.exception.ChildUnavailableException;
 import io.github.distributedsupervisor.internal.bridge.StoredReceipt;
+import io.github.distributedsupervisor.internal.bridge.TenantNames;
 import io.github.distributedsupervisor.internal.calls.content.CallNumber;
 import io.github.distributedsupervisor.internal.calls.content.CallRules;
 import io.github.distributedsupervisor.internal.calls.content.KeyedCaller;
@@ -95,17 +96,22 @@ public record OnceCall(Receipts.Id id, @Nullable KeyedRequest request) {
     /**
      * Finds the earlier call at a child of one tenant. A child with its plain name, which may have been another tenant's, can have left
      * receipts under that name, or passed them on in its record.
+     *
+     * @param other its plain name; while it is stored under that, the name with the tenant, to which its receipts move first
      */
-    Search searchOwn(Places places, String plain) {
+    Search searchOwn(Places places, String other) {
         Receipts.Receipt receipt = places.inRecord.find(id);
         if (receipt != null || request == null) {
             return ofOwn(receipt);
         }
-        if (plain.equals(places.child)) {
+        if (other.equals(places.child)) {
             return ofOwn(places.rowsOf(places.keyOf(id)).get(0).orElse(null));
         }
         List<Optional<Receipts.Receipt>> rows =
-                places.rowsOf(places.keyOf(id), new StoredReceipt.Key(plain, id.source()));
+                places.rowsOf(places.keyOf(id), new StoredReceipt.Key(other, id.source()));
+        if (TenantNames.hasTenant(other)) {
+            return ofOwn(rows.get(1).or(() -> rows.get(0)).orElse(null));
+        }
         Optional<Receipts.Receipt> left = rows.get(1).filter(row -> tenantIn(row) != KeyedCaller.Tenant.OTHER);
         return rows.get(0).isPresent() || left.isEmpty()
                 ? ofOwn(rows.get(0).orElse(null))

@@ -151,7 +151,7 @@ public final class OnceCalls {
     private OnceCall.Search search(OnceCall call) {
         OnceCall.Places places = new OnceCall.Places(
                 state.receipts(), rows(), parts.name(), services.time().receiptMillis());
-        return owner.tenant() == null ? call.searchShared(places) : call.searchOwn(places, owner.name());
+        return owner.tenant() == null ? call.searchShared(places) : call.searchOwn(places, owner.otherName());
     }
 
     /** Like {@link #admit}, for a durable message. It takes effect once anyway, so only a key needs a receipt. Runs user code. */

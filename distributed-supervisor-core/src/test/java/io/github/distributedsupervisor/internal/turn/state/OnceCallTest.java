@@ -2,17 +2,22 @@ package io.github.distributedsupervisor.internal.turn.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.distributedsupervisor.internal.bridge.StoredReceipt;
 import io.github.distributedsupervisor.internal.calls.content.KeyedCaller;
 import io.github.distributedsupervisor.internal.calls.content.KeyedRequest;
 import io.github.distributedsupervisor.internal.calls.content.OnceMethod;
 import io.github.distributedsupervisor.internal.calls.content.Payload;
 import io.github.distributedsupervisor.internal.calls.content.Reply;
 import io.github.distributedsupervisor.internal.codec.DefaultCodec;
+import io.github.distributedsupervisor.internal.records.ReceiptEntries;
+import io.github.distributedsupervisor.internal.records.ReceiptStore;
 import io.github.distributedsupervisor.spi.MessageCodec;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
 /** The receipts that an entity finds from the time when several tenants could have its name, one after the other. */
@@ -22,6 +27,26 @@ class OnceCallTest {
     private static final Receipts.Id KEY = Receipts.Id.ofKey(new UUID(1, 2));
 
     private final MessageCodec codec = new DefaultCodec(getClass().getClassLoader(), Set.of());
+
+    private record OneRow(String child, StoredReceipt row) implements ReceiptStore {
+
+        @Override
+        public List<Optional<StoredReceipt>> find(List<StoredReceipt.Key> keys) {
+            return keys.stream()
+                    .map(key -> Optional.of(row).filter(same -> key.child().equals(child)))
+                    .toList();
+        }
+
+        @Override
+        public boolean move(String from, Predicate<StoredReceipt> which, String other) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public boolean erase(String name) {
+            throw new UnsupportedOperationException();
+        }
+    }
 
     private OnceCall callOf(String tenant) {
         KeyedCaller caller = new KeyedCaller(Collections.singletonMap("tenant", tenant), Set.of("tenant"), codec);
@@ -37,6 +62,23 @@ class OnceCallTest {
         return callOf(tenant)
                 .searchOwn(new OnceCall.Places(inherited, null, child, 0), PLAIN)
                 .reply();
+    }
+
+    @Test
+    void anEntityFindsTheReceiptsThatHaveMovedAheadOfIt() {
+        String renamed = "cart:~(acme)42";
+        Receipts ofJob = Receipts.of(null, 0);
+        ofJob.put(callOf(null)
+                .openReceipt(true)
+                .ended(1_000, KeptAnswer.of(new Reply.Answer(Payload.of("paid", codec)), codec))
+                .withRow(2_000));
+        ReceiptStore rows = new OneRow(
+                renamed, ReceiptEntries.unsaved(ofJob.addTo(new byte[0]), false).get(0));
+
+        assertThat(callOf("acme")
+                        .searchOwn(new OnceCall.Places(Receipts.of(null, 0), rows, PLAIN, 0), renamed)
+                        .reply())
+                .isInstanceOf(Reply.Answer.class);
     }
 
     @Test

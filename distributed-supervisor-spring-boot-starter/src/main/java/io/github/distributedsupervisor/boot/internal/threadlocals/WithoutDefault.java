@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.boot.internal.threadlocals;
 
 import io.github.distributedsupervisor.boot.internal.setup.InvalidSupervisorSetupException;
+import io.github.distributedsupervisor.internal.bridge.TypedTenant;
 import io.github.distributedsupervisor.spi.ContextPropagator;
 import java.util.HashSet;
 import java.util.List;
@@ -11,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.function.SingletonSupplier;
 
 /** Carries the tenant. What a thread has without setting one, such as "public", is no tenant, or each job would work for it. */
-public final class WithoutDefault implements ContextPropagator {
+public final class WithoutDefault implements ContextPropagator, TypedTenant {
 
     private final ContextPropagator carrier;
     private final Supplier<Class<?>> valueType;
@@ -30,6 +31,18 @@ public final class WithoutDefault implements ContextPropagator {
     /** The values of a new thread, and of one whose tenant has been removed. Throws an exception if they differ by thread. */
     public Set<Object> defaults() {
         return defaults.obtain();
+    }
+
+    @Override
+    public void requireTenant(Object value) {
+        if (!valueType().isInstance(value)) {
+            throw new IllegalArgumentException(
+                    "the tenant must be a " + valueType().getName() + ", as on its threads, but is a "
+                            + value.getClass().getName());
+        }
+        if (defaults().contains(value)) {
+            throw new IllegalArgumentException("'tenant' is the value of a thread that has no tenant");
+        }
     }
 
     private Set<Object> findDefaults() {

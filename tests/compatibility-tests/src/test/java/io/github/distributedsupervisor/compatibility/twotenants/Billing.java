@@ -133,8 +133,12 @@ class Billing {
         }
     }
 
+    interface Callback {
+        void addFromOtherThread(String content);
+    }
+
     @SupervisedEntity("invoice")
-    static class InvoiceEntity extends EntityChild<String> implements Invoice {
+    static class InvoiceEntity extends EntityChild<String> implements Invoice, Callback {
 
         private final Ledger ledger;
 
@@ -148,6 +152,12 @@ class Billing {
         public void add(String content) {
             setState(state() + content);
             ledger.add(id(), content);
+        }
+
+        @Override
+        public void addFromOtherThread(String content) {
+            Invoice self = context().self().as(Invoice.class);
+            new Thread(() -> self.add(content)).start();
         }
 
         @Override

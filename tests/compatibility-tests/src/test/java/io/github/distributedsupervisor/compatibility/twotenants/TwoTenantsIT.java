@@ -111,6 +111,17 @@ class TwoTenantsIT {
         return way.equals("@Async") ? node(1).getBean(Billing.Background.class)::async : CompletableFuture::supplyAsync;
     }
 
+    @Test
+    void aCallbackWithoutATenantWritesThroughItsEntity() {
+        runAs(
+                "acme",
+                () -> cluster.supervisor(0)
+                        .entity("invoice", id, Billing.Callback.class)
+                        .addFromOtherThread("late"));
+
+        await().untilAsserted(() -> assertThat(rowsOf(id)).containsExactly("acme late"));
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"@Async", "supplyAsync"})
     void aThreadWithoutATenantReachesNothingUntilItSetsOne(String way) {

@@ -226,9 +226,11 @@ record KeyedMessages(DueMessages due) implements KeyRows {
         Sql ready = isPostgres()
                 ? Sql.of("SELECT event_key, id, failed" + from(">", "?", limit), listener, NONE, listener)
                 : Sql.of(lowest("event_key > ?", limit), listener, NONE);
+        // MySQL's index of the keys has all events, and not only the failed ones
+        String failed = dialect() == Dialect.MYSQL ? " AND failure IS NOT NULL" : " ORDER BY event_key";
         return Sql.of(
-                "(" + ready.text() + ") UNION ALL (SELECT event_key, id, 1 FROM " + tableWith(IndexHints.HOLDING)
-                        + Owner.WHERE + " AND receiver = ? AND retry_at > 0 AND event_key > 0 ORDER BY event_key"
+                "(" + ready.text() + ") UNION ALL (SELECT event_key, id, 1 FROM " + tableWith(IndexHints.FAILED)
+                        + Owner.WHERE + " AND receiver = ? AND retry_at > 0 AND event_key > 0" + failed
                         + dialect().limit(limit) + ")",
                 ready.values(),
                 listener);

@@ -36,6 +36,9 @@ public final class IndexHints {
     public static final TableIndex HOLDING =
             TableIndex.needed("supervised_message_holding", "", "event_key", "retry_at");
 
+    /** All failed messages, on MySQL. */
+    public static final TableIndex FAILED = TableIndex.needed("supervised_message_failed", "", "failure");
+
     /** An optional index on PostgreSQL. */
     static final TableIndex UNTRIED = TableIndex.needed(
             "supervised_message_untried",
