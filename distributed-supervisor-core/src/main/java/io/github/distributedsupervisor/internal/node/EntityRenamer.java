@@ -15,7 +15,6 @@ import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.ReceiptEntries;
 import io.github.distributedsupervisor.internal.records.ReceiptStore;
 import io.github.distributedsupervisor.internal.support.LogText;
-import io.github.distributedsupervisor.internal.turn.state.Receipts;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -136,8 +135,8 @@ record EntityRenamer(NodeContext context, TenantScope scope, MessageTable table)
     /** Only its receipts tell whose entity a tombstone has been. */
     boolean hasReceiptOf(String tenant, ChildRecord tombstone) {
         KeyedCaller caller = callerOf(tenant);
-        return Receipts.of(tombstone.state(), 0)
-                .hasDetails(details -> caller.tenantIn(details) == KeyedCaller.Tenant.SAME);
+        return ReceiptEntries.hasDetails(
+                tombstone.state(), details -> caller.tenantIn(details) == KeyedCaller.Tenant.SAME);
     }
 
     /**

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -72,6 +73,23 @@ public final class ReceiptEntries {
         ByteBuffer in = ByteBuffer.wrap(row.content());
         int second = endOf(in, 0);
         return Arrays.copyOfRange(row.content(), second + BYTES, endOf(in, second));
+    }
+
+    /** Whether the receipt of some request key has such details. */
+    public static boolean hasDetails(byte @Nullable [] saved, Predicate<byte[]> test) {
+        if (saved == null || !ReceiptFrame.isIn(saved)) {
+            return false;
+        }
+        ByteBuffer in = ReceiptFrame.entriesOf(saved);
+        for (int at = in.position(), next; at < in.limit(); at = next) {
+            next = endOf(in, at);
+            if (next < in.limit()
+                    && hasDetailsAt(in, at, next)
+                    && test.test(Arrays.copyOfRange(saved, next + BYTES, endOf(in, next)))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static boolean hasDetailsAt(ByteBuffer in, int at, int next) {

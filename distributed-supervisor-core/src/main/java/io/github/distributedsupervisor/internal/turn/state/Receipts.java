@@ -13,7 +13,6 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -163,11 +162,6 @@ public final class Receipts {
         final NavigableMap<Long, Receipt> receipts = new TreeMap<>();
         long lowestOpen;
         long until;
-    }
-
-    /** Whether the receipt of some request key has such details. */
-    public boolean hasDetails(Predicate<byte[]> test) {
-        return keyed.values().stream().map(Receipt::details).anyMatch(test);
     }
 
     /** Reads the receipts before a saved state, without those that have expired. */
