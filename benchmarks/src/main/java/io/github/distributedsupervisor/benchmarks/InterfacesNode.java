@@ -142,7 +142,7 @@ final class InterfacesNode {
         AtomicInteger next = new AtomicInteger();
         MessageBenchmark.inThreads(8, () -> {
                     for (int i = next.getAndIncrement(); i < stock; i = next.getAndIncrement()) {
-                        TENANT.set("tenant-" + i / 10);
+                        currentTenant.set("tenant-" + i / 10);
                         supervisor.entity(Shelf.class, "other-" + i).put(parcel);
                         publishLater("other-" + i);
                     }
