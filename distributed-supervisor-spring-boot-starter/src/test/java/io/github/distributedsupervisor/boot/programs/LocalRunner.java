@@ -8,6 +8,7 @@ import io.github.distributedsupervisor.operations.FailedMessage;
 import io.github.distributedsupervisor.operations.SupervisorOperations;
 import io.github.distributedsupervisor.test.TestSupervisor;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -107,7 +108,9 @@ final class LocalRunner extends StarterRunner {
 
     @Override
     boolean discardRefused(String receiver) {
-        return refused.addAll(test.failedMessages().stream()
+        List<FailedMessage> failed = new ArrayList<>();
+        Tenants.runAs(null, () -> failed.addAll(test.failedMessages())); // so that each receiver has its stored name
+        return refused.addAll(failed.stream()
                 .filter(each -> each.receiver().equals(receiver) && each.status() == FailedMessage.Status.REFUSED)
                 .map(FailedMessage::id)
                 .toList());
