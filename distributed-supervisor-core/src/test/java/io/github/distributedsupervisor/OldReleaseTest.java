@@ -40,7 +40,7 @@ class OldReleaseTest {
 
     private Announcement announcement(NodeState state, int format, String settings) {
         String id = member.getCluster().getLocalMember().getUuid().toString();
-        return new Announcement(id, "old", state, 0, settings, 1, Electorate.NONE, null, 0, format, null, "");
+        return new Announcement(id, "old", state, 0, settings, 1, Electorate.NONE, null, 0, format, null, "", false);
     }
 
     /** What a node sees that is about to join. */

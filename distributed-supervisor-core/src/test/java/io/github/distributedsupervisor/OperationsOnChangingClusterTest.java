@@ -244,7 +244,8 @@ class OperationsOnChangingClusterTest {
                     0,
                     Announcement.FORMAT,
                     null,
-                    "");
+                    "",
+                    false);
         }
     }
 

@@ -45,6 +45,7 @@ final class KnownNodes {
     private volatile NodeState state = NodeState.ABSENT;
     private volatile long version;
     private volatile String bottleneck = "";
+    private volatile boolean warmsUp;
 
     KnownNodes(NodeDirectory.Parts parts, PartitionTable partitions, ClusterTime time) {
         this.hazelcast = parts.hazelcast();
@@ -73,6 +74,10 @@ final class KnownNodes {
 
     void setBottleneck(String newBottleneck) {
         this.bottleneck = newBottleneck;
+    }
+
+    void setWarmsUp(boolean now) {
+        this.warmsUp = now;
     }
 
     synchronized void become(NodeState newState) {
@@ -115,7 +120,8 @@ final class KnownNodes {
                 current == NodeState.ABSENT ? 0 : time.epochMillis(),
                 Announcement.FORMAT,
                 guard.standing(),
-                bottleneck);
+                bottleneck,
+                warmsUp);
     }
 
     SupervisorNode describeSelf() {
@@ -143,7 +149,8 @@ final class KnownNodes {
         AtomicReference<@Nullable Announcement> known = new AtomicReference<>();
         others.merge(announcement.node(), announcement, (old, fresh) -> {
             known.set(old);
-            return fresh.version() >= old.version() ? fresh : old;
+            boolean isLate = fresh.version() == old.version() && fresh.warmsUp() && !old.warmsUp();
+            return fresh.version() >= old.version() && !isLate ? fresh : old;
         });
         placed.remove(announcement.node());
         withoutSupervisor.remove(announcement.node());
@@ -245,7 +252,11 @@ final class KnownNodes {
                 facts.put(
                         id,
                         new NodeFacts(
-                                announcement.name(), NodeIdentity.addressOf(member), count, announcement.types()));
+                                announcement.name(),
+                                NodeIdentity.addressOf(member),
+                                count,
+                                announcement.types(),
+                                announcement.warmsUp()));
             }
         }
         return facts;
@@ -275,7 +286,7 @@ final class KnownNodes {
     private static Announcement nothingSaidBy(Member member) {
         String id = idOf(member);
         String name = NodeIdentity.addressOf(member);
-        return new Announcement(id, name, NodeState.ABSENT, 0, "", 0, Electorate.NONE, null, 0, 0, null, "");
+        return new Announcement(id, name, NodeState.ABSENT, 0, "", 0, Electorate.NONE, null, 0, 0, null, "", false);
     }
 
     private static String idOf(Member member) {

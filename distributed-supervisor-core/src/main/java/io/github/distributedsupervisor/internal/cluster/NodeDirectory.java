@@ -90,6 +90,18 @@ public class NodeDirectory {
         }
     }
 
+    /** Lets the children of this node run elsewhere if they can. Called before the node takes part. */
+    public void beginWarmUp() {
+        known.setWarmsUp(true);
+    }
+
+    /** Completes when all others know that this node serves, or cannot be reached. */
+    public CompletableFuture<@Nullable Void> endWarmUp() {
+        known.setWarmsUp(false);
+        events.tellOwn(MemberListener::changed);
+        return exchange();
+    }
+
     /** The last announcement of each other node. */
     public Collection<Announcement> others() {
         return known.others();
@@ -307,6 +319,8 @@ public class NodeDirectory {
                 gone(announcement.node());
             }
             announceUp(announcement);
+        }
+        if (changed || (before != null && before.warmsUp() && !announcement.warmsUp())) {
             events.tellOwn(MemberListener::changed);
         }
     }

@@ -62,6 +62,12 @@ final class ClientRuntime implements LocalNode {
     }
 
     @Override
+    public void beginWarmUp() {} // a client takes no children
+
+    @Override
+    public void endWarmUp() {}
+
+    @Override
     public boolean hasJoined() {
         return false;
     }

@@ -15,6 +15,7 @@ import io.github.distributedsupervisor.exception.ChildNotFoundException;
 import io.github.distributedsupervisor.exception.ChildUnavailableException;
 import io.github.distributedsupervisor.exception.NodeUnavailableException;
 import io.github.distributedsupervisor.exception.SupervisorException;
+import io.github.distributedsupervisor.internal.bridge.WarmUp;
 import io.github.distributedsupervisor.internal.calls.Channels;
 import io.github.distributedsupervisor.internal.calls.Messenger;
 import io.github.distributedsupervisor.internal.calls.TenantScope;
@@ -67,7 +68,7 @@ import org.jspecify.annotations.Nullable;
  * Implements the public API: checks arguments, delegates to the other classes, and converts their replies into results
  * and exceptions.
  */
-public final class DefaultSupervisor implements DistributedSupervisor {
+public final class DefaultSupervisor implements DistributedSupervisor, WarmUp {
 
     private final String name;
     final Parts parts;
@@ -231,7 +232,7 @@ public final class DefaultSupervisor implements DistributedSupervisor {
         coordinators.requireOpen(); // a closed supervisor knows no nodes
         List<SupervisorNode> nodes = nodes();
         ClusterView view = parts.directory().view();
-        if (view.ready(node.id()) && !view.nodesFor(spec.type()).contains(node.id())) {
+        if (view.ready(node.id()) && !view.nodesWith(spec.type()).contains(node.id())) {
             throw new NodeUnavailableException("node '" + node.name() + "' knows no type '" + spec.type() + "'");
         }
         return startChild(spec.preferredNode(NodeNames.lasting(nodes, NodeNames.taking(nodes, node))));
@@ -415,6 +416,16 @@ public final class DefaultSupervisor implements DistributedSupervisor {
     public void join() {
         creator = null;
         parts.node().join();
+    }
+
+    @Override
+    public void beginWarmUp() {
+        parts.node().beginWarmUp();
+    }
+
+    @Override
+    public void endWarmUp() {
+        parts.node().endWarmUp();
     }
 
     @Override

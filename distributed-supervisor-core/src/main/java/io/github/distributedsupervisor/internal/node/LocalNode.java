@@ -1,10 +1,11 @@
 package io.github.distributedsupervisor.internal.node;
 
+import io.github.distributedsupervisor.internal.bridge.WarmUp;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
 /** Lets the node behind the public API join and leave the cluster. */
-public interface LocalNode {
+public interface LocalNode extends WarmUp {
 
     void join();
 

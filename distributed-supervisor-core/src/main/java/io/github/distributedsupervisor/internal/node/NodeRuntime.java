@@ -7,6 +7,7 @@ import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
 import io.github.distributedsupervisor.internal.host.ChildDescriptions;
 import io.github.distributedsupervisor.internal.host.ChildHost;
+import io.github.distributedsupervisor.internal.placement.decisions.ClusterView;
 import io.github.distributedsupervisor.internal.placement.decisions.NodeState;
 import io.github.distributedsupervisor.internal.support.EventDispatcher;
 import io.github.distributedsupervisor.internal.support.LogText;
@@ -41,6 +42,8 @@ final class NodeRuntime implements LocalNode {
     private static final int LEASES_TO_JOIN = 5;
 
     private static final long TERMINATION_MILLIS = 1_000;
+
+    private static final long LONG_WARM_UP_MILLIS = 60_000;
 
     private static final long LAST_SAVES_MILLIS = 5_000;
     private static final long LAST_CASTS_MILLIS = 2_000;
@@ -134,6 +137,25 @@ final class NodeRuntime implements LocalNode {
         }
     }
 
+    @Override
+    public void beginWarmUp() {
+        directory.beginWarmUp();
+        context.threads().timer().after(LONG_WARM_UP_MILLIS, () -> {
+            if (!closed.get() && directory.own().warmsUp()) {
+                LOG.info(
+                        "the application is not ready after a minute, perhaps because a runner has not returned. Until then,"
+                                + " this node runs only the children that no ready node can run");
+            }
+        });
+    }
+
+    @Override
+    public void endWarmUp() {
+        if (!closed.get() && directory.own().warmsUp()) {
+            await(directory.endWarmUp(), TERMINATION_MILLIS);
+        }
+    }
+
     /** Waits for the leases of lost predecessors, so that the first requests need not. */
     private void awaitTakeover() {
         Authority guard = context.guard();
@@ -177,8 +199,11 @@ final class NodeRuntime implements LocalNode {
         if (drained || closed.get() || !context.leases().memberRuns() || directory.state() != NodeState.READY) {
             return;
         }
-        Set<String> others = directory.view().readyNodes();
-        others.remove(directory.self());
+        ClusterView view = directory.view();
+        Set<String> others = view.readyNodes();
+        others.remove(view.self());
+        // the open requests of this node must not run on one that is less ready
+        others.removeIf(other -> view.warmsUp(other) && !view.warmsUp(view.self()));
         boolean first = successors.isEmpty();
         if (!successors.addAll(others)) {
             return; // nodes that stop together must not offer their children to each other again and again

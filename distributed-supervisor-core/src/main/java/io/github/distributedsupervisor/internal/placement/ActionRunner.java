@@ -42,7 +42,7 @@ public record ActionRunner(
             if (action instanceof Action.Assign assign) {
                 assigns.add(assign);
             } else if (action instanceof Action.RequestRelease request) {
-                control().execute(() -> moves.add(request, view.ready(request.host()), limits));
+                control().execute(() -> moves.add(request, view.serves(request.host()), limits));
             } else {
                 control().execute(() -> run(action));
             }

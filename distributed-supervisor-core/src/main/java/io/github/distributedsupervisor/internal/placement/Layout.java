@@ -8,24 +8,35 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Who owns and who coordinates each partition, as one node sees it.
  *
  * @param states the states of the members
+ * @param warming the members whose applications are not ready yet
  * @param owners by the numbers of the partitions
  * @param mine the partitions that this node coordinates
  */
-record Layout(String self, Map<String, NodeState> states, Map<Integer, @Nullable String> owners, Set<Integer> mine) {
+record Layout(
+        String self,
+        Map<String, NodeState> states,
+        Set<String> warming,
+        Map<Integer, @Nullable String> owners,
+        Set<Integer> mine) {
 
-    static final Layout NONE = new Layout("", Map.of(), Map.of(), Set.of());
+    static final Layout NONE = new Layout("", Map.of(), Set.of(), Map.of(), Set.of());
 
     /** The current layout; this one if nothing has changed. */
     Layout update(ClusterView view, Map<Integer, @Nullable String> newOwners) {
         Map<String, NodeState> newStates = new HashMap<>();
         view.members().forEach(member -> newStates.put(member, view.stateOf(member)));
-        if (self.equals(view.self()) && states.equals(newStates) && owners.equals(newOwners)) {
+        Set<String> newWarming = view.members().stream().filter(view::warmsUp).collect(Collectors.toSet());
+        if (self.equals(view.self())
+                && states.equals(newStates)
+                && warming.equals(newWarming)
+                && owners.equals(newOwners)) {
             return this;
         }
         Set<Integer> newMine = new TreeSet<>();
@@ -34,7 +45,7 @@ record Layout(String self, Map<String, NodeState> states, Map<Integer, @Nullable
                 newMine.add(partition);
             }
         });
-        return new Layout(view.self(), newStates, newOwners, newMine);
+        return new Layout(view.self(), newStates, newWarming, newOwners, newMine);
     }
 
     /** The partitions with another owner than before, and those that this node has begun or ceased to coordinate. */

@@ -92,7 +92,7 @@ public final class Moves {
         return context.settings().placement() != PartitionOwnerPlacement.INSTANCE;
     }
 
-    /** @param balances false for a child of a node that leaves */
+    /** @param balances false for a child of a node that leaves or warms up */
     void add(Action.RequestRelease request, boolean balances, ReconcileInput.Limits limits) {
         String name = request.name();
         if (!moving.add(name)) {

@@ -227,7 +227,7 @@ public record OperatorRequests(
         boolean required = present != null && present.required();
         return nodes.stream()
                 .filter(node -> node.id().equals(target))
-                .filter(node -> directory.view().nodesFor(record.spec().type()).contains(node.id()))
+                .filter(node -> directory.view().nodesWith(record.spec().type()).contains(node.id()))
                 .findFirst()
                 .map(node -> new NodePin(NodeNames.lasting(nodes, node), required))
                 .orElse(null);

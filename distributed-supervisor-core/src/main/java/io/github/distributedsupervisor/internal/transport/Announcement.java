@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param format the newest format that it reads
  * @param standing null unless a database decides which nodes run children
  * @param bottleneck what its children may be waiting for, such as a connection; empty for nothing
+ * @param warmsUp whether its application is not ready yet. This ends once, without a new version
  */
 public record Announcement(
         String node,
@@ -33,7 +34,8 @@ public record Announcement(
         long time,
         int format,
         @Nullable Standing standing,
-        String bottleneck) {
+        String bottleneck,
+        boolean warmsUp) {
 
     /** What this node announces: the newest format that it reads. */
     public static final int FORMAT = 13;

@@ -29,6 +29,9 @@ final class WireFormat {
     /** Marks the optional field after that. */
     private static final byte SILENCE = 2;
 
+    /** The optional mark after that. */
+    private static final byte WARMS_UP = 3;
+
     /** Follows the standing. A node of 0.7.0 lists only those that send it. */
     private static final int USES_ROWS = 1;
 
@@ -166,6 +169,9 @@ final class WireFormat {
             out.writeByte(SILENCE);
             out.writeLong(standing.silenceMillis());
         }
+        if (announcement.warmsUp()) {
+            out.writeByte(WARMS_UP);
+        }
     }
 
     private static void writeStanding(Standing standing, ObjectDataOutput out) throws IOException {
@@ -239,6 +245,18 @@ final class WireFormat {
             standing = standing.withSilence(in.readLong());
         }
         return new Announcement(
-                node, name, state, children, settings, version, electorate, types, time, format, standing, bottleneck);
+                node,
+                name,
+                state,
+                children,
+                settings,
+                version,
+                electorate,
+                types,
+                time,
+                format,
+                standing,
+                bottleneck,
+                follows(WARMS_UP, in, end));
     }
 }

@@ -221,7 +221,7 @@ class DatabaseModeTest {
         Standing asking = new Standing(
                 "peer@elsewhere", database.row(), null, true, true, false, LEASE, TOLERANCE, Group.FOREVER);
         return new Announcement(
-                "peer", "peer", NodeState.ABSENT, 0, "", 1, Electorate.NONE, null, 0, format, asking, "");
+                "peer", "peer", NodeState.ABSENT, 0, "", 1, Electorate.NONE, null, 0, format, asking, "", false);
     }
 
     @Test

@@ -46,7 +46,8 @@ class LeaseRequestTest {
                                 0,
                                 Announcement.FORMAT,
                                 null,
-                                "")),
+                                "",
+                                false)),
                         reply -> {});
         simulation.runUntil(simulation.now() + Simulation.LEASE.toMillis());
 

@@ -527,6 +527,12 @@ final class SimulatedNode {
         beginWithoutSupervisor(members, owners, version);
         if (!foreign) {
             transport.attach(parts.requests());
+            if (simulation.warmsUp) {
+                directory.beginWarmUp();
+                threads.timer().after(simulation.random.nextInt(3_000), () -> {
+                    var unused = directory.endWarmUp();
+                });
+            }
             parts.announce().whenCompleteAsync((known, failure) -> parts.join(true), threads.control());
         }
     }

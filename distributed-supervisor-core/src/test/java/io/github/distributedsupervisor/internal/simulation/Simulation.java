@@ -147,6 +147,9 @@ final class Simulation {
     private long versions;
     boolean asIfLarge;
 
+    /** Whether the applications become ready some time after their nodes have joined. */
+    final boolean warmsUp;
+
     private boolean calm;
     private Violation broken;
 
@@ -160,6 +163,7 @@ final class Simulation {
         this.random = new Random(seed * 0x9E3779B97F4A7C15L + 1);
         this.slow = seed < 0;
         this.asIfLarge = Math.abs(seed) % 1_000 >= AS_IF_LARGE;
+        this.warmsUp = off.isEmpty() && Math.abs(seed) % 300 >= 200;
         this.scenario = Scenario.of(seed);
         this.names = IntStream.range(0, scenario == Scenario.STAMPEDE ? CROWD : SimulatedClients.CHILDREN - 1)
                 .mapToObj(i -> "child-" + i)

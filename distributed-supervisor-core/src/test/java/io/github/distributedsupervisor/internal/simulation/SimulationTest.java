@@ -29,7 +29,8 @@ import org.slf4j.LoggerFactory;
  * <p>The nodes consist of the real classes, because a model of the rules would drift from them. Only Hazelcast, the
  * network, threads, clocks, the database and the process of a child are simulated. Each seed chooses a
  * {@link Scenario}, in which users start, move and terminate children. Negative seeds have a slow network. Those that
- * end in 850 to 999 behave like a large cluster: they check their records in small slices.
+ * end in 850 to 999 behave like a large cluster: they check their records in small slices. In each third hundred of seeds,
+ * nodes warm up for up to three seconds.
  *
  * <p>In the mode {@code ROWS}, nodes also propose random lists. Four children have the short tolerance, and some runs
  * of a job outlast it. A quarter of the seeds include nodes whose outage tolerance is three leases.

@@ -36,6 +36,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -265,7 +266,19 @@ class OtherVersionsTest {
                 new Standing("id", Group.of(1, 2, "", 3, 4, 5), null, false, true, true, 6, 7, Group.FOREVER);
         for (Standing each : Arrays.asList(null, standing)) {
             Announcement plain = new Announcement(
-                    "id", "name", NodeState.READY, 3, "", 7, Electorate.NONE, null, 0, Announcement.FORMAT, each, "");
+                    "id",
+                    "name",
+                    NodeState.READY,
+                    3,
+                    "",
+                    7,
+                    Electorate.NONE,
+                    null,
+                    0,
+                    Announcement.FORMAT,
+                    each,
+                    "",
+                    false);
             Announcement announcement = new Announcement(
                     "id",
                     "name",
@@ -278,13 +291,41 @@ class OtherVersionsTest {
                     0,
                     Announcement.FORMAT,
                     each,
-                    "the pool");
+                    "the pool",
+                    false);
 
             assertThat(bytesOf(announcement)).startsWith(bytesOf(plain));
             WireNodeReply reply = received(
                     MessagingSerializerHook.NODE_REPLY,
                     new WireNodeReply(NodeReply.announced(announcement))::writeData);
             assertThat(reply.reply().announcement()).isEqualTo(announcement);
+        }
+    }
+
+    @Test
+    void aWarmUpOnlyAddsToTheEndOfAnAnnouncement() throws IOException {
+        Standing standing = new Standing("id", Group.of(1, 2, "", 3, 4, 5), null, false, true, true, 6, 7, 8);
+        for (Standing each : Arrays.asList(null, standing)) {
+            Function<Boolean, Announcement> node = warmsUp -> new Announcement(
+                    "id",
+                    "name",
+                    NodeState.READY,
+                    3,
+                    "",
+                    7,
+                    Electorate.NONE,
+                    null,
+                    0,
+                    Announcement.FORMAT,
+                    each,
+                    "",
+                    warmsUp);
+
+            assertThat(bytesOf(node.apply(true))).startsWith(bytesOf(node.apply(false)));
+            WireNodeReply reply = received(
+                    MessagingSerializerHook.NODE_REPLY,
+                    new WireNodeReply(NodeReply.announced(node.apply(true)))::writeData);
+            assertThat(reply.reply().announcement()).isEqualTo(node.apply(true));
         }
     }
 
@@ -315,7 +356,8 @@ class OtherVersionsTest {
                 0,
                 Announcement.FORMAT,
                 standing,
-                bottleneck);
+                bottleneck,
+                false);
     }
 
     @Test
@@ -356,7 +398,8 @@ class OtherVersionsTest {
                 0,
                 Announcement.FORMAT,
                 null,
-                "");
+                "",
+                false);
         WireNodeReply reply = received(MessagingSerializerHook.NODE_REPLY, out -> {
             out.writeByte(NodeReply.Status.OK.ordinal());
             out.writeLong(5);

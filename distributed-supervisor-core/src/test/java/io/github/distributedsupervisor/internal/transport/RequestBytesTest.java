@@ -41,7 +41,7 @@ class RequestBytesTest {
     private static final StoredSpec SPEC =
             new StoredSpec("type", "child", new byte[] {1, 2}, Restart.PERMANENT, Shutdown.infinity());
     private static final Announcement SENDER = new Announcement(
-            "id", "name", NodeState.READY, 3, "settings", 7, new Electorate(2, Map.of()), null, 9, 7, null, "");
+            "id", "name", NodeState.READY, 3, "settings", 7, new Electorate(2, Map.of()), null, 9, 7, null, "", false);
 
     /** @param variant tells samples of the same kind apart */
     record Sample(NodeRequest request, String variant) {

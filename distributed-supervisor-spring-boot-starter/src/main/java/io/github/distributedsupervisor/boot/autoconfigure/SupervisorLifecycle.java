@@ -9,6 +9,7 @@ import org.slf4j.Logger;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationContextAware;
 import org.springframework.context.ApplicationListener;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.core.Ordered;
@@ -39,6 +40,9 @@ final class SupervisorLifecycle
         supervisors = factory.running();
         factory.openEvents();
         supervisors.forEach(each -> each.declaredChildren().declare());
+        if (context instanceof ConfigurableApplicationContext application) {
+            WarmUpListener.begin(application, supervisors);
+        }
         supervisors.forEach(each -> each.supervisor().join());
         startLog.logStartedSupervisors();
         supervisors.forEach(each -> each.declaredChildren().start());

@@ -76,10 +76,29 @@ public record ClusterView(
                 .anyMatch(state -> state == NodeState.DRAINING || state == NodeState.EVICTING);
     }
 
+    /** Whether the application of a node is not ready yet. */
+    public boolean warmsUp(String node) {
+        return factsOf(node).warmsUp();
+    }
+
+    /** Whether a node accepts children, and its application is ready. */
+    public boolean serves(@Nullable String node) {
+        return node != null && ready(node) && !warmsUp(node);
+    }
+
     /** The nodes that accept children and can run a type, in a fixed order. */
-    public Set<String> nodesFor(String type) {
+    public Set<String> nodesWith(String type) {
         Set<String> able = readyNodes();
         able.removeIf(node -> !factsOf(node).runs(type));
+        return able;
+    }
+
+    /** Those of them that get its children. A node that warms up gets them only if no other can, because its runners may need them. */
+    public Set<String> nodesFor(String type) {
+        Set<String> able = nodesWith(type);
+        if (able.stream().anyMatch(this::serves)) {
+            able.removeIf(this::warmsUp);
+        }
         return able;
     }
 

@@ -10,11 +10,12 @@ import org.jspecify.annotations.Nullable;
  * @param address host and port
  * @param children the approximate number of its children
  * @param types the types of children that it can run; null for all types
+ * @param warmsUp whether its application is not ready yet
  */
 public record NodeFacts(
-        String name, String address, int children, @Nullable Set<String> types) {
+        String name, String address, int children, @Nullable Set<String> types, boolean warmsUp) {
 
-    static final NodeFacts NONE = new NodeFacts("", "", 0, null);
+    static final NodeFacts NONE = new NodeFacts("", "", 0, null, false);
 
     /** Whether the node can run children of a type. An empty type stands for any type. */
     boolean runs(String type) {

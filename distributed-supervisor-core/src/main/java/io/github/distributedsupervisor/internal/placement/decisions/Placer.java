@@ -38,7 +38,7 @@ final class Placer {
         Set<String> eligible = able.computeIfAbsent(spec.type(), view::nodesFor);
         NodePin pin = spec.pin();
         if (pin != null) {
-            for (String node : eligible) {
+            for (String node : view.nodesWith(spec.type())) {
                 if (view.factsOf(node).isCalled(pin.node())) {
                     return node;
                 }

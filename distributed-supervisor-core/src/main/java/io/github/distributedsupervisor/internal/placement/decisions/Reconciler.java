@@ -260,7 +260,8 @@ public final class Reconciler {
         if (better.equals(host)) {
             return null;
         }
-        if (!mayMove(input, record, host, moves)) {
+        boolean yields = view.ready(host) && view.warmsUp(host) && view.serves(better);
+        if (!yields && !mayMove(input, record, host, moves)) {
             later.check(record.name(), mustStayMillis(input, record));
             return null;
         }

@@ -51,6 +51,6 @@ public record WhatIf(@Nullable String belongs, Reason reason, Map<String, @Nulla
         if (belongs.equals(owner)) {
             return Reason.PARTITION_OWNER;
         }
-        return view.ready(owner) ? Reason.TYPE_ELSEWHERE : Reason.DEPUTY;
+        return view.serves(owner) ? Reason.TYPE_ELSEWHERE : Reason.DEPUTY;
     }
 }

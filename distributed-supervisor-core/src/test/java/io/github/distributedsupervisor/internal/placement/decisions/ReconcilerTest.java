@@ -37,6 +37,7 @@ class ReconcilerTest {
     private final List<LocalChild> children = new ArrayList<>();
     private final Set<String> moving = new HashSet<>();
     private final Set<String> overdue = new HashSet<>();
+    private final Map<String, NodeFacts> facts = new HashMap<>();
     private long minResidencyMillis;
     private String owner = "a";
     private long stableMillis = 10_000;
@@ -552,9 +553,36 @@ class ReconcilerTest {
                 PoisonSuspects.NONE);
     }
 
+    @Test
+    void aNodeThatWarmsUpGetsNoChildWhileAnotherServes() {
+        facts.put("a", new NodeFacts("a", "", 0, null, true));
+        ChildRecord lost = record(Phase.RUNNING, "gone", 5);
+        coordinated.addAll(List.of(lost, record(Phase.RUNNING, "b", 5)));
+
+        assertThat(decide()).containsExactly(new Action.Assign(lost, "b", true));
+    }
+
+    @Test
+    void aNodeThatWarmsUpHasChildrenOnlyUntilAnotherServes() {
+        stableMillis = 0;
+        minResidencyMillis = 2 * NOW;
+        ChildRecord record = record(Phase.RUNNING, "a", 5);
+        coordinated.add(record);
+        facts.put("a", new NodeFacts("a", "", 0, null, true));
+
+        facts.put("b", new NodeFacts("b", "", 0, null, true));
+        assertThat(decide()).isEmpty();
+
+        facts.put("b", new NodeFacts("b", "", 0, Set.of("another type"), false));
+        assertThat(decide()).isEmpty();
+
+        facts.put("b", new NodeFacts("b", "", 0, null, false));
+        assertThat(decide()).containsExactly(new Action.RequestRelease(record, "a", "b"));
+    }
+
     private ClusterView view() {
         return new ClusterView(
-                "a", members, states, name -> owner, stableMillis, Map.of(), PartitionOwnerPlacement.INSTANCE);
+                "a", members, states, name -> owner, stableMillis, facts, PartitionOwnerPlacement.INSTANCE);
     }
 
     private static LocalChild child(long incarnation, boolean settled) {
