@@ -408,6 +408,7 @@ final class DefaultOperations implements SupervisorOperations, NodeCondition.Sou
     public boolean purge(String name) {
         requireNode("purge child '" + name + "'");
         TenantScope.Address child = reads.addressOf(name);
+        Purge.requireOtherThread(reads.storedName(child));
         reads.awaitRenaming(child);
         return reads.change(child, stored -> new Purge(parts, terminate, stored, child).run());
     }

@@ -90,7 +90,7 @@ public final class Drain {
     CompletableFuture<Boolean> beginWhileServing(Duration timeout) {
         return begin(timeout)
                 .thenComposeAsync(
-                        known -> isAlone()
+                        known -> directory.view().successors().isEmpty()
                                 ? takeAgain().thenApplyAsync(ready -> false, thread)
                                 : CompletableFuture.completedFuture(true),
                         thread);

@@ -100,7 +100,14 @@ record EntityRenamer(NodeContext context, TenantScope scope, MessageTable table)
             await(context.saves().erase(twin));
         }
         if (!name.equals(plain)) { // if the entity wakes before it is renamed, it looks under both names
-            receipts().move(plain, ofTenant(owner, KeyedCaller.Tenant.OTHER).negate(), name);
+            long now = context.time().epochMillis();
+            receipts()
+                    .move(
+                            plain,
+                            ofTenant(owner, KeyedCaller.Tenant.OTHER)
+                                    .negate()
+                                    .and(receipt -> receipt.expiresAt() > now),
+                            name);
         }
         return write(entity, name, owner);
     }

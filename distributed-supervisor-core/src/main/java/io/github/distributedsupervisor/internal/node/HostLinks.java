@@ -46,7 +46,7 @@ public class HostLinks implements HostParts.Node {
 
     @Override
     public int countNodesFor(String type) {
-        return links.context().directory().view().nodesFor(type).size();
+        return links.context().directory().view().nodesWith(type).size();
     }
 
     @Override

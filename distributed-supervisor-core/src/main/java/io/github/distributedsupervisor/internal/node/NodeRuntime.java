@@ -7,7 +7,6 @@ import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
 import io.github.distributedsupervisor.internal.host.ChildDescriptions;
 import io.github.distributedsupervisor.internal.host.ChildHost;
-import io.github.distributedsupervisor.internal.placement.decisions.ClusterView;
 import io.github.distributedsupervisor.internal.placement.decisions.NodeState;
 import io.github.distributedsupervisor.internal.support.EventDispatcher;
 import io.github.distributedsupervisor.internal.support.LogText;
@@ -139,6 +138,9 @@ final class NodeRuntime implements LocalNode {
 
     @Override
     public void beginWarmUp() {
+        if (joined.get()) {
+            return; // the application has built and joined it by itself
+        }
         directory.beginWarmUp();
         context.threads().timer().after(LONG_WARM_UP_MILLIS, () -> {
             if (!closed.get() && directory.own().warmsUp()) {
@@ -199,11 +201,7 @@ final class NodeRuntime implements LocalNode {
         if (drained || closed.get() || !context.leases().memberRuns() || directory.state() != NodeState.READY) {
             return;
         }
-        ClusterView view = directory.view();
-        Set<String> others = view.readyNodes();
-        others.remove(view.self());
-        // the open requests of this node must not run on one that is less ready
-        others.removeIf(other -> view.warmsUp(other) && !view.warmsUp(view.self()));
+        Set<String> others = directory.view().successors();
         boolean first = successors.isEmpty();
         if (!successors.addAll(others)) {
             return; // nodes that stop together must not offer their children to each other again and again

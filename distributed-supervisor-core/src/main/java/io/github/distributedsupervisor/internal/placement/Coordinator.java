@@ -196,7 +196,7 @@ public final class Coordinator {
 
     private void create(StoredSpec spec, @Nullable ChildRecord previous, UUID id, Consumer<NodeReply> replyTo) {
         ClusterView view = directory.view();
-        String node = firstNodes.choose(spec, previous, view);
+        String node = firstNodes.choose(spec, id, previous, view);
         NodeReply unable = node == null ? whyNoNodeCan(spec, view) : null;
         if (unable != null) {
             replyTo.accept(unable);

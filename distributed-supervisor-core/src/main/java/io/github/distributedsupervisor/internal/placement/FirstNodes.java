@@ -4,10 +4,13 @@ import io.github.distributedsupervisor.ChildFailure;
 import io.github.distributedsupervisor.internal.placement.decisions.ClusterView;
 import io.github.distributedsupervisor.internal.placement.decisions.FailedStarts;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.records.StartIds;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.support.FailureText;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,25 +29,37 @@ final class FirstNodes {
         }
     };
 
-    /** Whether the next start after a failed one would be on another node. */
+    /** Whether the next start on demand after a failed one would be on another node. */
     boolean hasAlternative(StoredSpec spec, ClusterView view) {
-        return FailedStarts.mayRunAnywhere(spec, view)
-                && view.nodesFor(spec.type()).size() > 1;
+        return takingTurns(spec, true, view).size() > 1;
+    }
+
+    /** An explicit start may come from a runner that needs the code of its own node, which still warms up. */
+    private static Set<String> takingTurns(StoredSpec spec, boolean onDemand, ClusterView view) {
+        if (!FailedStarts.mayRunAnywhere(spec, view)) {
+            return Set.of();
+        }
+        return onDemand ? view.nodesFor(spec.type()) : view.nodesWith(spec.type());
     }
 
     /** Returns null when no node can run the child now. */
     @Nullable
-    String choose(StoredSpec spec, @Nullable ChildRecord tombstone, ClusterView view) {
+    String choose(StoredSpec spec, UUID start, @Nullable ChildRecord tombstone, ClusterView view) {
         String usual = view.placementOf(spec);
-        return usual != null && hasFailed(tombstone) && hasAlternative(spec, view)
-                ? FailedStarts.nodeAfter(tried.getOrDefault(spec.name(), usual), spec, view)
+        Set<String> nodes = hasFailed(tombstone) ? takingTurns(spec, StartIds.isOnDemand(start), view) : Set.of();
+        return usual != null && nodes.size() > 1
+                ? FailedStarts.nodeAfter(tried.getOrDefault(spec.name(), usual), nodes)
                 : usual;
     }
 
     /** Keeps the failure in the new record, because a move for balance would return the child to the node that failed. */
     ChildRecord withReason(ChildRecord created, @Nullable ChildRecord tombstone, ClusterView view) {
         ChildFailure failure = tombstone == null ? null : tombstone.history().lastFailure();
-        return failure != null && hasFailed(tombstone) && hasAlternative(created.spec(), view)
+        return failure != null
+                        && hasFailed(tombstone)
+                        && takingTurns(created.spec(), StartIds.isOnDemand(created.startId()), view)
+                                        .size()
+                                > 1
                 ? created.movedAfter(FailedStarts.marked(FailureText.withoutStack(failure)), created.changedAt())
                 : created;
     }

@@ -86,6 +86,13 @@ public record ClusterView(
         return node != null && ready(node) && !warmsUp(node);
     }
 
+    /** The other nodes that may run the children of this one while it still has requests. None is less ready than this one. */
+    public Set<String> successors() {
+        Set<String> others = readyNodes();
+        others.removeIf(other -> other.equals(self) || (warmsUp(other) && !warmsUp(self)));
+        return others;
+    }
+
     /** The nodes that accept children and can run a type, in a fixed order. */
     public Set<String> nodesWith(String type) {
         Set<String> able = readyNodes();

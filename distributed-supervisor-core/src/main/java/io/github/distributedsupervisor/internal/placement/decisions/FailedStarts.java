@@ -6,7 +6,9 @@ import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.RestartHistory;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Where a child goes that cannot start on a node, as happens while the nodes have different versions of its class or state. */
@@ -44,20 +46,21 @@ public final class FailedStarts {
 
     /**
      * The node that tries next; null when there is no other. The youngest comes first, because it has the new version in an
-     * update. The others follow in turn.
+     * update. The others follow in turn. One that warms up comes last, and only for a state that the others cannot read.
      *
      * @param oldestFirst the members in the order in which they joined
      */
     public static @Nullable String nextNode(ChildRecord record, ClusterView view, List<String> oldestFirst) {
         NodePin pin = record.spec().pin();
-        boolean mayLeave = isUnreadable(record.history().lastFailure())
-                ? pin == null || !pin.required()
-                : mayRunAnywhere(record.spec(), view);
+        boolean isUnreadable = isUnreadable(record.history().lastFailure());
+        boolean mayLeave = isUnreadable ? pin == null || !pin.required() : mayRunAnywhere(record.spec(), view);
         if (!mayLeave) {
             return null;
         }
+        String type = record.spec().type();
         List<String> able = oldestFirst.stream()
-                .filter(view.nodesFor(record.spec().type())::contains)
+                .filter((isUnreadable ? view.nodesWith(type) : view.nodesFor(type))::contains)
+                .sorted(Comparator.comparing(view::serves))
                 .toList();
         for (int i = 0; i < able.size(); i++) {
             String node = able.get(Math.floorMod(-record.history().failures() - i, able.size()));
@@ -94,8 +97,8 @@ public final class FailedStarts {
     }
 
     /** Returns the node for a new child whose last start has failed on the given one. The nodes take turns. */
-    public static String nodeAfter(String failed, StoredSpec spec, ClusterView view) {
-        List<String> able = view.nodesFor(spec.type()).stream().sorted().toList();
+    public static String nodeAfter(String failed, Set<String> nodes) {
+        List<String> able = nodes.stream().sorted().toList();
         return able.get((able.indexOf(failed) + 1) % able.size());
     }
 

@@ -49,8 +49,10 @@ final class Placer {
         }
         String owner = view.ownerOf().apply(spec.name());
         boolean byPartition = view.strategy() == PartitionOwnerPlacement.INSTANCE;
-        if (byPartition && current != null && eligible.contains(current) && !view.ready(owner)) {
-            return current; // the owner may not be able to store the record of a move
+        boolean ownerTakesNone =
+                owner == null || !view.ready(owner) || (view.warmsUp(owner) && !eligible.contains(owner));
+        if (byPartition && current != null && eligible.contains(current) && ownerTakesNone) {
+            return current; // the owner may not be able to store the record of a move, or will take the child soon
         }
         return byPartition || eligible.isEmpty()
                 ? Placement.choose(spec.name(), owner, eligible)

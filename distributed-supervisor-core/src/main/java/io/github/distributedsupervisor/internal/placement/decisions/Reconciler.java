@@ -260,7 +260,10 @@ public final class Reconciler {
         if (better.equals(host)) {
             return null;
         }
-        boolean yields = view.ready(host) && view.warmsUp(host) && view.serves(better);
+        boolean yields = view.ready(host)
+                && view.warmsUp(host)
+                && view.serves(better)
+                && !FailedStarts.keepsItsNode(record, input);
         if (!yields && !mayMove(input, record, host, moves)) {
             later.check(record.name(), mustStayMillis(input, record));
             return null;

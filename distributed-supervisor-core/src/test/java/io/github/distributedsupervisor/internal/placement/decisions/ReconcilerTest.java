@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.distributedsupervisor.ChildFailure;
 import io.github.distributedsupervisor.Restart;
 import io.github.distributedsupervisor.Shutdown;
+import io.github.distributedsupervisor.exception.ChildStateUnreadableException;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.ReceiptFrame;
@@ -560,6 +561,37 @@ class ReconcilerTest {
         coordinated.addAll(List.of(lost, record(Phase.RUNNING, "b", 5)));
 
         assertThat(decide()).containsExactly(new Action.Assign(lost, "b", true));
+    }
+
+    @Test
+    void aChildStaysWhileItsOwnerWarmsUp() {
+        members.add("c");
+        states.put("c", NodeState.READY);
+        facts.put("a", new NodeFacts("a", "", 0, null, true));
+        coordinated.addAll(List.of(record(Phase.RUNNING, "b", 5), record(Phase.RUNNING, "c", 5)));
+
+        assertThat(decide()).isEmpty();
+    }
+
+    @Test
+    void aStateThatOnlyAWarmingNodeReadsGoesThereAndStays() {
+        facts.put("b", new NodeFacts("b", "", 0, null, true));
+        ChildFailure unreadable = new ChildFailure(
+                Instant.ofEpochMilli(NOW - 1), 4, ChildStateUnreadableException.class.getName(), "", "");
+        ChildRecord failed = record(Phase.RUNNING, "a", 5).movedAfter(unreadable, NOW - 1);
+        assertThat(FailedStarts.nextNode(failed, view(), List.of("a", "b"))).isEqualTo("b");
+
+        coordinated.add(record(Phase.RUNNING, "b", 5).movedAfter(unreadable, NOW - 1));
+        assertThat(decide()).isEmpty();
+    }
+
+    @Test
+    void aNodeThatWarmsUpSucceedsOnlyAnotherThatDoes() {
+        facts.put("b", new NodeFacts("b", "", 0, null, true));
+        assertThat(view().successors()).isEmpty();
+
+        facts.put("a", new NodeFacts("a", "", 0, null, true));
+        assertThat(view().successors()).containsExactly("b");
     }
 
     @Test
