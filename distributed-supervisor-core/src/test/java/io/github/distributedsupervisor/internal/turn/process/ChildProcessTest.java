@@ -535,7 +535,13 @@ class ChildProcessTest {
     @Test
     void dueRunWaitsForPermission() throws Exception {
         start();
-        permit = () -> false;
+        CountDownLatch asked = new CountDownLatch(1); // a step that has begun keeps its permit
+        permit = () -> {
+            asked.countDown();
+            return false;
+        };
+        process.wake();
+        assertThat(asked.await(10, TimeUnit.SECONDS)).isTrue();
         Run run = new Run();
         process.run(run);
         await().during(Duration.ofMillis(100)).atMost(SOON).until(() -> !child.log.contains("due bill"));
