@@ -95,7 +95,14 @@ class ReleasedExamplesTest {
         }
 
         try (ConfigurableApplicationContext node = start(settings, addresses)) {
-            node.getBean(DistributedSupervisor.class).entity(Cart.class, "ann").order("tea");
+            Tenant.CURRENT.set("acme");
+            try {
+                node.getBean(DistributedSupervisor.class)
+                        .entity(Cart.class, "ann")
+                        .order("tea");
+            } finally {
+                Tenant.CURRENT.remove();
+            }
 
             await().until(() -> node.getBean(Mails.class).sent.equals(List.of("tea")));
         }
