@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.internal.support;
 
 import io.github.distributedsupervisor.SupervisorListener;
+import io.github.distributedsupervisor.internal.bridge.NamePrefix;
 import java.util.ArrayDeque;
 import java.util.Objects;
 import java.util.concurrent.Executor;

@@ -8,7 +8,7 @@ import io.github.distributedsupervisor.StartReason;
 import io.github.distributedsupervisor.StopReason;
 import io.github.distributedsupervisor.SupervisorListener;
 import io.github.distributedsupervisor.SupervisorNode;
-import io.github.distributedsupervisor.internal.support.NamePrefix;
+import io.github.distributedsupervisor.internal.bridge.NamePrefix;
 import io.github.distributedsupervisor.operations.ChildReport.RunReport;
 import io.github.distributedsupervisor.operations.FailedMessage;
 import io.github.distributedsupervisor.operations.NodeRole;

@@ -12,7 +12,7 @@ record FencedStore(JdbcClient database) {
                                 + " where name = :name and incarnation <= :incarnation")
                         .param("text", value)
                         .param("incarnation", writer.incarnation())
-                        .param("name", writer.nameWithTenant())
+                        .param("name", writer.name())
                         .update()
                 == 1;
     }

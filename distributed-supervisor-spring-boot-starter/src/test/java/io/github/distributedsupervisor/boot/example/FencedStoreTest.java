@@ -40,7 +40,7 @@ class FencedStoreTest {
 
     private static ChildContext instance(long incarnation) {
         ChildContext context = mock(ChildContext.class);
-        when(context.nameWithTenant()).thenReturn("meter-1");
+        when(context.name()).thenReturn("meter-1");
         when(context.incarnation()).thenReturn(incarnation);
         return context;
     }

@@ -108,7 +108,7 @@ final class Shop {
         }
 
         public String cacheKey() {
-            return context().nameWithTenant();
+            return id();
         }
 
         @Override

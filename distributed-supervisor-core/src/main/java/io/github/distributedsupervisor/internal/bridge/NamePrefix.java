@@ -1,4 +1,4 @@
-package io.github.distributedsupervisor.internal.support;
+package io.github.distributedsupervisor.internal.bridge;
 
 import io.github.distributedsupervisor.EntityName;
 
