@@ -7,7 +7,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Fields that a class had earlier, and whose saved values may be dropped. Without this annotation, a dropped value is refused.
+ * Fields that a class had earlier, and whose saved values may be dropped. Without this annotation, a state keeps such
+ * a value for a version that has the field, and a message that has one is refused.
  */
 @Documented
 @Target(ElementType.TYPE)

@@ -17,8 +17,12 @@ import org.jspecify.annotations.Nullable;
  * ChildStateUnreadableException}. The state is kept. The child starts on a node that can read it. While there is none, its calls fail at once.
  * It never returns to an older state. To go back, raise the {@linkplain #stateVersion version} again and convert the state.
  *
- * <p>A state that a changed class cannot read exactly is refused.  See {@link FormerName}, {@link
- * RemovedFields} and {@link #upgradeState}.
+ * <p>Saved fields that the classes lack are kept and written back, so that a rollback loses nothing. They stay with
+ * their object, and pass to a new state of the same class or to an equal copy. If the child replaces an object inside
+ * the state with a different one of its class, their owner is in doubt, and the state is not saved.
+ *
+ * <p>Any other state that a changed class cannot read exactly is refused. See {@link FormerName}, {@link RemovedFields}
+ * and {@link #upgradeState}.
  *
  * @param <S> the type of the state; it must be encodable as a message
  */

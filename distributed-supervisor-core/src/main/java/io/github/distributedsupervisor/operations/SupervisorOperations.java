@@ -347,6 +347,7 @@ public interface SupervisorOperations {
      *
      * <p>To check the state, this node creates an object of the child's class on the calling thread, and passes a copy to
      * its {@link Stateful#restoreState}. That object is never started. The state gets its {@link Stateful#stateVersion}.
+     * If this node can read the saved state, the fields that its classes lack are kept as in a save of the child.
      *
      * @param name the name of the child
      * @param version the {@link SavedState#version} that was read

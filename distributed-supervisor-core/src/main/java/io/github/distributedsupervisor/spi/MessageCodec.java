@@ -39,8 +39,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <h2>Changed classes</h2>
  *
- * <p>A value is refused if elements of a set have become equal, or if a constructor rejects it.  A removed field
- * needs {@code @RemovedFields}.
+ * <p>A value is refused if elements of a set have become equal, or if a constructor rejects it. A removed field
+ * needs {@code @RemovedFields}. Without that, only a state is read, and keeps the field's value for its next save.
  *
  * <p>With {@code @FormerName} on a field, the previous version also reads the new name. Fields are similar if both are
  * numbers, texts or enums, booleans, times, collections, or other objects.

@@ -52,8 +52,8 @@ public final class StateSamples {
 
     /**
      * Gives a new child the state in a file, as a node would: through {@link Stateful#upgradeState} if the version
-     * differs, then {@link Stateful#restoreState}. It also fails when a saved field is dropped without
-     * {@code @RemovedFields}, or when a new field gets no value.
+     * differs, then {@link Stateful#restoreState}. Unlike a node, it also fails when a class lacks a saved field
+     * that is not in {@code @RemovedFields}. It fails too when a new field gets no value.
      *
      * @param file what {@link #keep} has written
      * @param child a new child

@@ -17,6 +17,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -115,17 +116,33 @@ public record CapturedState(byte[] newest, byte @Nullable [] other) {
      * @param needsNoCheck whether a state was checked before, or is refused for its size anyway
      */
     public static byte[] captureChecked(Stateful<?> stateful, MessageCodec codec, Predicate<byte[]> needsNoCheck) {
+        return captureChecked(stateful, codec, null, needsNoCheck);
+    }
+
+    /** The same, with the saved fields that the child's classes lack. */
+    public static byte[] captureChecked(
+            Stateful<?> stateful, MessageCodec codec, @Nullable KeptFields kept, Predicate<byte[]> needsNoCheck) {
         Object value = Objects.requireNonNull(stateful.captureState(), "captureState returned null");
         int version = stateful.stateVersion();
-        byte[] checked = codec instanceof StateCodec own
-                ? own.encodeAndReadBack(
-                        value, typeOf(stateful), content -> needsNoCheck.test(versioned(version, content)))
-                : null;
+        byte[] checked = encodeAndReadBack(
+                stateful, value, codec, kept, content -> needsNoCheck.test(versioned(version, content)));
         byte[] state = versioned(version, checked != null ? checked : codec.encode(value));
         if (checked == null && !needsNoCheck.test(state)) {
             requireReadable(stateful, state, codec);
         }
         return state;
+    }
+
+    private static byte @Nullable [] encodeAndReadBack(
+            Stateful<?> stateful,
+            Object value,
+            MessageCodec codec,
+            @Nullable KeptFields kept,
+            Predicate<byte[]> checked) {
+        if (kept != null && !kept.isEmpty() && codec instanceof DefaultCodec own) {
+            return kept.write(own, value, typeOf(stateful), checked);
+        }
+        return codec instanceof StateCodec own ? own.encodeAndReadBack(value, typeOf(stateful), checked) : null;
     }
 
     /** Throws an exception when the child that has captured a state could not read it. */
@@ -137,18 +154,27 @@ public record CapturedState(byte[] newest, byte @Nullable [] other) {
     }
 
     /**
-     * Restores a child from one state. Throws any exception of the codec or the child.
+     * Restores a child from one state, and refuses saved fields that its classes lack. Throws any exception of the codec
+     * or the child.
      *
      * @param last whether there is no other state to try
      */
     public static <S> void restore(Stateful<S> stateful, byte[] state, boolean last, MessageCodec codec) {
-        stateful.restoreState(decode(stateful, state, last, codec));
+        stateful.restoreState(decode(stateful, state, last, codec, () -> read(state, typeOf(stateful), codec)));
     }
 
-    private static <S> S decode(Stateful<S> stateful, byte[] state, boolean last, MessageCodec codec) {
+    /** The same, but such fields are kept if the state has the child's version. */
+    public static <S> void restore(
+            Stateful<S> stateful, byte[] state, boolean last, MessageCodec codec, KeptFields kept) {
+        stateful.restoreState(
+                decode(stateful, state, last, codec, () -> readKeeping(state, typeOf(stateful), codec, kept, true)));
+    }
+
+    private static <S> S decode(
+            Stateful<S> stateful, byte[] state, boolean last, MessageCodec codec, Supplier<Decoded> ofSameVersion) {
         int version = versionOf(state);
         boolean same = version == stateful.stateVersion();
-        Decoded decoded = read(state, same ? typeOf(stateful) : Object.class, codec);
+        Decoded decoded = same ? ofSameVersion.get() : read(state, Object.class, codec);
         String problem = decoded.problem();
         // in a rollback, the child's own last state is better than what it can make of a newer one
         if (problem != null && (same || (version > stateful.stateVersion() && !last))) {
@@ -186,6 +212,30 @@ public record CapturedState(byte[] newest, byte @Nullable [] other) {
         }
     }
 
+    private static Decoded readKeeping(
+            byte[] state, Type expected, MessageCodec codec, KeptFields kept, boolean restored) {
+        if (!(codec instanceof DefaultCodec own)) {
+            return read(state, expected, codec);
+        }
+        try {
+            return kept.read(own, Arrays.copyOfRange(state, Integer.BYTES, state.length), expected, restored);
+        } catch (InvalidMessageException e) {
+            return new Decoded(null, String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** Decodes the newest state as a child of its version would get it. The value is of no use if it has a problem. */
+    public Decoded readInto(KeptFields kept, MessageCodec codec) {
+        return readKeeping(newest, Object.class, codec, kept, true);
+    }
+
+    /** Keeps the unknown fields of the newest state for one that replaces it, unless it cannot be read. */
+    public void keepUnknownFields(KeptFields kept, MessageCodec codec) {
+        if (codec instanceof DefaultCodec) { // another codec keeps none, and may throw anything
+            readInto(kept, codec);
+        }
+    }
+
     /** Decodes as much as possible of the newest state, without a child. */
     public Decoded inspect(MessageCodec codec) {
         byte[] content = Arrays.copyOfRange(newest, Integer.BYTES, newest.length);
@@ -195,9 +245,8 @@ public record CapturedState(byte[] newest, byte @Nullable [] other) {
     }
 
     /** Encodes a value as a state of this child. Throws any exception of the codec. */
-    public static byte[] encode(Stateful<?> stateful, Object value, MessageCodec codec) {
-        byte[] checked =
-                codec instanceof StateCodec own ? own.encodeAndReadBack(value, typeOf(stateful), known -> false) : null;
+    public static byte[] encode(Stateful<?> stateful, Object value, MessageCodec codec, KeptFields kept) {
+        byte[] checked = encodeAndReadBack(stateful, value, codec, kept, known -> false);
         return versioned(stateful.stateVersion(), checked != null ? checked : codec.encode(value));
     }
 
@@ -236,10 +285,14 @@ public record CapturedState(byte[] newest, byte @Nullable [] other) {
      * child.
      */
     public static <S> Runnable merging(
-            Stateful<S> stateful, byte[] other, byte @Nullable [] common, MessageCodec codec) {
-        S otherState = decode(stateful, of(other).newest, false, codec);
-        S commonState = common == null ? null : decode(stateful, of(common).newest, false, codec);
+            Stateful<S> stateful, byte[] other, byte @Nullable [] common, MessageCodec codec, KeptFields kept) {
+        S otherState = decodeForMerge(stateful, of(other).newest, codec, kept);
+        S commonState = common == null ? null : decodeForMerge(stateful, of(common).newest, codec, kept);
         return () -> stateful.mergeState(otherState, commonState);
+    }
+
+    private static <S> S decodeForMerge(Stateful<S> stateful, byte[] state, MessageCodec codec, KeptFields kept) {
+        return decode(stateful, state, false, codec, () -> readKeeping(state, typeOf(stateful), codec, kept, false));
     }
 
     @SuppressWarnings(

@@ -19,8 +19,16 @@ final class Classes {
     /** Limits the cache, because its keys come from the network. */
     private static final int MANY = 10_000;
 
-    /** How to read the objects of one shape. It has initial values if the class has gained fields. */
-    record Plan(Mapping mapping, @Nullable InitialValues initialValues) {}
+    /**
+     * How to read the objects of one shape.
+     *
+     * @param initialValues null unless the class has gained fields
+     * @param kept null unless the class lacks fields that a state can keep
+     */
+    record Plan(
+            Mapping mapping,
+            @Nullable InitialValues initialValues,
+            @Nullable KeptShape kept) {}
 
     final Renames renames;
     final Copies copies;
@@ -98,7 +106,8 @@ final class Classes {
             Mapping mapping = new Mapping(shape, Layout.of(type), renames);
             plan = new Plan(
                     mapping,
-                    mapping.added.isEmpty() || mapping.problem != null ? null : new InitialValues(mapping, copies));
+                    mapping.added.isEmpty() || mapping.problem != null ? null : new InitialValues(mapping, copies),
+                    KeptShape.of(mapping));
             if (plans.size() < MANY) {
                 plans.put(shapeText, plan);
             }

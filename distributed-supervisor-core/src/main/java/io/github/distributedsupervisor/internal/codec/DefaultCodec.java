@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.apache.fory.type.Descriptor;
 import org.jspecify.annotations.Nullable;
@@ -101,7 +102,29 @@ public final class DefaultCodec implements StateCodec, SavedClasses, DurableCode
 
     @Override
     public byte @Nullable [] encodeAndReadBack(Object state, Type expected, Predicate<byte[]> checked) {
-        return Types.isSimple(state) ? null : encodeNewest(state, new Purpose(true, expected, checked, null));
+        return encodeKeeping(state, expected, checked, null);
+    }
+
+    /** Like {@link #encodeAndReadBack}, and writes each object with the unknown fields that the function gives for it. */
+    byte @Nullable [] encodeKeeping(
+            Object state,
+            Type expected,
+            Predicate<byte[]> checked,
+            @Nullable Function<Object, @Nullable UnknownFields> kept) {
+        return Types.isSimple(state) ? null : encodeNewest(state, new Purpose(true, expected, checked, null, kept));
+    }
+
+    /** Like {@link #decodeLeniently}, but unknown fields are collected. The value is of no use if it has a problem. */
+    Decoded decodeKeeping(byte[] bytes, Type expected, FoundFields found) {
+        return Types.fitted(read(bytes, Changes.OF_STATE, found), expected);
+    }
+
+    Places placesIn(Object state) {
+        return new Places(state, graphs.ways);
+    }
+
+    Copies copies() {
+        return graphs;
     }
 
     @Override
@@ -165,7 +188,7 @@ public final class DefaultCodec implements StateCodec, SavedClasses, DurableCode
 
     @Override
     public @Nullable Object decode(byte[] bytes) {
-        Decoded decoded = read(bytes, Changes.OF_MESSAGE);
+        Decoded decoded = read(bytes, Changes.OF_MESSAGE, null);
         if (decoded.problem() != null) {
             throw new InvalidMessageException("cannot decode a message: " + decoded.problem(), null);
         }
@@ -174,12 +197,12 @@ public final class DefaultCodec implements StateCodec, SavedClasses, DurableCode
 
     @Override
     public Decoded decodeLeniently(byte[] bytes, Type expected) {
-        return Types.fitted(read(bytes, Changes.OF_STATE), expected);
+        return Types.fitted(read(bytes, Changes.OF_STATE, null), expected);
     }
 
-    private Decoded read(byte[] bytes, Changes changes) {
+    private Decoded read(byte[] bytes, Changes changes, @Nullable FoundFields found) {
         return bytes.length > 0 && bytes[0] == GraphCodec.MARK
-                ? graphs.decode(bytes, changes)
+                ? graphs.decode(bytes, changes, found)
                 : decodeEarlier(bytes, changes);
     }
 

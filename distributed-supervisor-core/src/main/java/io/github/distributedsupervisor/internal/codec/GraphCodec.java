@@ -51,7 +51,7 @@ final class GraphCodec implements Copies {
         }
         // the value has been read, perhaps from an event, so all that a reader takes must be written
         Purpose unchecked = Purpose.ofDurable(new DurableCheck(type -> false, this, why -> {}));
-        return decode(encode(value, unchecked, SizeLimits.NONE, Changes.OF_COPY), Changes.OF_COPY)
+        return decode(encode(value, unchecked, SizeLimits.NONE, Changes.OF_COPY), Changes.OF_COPY, null)
                 .value();
     }
 
@@ -119,12 +119,12 @@ final class GraphCodec implements Copies {
         return culprit == null ? null : culprit.hooks.optionalReplacer();
     }
 
-    Decoded decode(byte[] bytes, Changes changes) {
+    Decoded decode(byte[] bytes, Changes changes, @Nullable FoundFields found) {
         try {
             if (bytes[1] != FORMAT) {
                 throw new Unfit("this node cannot read values of format " + bytes[1] + "; upgrade it");
             }
-            return withWorker(worker -> worker.read(bytes, changes));
+            return withWorker(worker -> worker.read(bytes, changes, found));
         } catch (Throwable e) {
             throw Failures.of("cannot decode a message", e);
         }

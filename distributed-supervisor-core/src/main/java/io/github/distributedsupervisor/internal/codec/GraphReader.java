@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.internal.codec;
 import io.github.distributedsupervisor.SavedObject;
 import io.github.distributedsupervisor.internal.codec.Classes.Plan;
 import io.github.distributedsupervisor.internal.codec.Cycles.Later;
+import io.github.distributedsupervisor.internal.codec.FoundFields.Within;
 import io.github.distributedsupervisor.internal.codec.StateCodec.Decoded;
 import io.github.distributedsupervisor.internal.support.FailureText;
 import io.github.distributedsupervisor.internal.support.SensitiveMarks;
@@ -25,8 +26,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads what {@link GraphWriter} has written. An object that today's classes cannot take becomes a {@link SavedObject}
- * with a problem, and so does each object that keeps it. A problem in a field that is dropped is dropped with it. Used by
- * one thread at a time.
+ * with a problem, and so does each object that keeps it. A problem in a field that is dropped is dropped with it.
+ *
+ * <p>With {@link FoundFields}, a field that its class lacks is no problem, and {@link Verbatim} takes the place of
+ * {@code SavedObject}. Used by one thread at a time.
  */
 final class GraphReader extends ReadObjects {
 
@@ -46,6 +49,7 @@ final class GraphReader extends ReadObjects {
     private @Nullable Cycles cycles;
     private @Nullable Changes changes;
     private @Nullable Copies copies;
+    private @Nullable FoundFields found;
 
     /** The innermost object that Fory is reading. */
     private @Nullable SelfWritten selfWritten;
@@ -70,8 +74,12 @@ final class GraphReader extends ReadObjects {
     }
 
     /** Reads a value. The reader knows its objects until {@link #finish}. */
-    Decoded read(MemoryBuffer buffer, Changes found) {
-        changes = found;
+    Decoded read(MemoryBuffer buffer, Changes refused, @Nullable FoundFields unknown) {
+        changes = refused;
+        found = unknown;
+        if (unknown != null) {
+            unknown.clear();
+        }
         context.prepare(buffer, null, false);
         Object value = next();
         if (buffer.remaining() > 0) {
@@ -81,6 +89,7 @@ final class GraphReader extends ReadObjects {
             cycles.complete();
         }
         String problem = problemOf(value);
+        problem = problem == null && unknown != null ? unknown.problem() : problem;
         // an array may hold the arguments of a method, whose parameters can be sensitive
         boolean isArray = !names.isEmpty() && names.get(0).equals(JdkForms.ARRAY);
         return new Decoded(value, problem != null && isArray ? MissingConstant.withoutName(problem) : problem);
@@ -162,10 +171,7 @@ final class GraphReader extends ReadObjects {
             case Tag.OBJECT -> readObject(id, planOf(number));
             case Tag.CONSTANT -> readConstant(name, classOf(number), context.readString());
             case Tag.JDK -> readJdk(id, JdkForms.named(name));
-            case Tag.CLASS ->
-                classOf(number) instanceof Unfit missing
-                        ? saved(name, Map.of(), missing.getMessage())
-                        : classOf(number);
+            case Tag.CLASS -> classOf(number) instanceof Unfit missing ? missingClass(name, missing) : classOf(number);
             case Tag.SELF_WRITTEN -> readSelfWritten(id, name);
             default -> throw new Unfit("the bytes are damaged");
         };
@@ -174,10 +180,19 @@ final class GraphReader extends ReadObjects {
         return value;
     }
 
+    private Object missingClass(String name, Unfit missing) {
+        return withProblem(
+                found != null ? Verbatim.ofClass(name) : new SavedObject(name, Map.of()),
+                String.valueOf(missing.getMessage()));
+    }
+
     private Object earlier(int id) {
         Object value = getReadRef(id);
         if (nesting.isUnfinished(id) || value == null) {
             backwards++;
+            if (found != null && value != null && !(value instanceof Verbatim)) {
+                found.seenUnfinished(id);
+            }
             if (value != null && (Layout.isOfJdk(value.getClass()) || value instanceof Object[])) {
                 cycles().lacksElements(value);
             }
@@ -235,15 +250,15 @@ final class GraphReader extends ReadObjects {
         if (constant != null) {
             return constant;
         }
+        Object unread =
+                found != null ? Verbatim.ofConstant(className, name) : new SavedObject(className, Map.of("name", name));
         if (type instanceof Unfit missing) {
-            return saved(className, Map.of("name", name), missing.getMessage());
+            return withProblem(unread, String.valueOf(missing.getMessage()));
         }
         // inside a class that serializes itself, the fields around the constant are not known
         boolean hidden = selfWritten != null || SensitiveMarks.isOn((Class<?>) type);
-        return saved(
-                className,
-                Map.of("name", name),
-                hidden ? MissingConstant.unnamed(className) : MissingConstant.named(className, name));
+        return withProblem(
+                unread, hidden ? MissingConstant.unnamed(className) : MissingConstant.named(className, name));
     }
 
     private Object readSelfWritten(int id, String shape) {
@@ -293,6 +308,15 @@ final class GraphReader extends ReadObjects {
     private record Missing(Shape shape, String why) {}
 
     private Object readSaved(int id, Shape shape, String problem) {
+        if (found != null) {
+            Verbatim object = withProblem(
+                    Verbatim.ofObject(shape, new Object[shape.slots().size()]), problem);
+            setReadRef(id, object);
+            for (int i = 0; i < object.parts.length; i++) {
+                object.parts[i] = next(shape.slots().get(i).primitive());
+            }
+            return completed(id, object, problem);
+        }
         Map<String, @Nullable Object> fields = new LinkedHashMap<>();
         SavedObject saved = saved(shape.className(), fields, problem);
         setReadRef(id, saved);
@@ -318,14 +342,15 @@ final class GraphReader extends ReadObjects {
         String problem = builder.problem();
         InitialValues initialValues = plan.initialValues();
         BitSet incomplete = initialValues == null ? null : new BitSet();
+        boolean keeps = found != null && plan.kept() != null;
         for (int i = 0; i < values.length; i++) {
             Shape.Slot slot = mapping.saved.slots().get(i);
             int beforeField = backwards;
-            values[i] = next(slot.primitive());
             Change loss = mapping.losses[i];
+            values[i] = mapping.targets[i] != null ? next(slot.primitive()) : nextWithoutField(slot, loss != null);
             if (problem == null && mapping.targets[i] != null) {
                 problem = builder.set(i, values[i], problemOf(values[i]));
-            } else if (problem == null && loss != null) {
+            } else if (problem == null && loss != null && !(keeps && isWritable(values[i]))) {
                 problem = changes().refusalOfLoss(loss, slot, values[i]);
             }
             if (incomplete != null) {
@@ -342,13 +367,68 @@ final class GraphReader extends ReadObjects {
         }
         Object built = problem == null ? builder.build(backwards != before) : null;
         if (built != null) {
+            noteFields(built, plan, values);
             return singletonFor(built, mapping.layout);
+        }
+        problem = String.valueOf(problem != null ? problem : builder.problem());
+        if (found != null) {
+            return completed(id, Verbatim.ofObject(mapping.saved, values), problem);
         }
         Map<String, @Nullable Object> fields = new LinkedHashMap<>();
         for (int i = 0; i < values.length; i++) {
             put(fields, mapping.saved.slots().get(i).name(), values[i]);
         }
-        return saved(mapping.saved.className(), fields, problem != null ? problem : builder.problem());
+        return saved(mapping.saved.className(), fields, problem);
+    }
+
+    private @Nullable Object nextWithoutField(Shape.Slot slot, boolean unknown) {
+        FoundFields fields = found;
+        if (fields == null) {
+            return next(slot.primitive());
+        }
+        Within outer = fields.enter(unknown ? Within.UNKNOWN_FIELD : Within.REMOVED_FIELD);
+        Object value = next(slot.primitive());
+        fields.leave(outer);
+        return value;
+    }
+
+    private void noteFields(Object built, Plan plan, @Nullable Object[] values) {
+        if (found == null) {
+            return;
+        }
+        found.met(plan.mapping());
+        KeptShape shape = plan.kept();
+        if (shape != null) {
+            for (int i = 0; i < values.length; i++) {
+                values[i] = plan.mapping().losses[i] != null ? values[i] : null;
+            }
+            found.add(built, new UnknownFields(shape, values));
+            resolveLater(values);
+        }
+    }
+
+    /** Finishes a value whose parts are read. A part that refers back to it may have got a half-built object instead. */
+    private Verbatim completed(int id, Verbatim value, String problem) {
+        value.incomplete = Objects.requireNonNull(found).wasSeenUnfinished(id);
+        for (@Nullable
+        Object[] parts : List.of(value.parts, Objects.requireNonNullElse(value.elements, JdkForms.NONE))) {
+            value.incomplete |= !Arrays.stream(parts).allMatch(this::isWritable);
+            resolveLater(parts);
+        }
+        return withProblem(value, problem);
+    }
+
+    private boolean isWritable(@Nullable Object value) {
+        return value instanceof Verbatim verbatim ? !verbatim.incomplete : problemOf(value) == null;
+    }
+
+    private void resolveLater(@Nullable Object[] values) {
+        for (int i = 0; i < values.length; i++) {
+            int position = i;
+            if (values[i] instanceof Later later) {
+                cycles().assign(later, object -> values[position] = object);
+            }
+        }
     }
 
     private Object readJdk(int id, JdkForm form) {
@@ -360,7 +440,9 @@ final class GraphReader extends ReadObjects {
         String problem = firstProblem(parts);
         if (!form.filled()) {
             repeated += JdkForms.repeatedBy(form, parts);
-            return made(form, parts, problem, backwards != before);
+            Object value = made(form, parts, problem, backwards != before);
+            String why = found == null ? null : problemOf(value);
+            return why == null ? value : completed(id, Verbatim.ofJdk(form, parts, null), why);
         }
         if (form.name().equals(JdkForms.ARRAY)
                 && parts[1] instanceof Integer length
@@ -379,6 +461,9 @@ final class GraphReader extends ReadObjects {
         }
         if (problem == null) {
             return Objects.requireNonNull(container);
+        }
+        if (found != null) {
+            return completed(id, Verbatim.ofJdk(form, parts, elements), problem);
         }
         Object plain = JdkForms.plain(form);
         if (backwards != before) {
@@ -447,8 +532,8 @@ final class GraphReader extends ReadObjects {
         return value == null || problems.isEmpty() ? null : problems.get(value);
     }
 
-    private SavedObject saved(String className, Map<String, @Nullable Object> fields, @Nullable String problem) {
-        return withProblem(new SavedObject(className, fields), String.valueOf(problem));
+    private SavedObject saved(String className, Map<String, @Nullable Object> fields, String problem) {
+        return withProblem(new SavedObject(className, fields), problem);
     }
 
     private <T> T withProblem(T value, String problem) {
@@ -475,6 +560,7 @@ final class GraphReader extends ReadObjects {
         selfWritten = null;
         constants.clear();
         copies = null;
+        found = null;
         repeated = 0;
     }
 }

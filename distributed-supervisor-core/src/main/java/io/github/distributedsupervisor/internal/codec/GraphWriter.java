@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
 import org.apache.fory.Fory;
 import org.apache.fory.context.MetaStringWriter;
 import org.apache.fory.context.RefWriter;
@@ -37,6 +38,7 @@ final class GraphWriter implements RefWriter {
     private boolean mayChange;
     private boolean mayLoseFields;
     private @Nullable DurableCheck durable;
+    private @Nullable Function<Object, @Nullable UnknownFields> kept;
 
     GraphWriter(Fory fory, Ways usualWays, Ways durableWays) {
         this.usualWays = usualWays;
@@ -50,8 +52,9 @@ final class GraphWriter implements RefWriter {
      *
      * @param byFields the classes whose {@code writeReplace} is left out
      */
-    void write(Object value, MemoryBuffer buffer, Set<Class<?>> byFields, @Nullable DurableCheck check) {
-        durable = check;
+    void write(Object value, MemoryBuffer buffer, Set<Class<?>> byFields, Purpose purpose) {
+        durable = purpose.durable();
+        kept = purpose.kept();
         unusedReplacers = byFields;
         context.prepare(buffer, null);
         context.writeRef(value);
@@ -107,6 +110,12 @@ final class GraphWriter implements RefWriter {
             return true;
         }
         int id = ids.add(value);
+        if (kept != null && value instanceof Verbatim verbatim) {
+            nesting.enter(id, verbatim.tag);
+            writeVerbatim(buffer, verbatim);
+            nesting.leave();
+            return true;
+        }
         mayLoseFields |= durable != null && durable.visit(value);
         Way way = ways().of(value.getClass());
         mayChange = mayChange || (way.mayChange() && !isProvenEqual(value, way));
@@ -162,8 +171,7 @@ final class GraphWriter implements RefWriter {
             writeHead(buffer, Tag.CONSTANT, layout.type.getName());
             context.writeString(value instanceof Enum<?> constant ? constant.name() : Layout.SINGLETON);
         } else if (way.tag() == Tag.OBJECT || isWrittenByFields(layout)) {
-            writeHead(buffer, Tag.OBJECT, layout.shapeText);
-            writeFields(value, layout);
+            writeObject(buffer, value, layout);
         } else {
             writeHead(buffer, Tag.SELF_WRITTEN, layout.shapeText);
             mayBeUnreadable = true;
@@ -192,19 +200,57 @@ final class GraphWriter implements RefWriter {
         }
     }
 
-    private void writeFields(Object value, Layout layout) {
-        for (Member member : layout.members) {
-            try {
-                Object content = member.access().get(value);
-                Primitive primitive = member.slot().primitive();
-                if (primitive != null) {
-                    primitive.write(context, content);
-                } else {
-                    context.writeRef(content);
-                }
-            } catch (RuntimeException e) {
-                throw located(e, member);
+    private void writeObject(MemoryBuffer buffer, Object value, Layout layout) {
+        UnknownFields unknown = kept == null ? null : kept.apply(value);
+        if (unknown == null) {
+            writeHead(buffer, Tag.OBJECT, layout.shapeText);
+            for (Member member : layout.members) {
+                writeField(value, member);
             }
+            return;
+        }
+        writeHead(buffer, Tag.OBJECT, unknown.shape().text);
+        for (KeptShape.Source source : unknown.shape().sources) {
+            Member member = source.member();
+            if (member != null) {
+                writeField(value, member);
+            } else {
+                writeValue(source.slot().primitive(), unknown.values()[source.saved()]);
+            }
+        }
+    }
+
+    private void writeField(Object value, Member member) {
+        try {
+            writeValue(member.slot().primitive(), member.access().get(value));
+        } catch (RuntimeException e) {
+            throw located(e, member);
+        }
+    }
+
+    private void writeValue(@Nullable Primitive primitive, @Nullable Object value) {
+        if (primitive == null) {
+            context.writeRef(value);
+        } else {
+            primitive.write(context, Objects.requireNonNull(value));
+        }
+    }
+
+    private void writeVerbatim(MemoryBuffer buffer, Verbatim value) {
+        if (value.incomplete) {
+            throw new Unfit("it has a saved field that this node does not know, and whose value it cannot keep");
+        }
+        writeHead(buffer, value.tag, value.name);
+        if (value.tag == Tag.CONSTANT) {
+            writeValue(Primitive.TEXT, value.parts[0]);
+        } else if (value.tag == Tag.JDK) {
+            writeAll(buffer, value.parts);
+        }
+        if (value.elements != null) {
+            writeAll(buffer, value.elements);
+        }
+        for (int i = 0; i < value.slots.size(); i++) {
+            writeValue(value.slots.get(i).primitive(), value.parts[i]);
         }
     }
 
@@ -232,12 +278,7 @@ final class GraphWriter implements RefWriter {
             buffer.writeByte(kinds);
         }
         for (int i = 0; i < values.length; i++) {
-            Primitive primitive = Primitive.at(i, kinds);
-            if (primitive == null) {
-                context.writeRef(values[i]);
-            } else {
-                primitive.write(context, Objects.requireNonNull(values[i]));
-            }
+            writeValue(Primitive.at(i, kinds), values[i]);
         }
     }
 
@@ -277,5 +318,6 @@ final class GraphWriter implements RefWriter {
         mayChange = false;
         mayLoseFields = false;
         durable = null;
+        kept = null;
     }
 }

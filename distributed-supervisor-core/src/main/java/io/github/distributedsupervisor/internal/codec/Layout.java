@@ -93,8 +93,7 @@ final class Layout {
                         field, slot, RecordField.orOrdinary(field), Types.boxed(field.getType()), componentOf(field)));
             }
         }
-        members.sort(Comparator.comparing((Member member) -> member.slot().isComposed())
-                .thenComparing(member -> member.slot().name()));
+        members.sort(Comparator.comparing(Member::slot, Shape.Slot.ORDER));
         this.shape = new Shape(
                 type.getName(), removed, members.stream().map(Member::slot).toList());
         this.shapeText = shape.text();

@@ -25,6 +25,9 @@ final class Mapping {
     /** For each saved field, the loss if the class neither has it nor declares it as removed; otherwise null. */
     final @Nullable Change[] losses;
 
+    /** Names a field that was not saved, unless the saved version has removed it; null when there is none. */
+    final @Nullable String gain;
+
     private final Renames renames;
 
     Mapping(Shape saved, Layout layout, Renames renames) {
@@ -41,6 +44,12 @@ final class Mapping {
         match((old, now) -> now.name().equals(renames.fieldOfToday(layout.type, old.name())));
         this.losses = IntStream.range(0, targets.length).mapToObj(this::lossOf).toArray(Change[]::new);
         this.problem = possibleRename();
+        this.gain = added.stream()
+                .map(member -> member.slot().name())
+                .filter(name -> !saved.removed().contains(name))
+                .findFirst()
+                .map(name -> "the field '" + name + "' of " + layout.type.getName())
+                .orElse(null);
     }
 
     private static boolean has(Shape shape, String name) {

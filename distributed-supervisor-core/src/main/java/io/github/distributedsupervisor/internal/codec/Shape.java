@@ -5,6 +5,7 @@ import java.time.temporal.TemporalAccessor;
 import java.time.temporal.TemporalAmount;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.Date;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +30,10 @@ record Shape(String className, List<String> removed, List<Slot> slots) {
             String type,
             List<String> formerNames,
             @Nullable Primitive primitive) {
+
+        /** The order in which fields are written. */
+        static final Comparator<Slot> ORDER =
+                Comparator.comparing(Slot::isComposed).thenComparing(Slot::name);
 
         Slot(String name, char sort, String type, List<String> formerNames) {
             this(name, sort, type, formerNames, Primitive.named(type));

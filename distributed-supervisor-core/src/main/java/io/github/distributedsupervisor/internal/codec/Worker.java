@@ -63,7 +63,7 @@ final class Worker {
             buffer.writerIndex(0);
             buffer.writeByte(GraphCodec.MARK);
             buffer.writeByte(GraphCodec.FORMAT);
-            writer.write(value, buffer, byFields, purpose.durable());
+            writer.write(value, buffer, byFields, purpose);
             byte[] bytes = buffer.getBytes(0, buffer.writerIndex());
             boolean readsBack = writer.mayBeUnreadable()
                     || writer.mayLoseFields()
@@ -78,7 +78,7 @@ final class Worker {
 
     private @Nullable Difference readBack(Object value, byte[] bytes, Purpose purpose, Changes changes) {
         try {
-            Decoded copy = reader.read(contentOf(bytes), changes);
+            Decoded copy = reader.read(contentOf(bytes), changes, purpose.kept() == null ? null : new FoundFields());
             String problem = Types.fitted(copy, purpose.type()).problem();
             if (problem != null) {
                 throw new Unfit(purpose.isState() ? "the state could not be read again: " + problem : problem);
@@ -102,14 +102,14 @@ final class Worker {
         return reader.find(writer.idOf(written));
     }
 
-    Decoded read(byte[] bytes, Changes changes) {
+    Decoded read(byte[] bytes, Changes changes, @Nullable FoundFields found) {
         try {
-            return reader.read(contentOf(bytes), changes);
+            return reader.read(contentOf(bytes), changes, found);
         } catch (Unfit e) {
             if (!reader.failedInSelfWritten()) {
                 throw e;
             }
-            return readWithStandIns(bytes, changes, e);
+            return readWithStandIns(bytes, changes, found, e);
         } finally {
             reader.finish();
         }
@@ -119,11 +119,11 @@ final class Worker {
      * A class that serializes itself ends the reading when one of its parts cannot be read, although it may lie in a field
      * that is dropped. A second attempt gives it a {@link StandIn} for each such part.
      */
-    private Decoded readWithStandIns(byte[] bytes, Changes changes, Unfit first) {
+    private Decoded readWithStandIns(byte[] bytes, Changes changes, @Nullable FoundFields found, Unfit first) {
         GraphReader second = secondReader != null ? secondReader : secondReaders.get();
         secondReader = second;
         try {
-            return second.read(contentOf(bytes), changes);
+            return second.read(contentOf(bytes), changes, found);
         } catch (RuntimeException e) {
             ForyMessageCodec.rethrowIfFatal(e);
             secondReader = Failures.causeOf(e, ForyException.class) == null ? second : null; // its caches may be wrong

@@ -24,6 +24,13 @@
  * <p>The sender reads a value back, and {@code Comparison} walks through the original and the copy
  * together. Its Javadoc says when the comparison is skipped.
  *
+ * <h2>Unknown fields</h2>
+ *
+ * <p>{@code KeptFields} holds the saved fields of a child's state that its classes lack. Their bytes cannot be copied,
+ * because they refer to names and objects by number. So the values are read, as a {@code Verbatim} where no class takes
+ * them, and written again in a {@code KeptShape}. {@code Successors} compares the {@code Places} of two states to find
+ * the objects to which the values pass. A state without such fields takes none of these steps.
+ *
  * <h2>Events and durable messages</h2>
  *
  * <p>{@code GraphWriter} shows each object of an event to a {@code DurableCheck}, so the check follows what is really

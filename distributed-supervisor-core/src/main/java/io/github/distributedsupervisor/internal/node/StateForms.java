@@ -8,6 +8,7 @@ import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.exception.StateNotReplacedException;
 import io.github.distributedsupervisor.exception.StateNotReplacedException.Reason;
 import io.github.distributedsupervisor.internal.codec.CapturedState;
+import io.github.distributedsupervisor.internal.codec.KeptFields;
 import io.github.distributedsupervisor.internal.codec.StateCodec.Decoded;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
 import io.github.distributedsupervisor.internal.placement.decisions.FailedStarts;
@@ -46,6 +47,10 @@ public record StateForms(ChildTypes types, SizeLimits limits, String node) {
             stateVersion = CapturedState.versionOf(captured.newest());
             Decoded decoded = captured.inspect(codec);
             StateNode tree = ValueTree.of(decoded.value(), codec);
+            if (decoded.problem() != null) { // the tree still names the fields that the classes lack
+                Decoded known = captured.readInto(new KeptFields(/* durable= */ true), codec);
+                decoded = known.problem() == null ? known : decoded;
+            }
             return new SavedState(name, status, version, stateVersion, decoded.value(), tree, decoded.problem());
         } catch (RuntimeException | LinkageError e) {
             String problem = "node '" + node + "' can read nothing of this state: " + FailureText.summaryOf(e);
@@ -101,12 +106,17 @@ public record StateForms(ChildTypes types, SizeLimits limits, String node) {
         }
     }
 
-    /** Like a save of the child, this keeps what a rollback needs of the state of another version. */
+    /** Like a save of the child, this keeps unknown fields, and what a rollback needs of the state of another version. */
     private byte[] encode(ChildRecord record, Stateful<?> stateful, Object state, boolean durable) {
-        byte[] newest = limits.checkState(record.name(), CapturedState.encode(stateful, state, types.codec()));
-        CapturedState.restore(stateful, newest, /* last= */ true, types.codec());
         byte[] saved = ReceiptFrame.stateOf(record.state());
-        byte[] other = saved == null ? null : CapturedState.of(saved).otherThan(stateful.stateVersion(), durable);
+        CapturedState before = saved == null ? null : CapturedState.of(saved);
+        KeptFields kept = new KeptFields(durable);
+        if (before != null && CapturedState.versionOf(before.newest()) == stateful.stateVersion()) {
+            before.keepUnknownFields(kept, types.codec());
+        }
+        byte[] newest = limits.checkState(record.name(), CapturedState.encode(stateful, state, types.codec(), kept));
+        CapturedState.restore(stateful, newest, /* last= */ true, types.codec(), new KeptFields(durable));
+        byte[] other = before == null ? null : before.otherThan(stateful.stateVersion(), durable);
         return new CapturedState(newest, other).toBytes(limits.state());
     }
 

@@ -123,13 +123,13 @@ class ChangedValuesInClusterTest {
                 .withBean(DistributedSupervisorCustomizer.class, () -> version);
     }
 
-    /** The child gets its bonus on the new node, and then moves to the old one, which it prefers. */
+    /** The child gets its bonus on the new node, and then moves to the old one, which it prefers and whose field has another name. */
     private void visitOldNode(BiConsumer<DistributedSupervisor, DistributedSupervisor> check) throws IOException {
         node("new", "public long bonus;").run(first -> {
             DistributedSupervisor updated = active(first);
             updated.startChild(ChildSpec.of("account").name("ada").preferredNode("old"));
             updated.call("ada", 500L, TIMEOUT);
-            node("old", "").run(second -> check.accept(updated, active(second)));
+            node("old", "public long credit;").run(second -> check.accept(updated, active(second)));
         });
     }
 

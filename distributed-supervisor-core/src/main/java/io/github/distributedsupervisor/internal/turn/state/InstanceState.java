@@ -6,6 +6,7 @@ import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.StopReason;
 import io.github.distributedsupervisor.exception.ChildStateUnreadableException;
 import io.github.distributedsupervisor.internal.codec.CapturedState;
+import io.github.distributedsupervisor.internal.codec.KeptFields;
 import io.github.distributedsupervisor.internal.codec.StateCodec;
 import io.github.distributedsupervisor.internal.codec.StateCopies;
 import io.github.distributedsupervisor.internal.support.FailureText;
@@ -43,6 +44,9 @@ public final class InstanceState {
 
     /** The last state of another version. It is saved together with each new state. */
     private byte @Nullable [] otherState;
+
+    /** The saved fields that the child's classes lack; null when there are none. */
+    private @Nullable KeptFields keptFields;
 
     /** The state of a durable child that was captured last, without receipts. */
     private byte @Nullable [] last;
@@ -198,7 +202,9 @@ public final class InstanceState {
     private void restore(CapturedState kept, Stateful<?> stateful) throws Exception {
         try {
             refuseNewer(kept.newest(), stateful);
-            CapturedState.restore(stateful, kept.newest(), kept.other() == null, services.codec());
+            KeptFields fields = new KeptFields(child.isDurable());
+            CapturedState.restore(stateful, kept.newest(), kept.other() == null, services.codec(), fields);
+            keptFields = fields.isEmpty() ? null : fields;
             otherState = kept.otherThan(stateful.stateVersion(), child.isDurable());
         } catch (Throwable e) {
             ending.reportIfFatal(e);
@@ -258,7 +264,8 @@ public final class InstanceState {
         }
         try {
             refuseNewer(CapturedState.of(other).newest(), stateful);
-            return CapturedState.merging(stateful, other, Receipts.stateIn(common), services.codec());
+            keptFields = keptFields != null ? keptFields : new KeptFields(child.isDurable());
+            return CapturedState.merging(stateful, other, Receipts.stateIn(common), services.codec(), keptFields);
         } catch (Throwable e) {
             ending.reportIfFatal(e);
             String why = FailureText.summaryOf(e)
@@ -317,6 +324,7 @@ public final class InstanceState {
         byte[] newest = CapturedState.captureChecked(
                 stateful,
                 services.codec(),
+                keptFields,
                 state -> state.length > services.limits().state()
                         || (last != null && Arrays.equals(last, withOther(state))));
         return withOther(services.limits().checkState(name, newest));
