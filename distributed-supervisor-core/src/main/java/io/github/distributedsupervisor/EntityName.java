@@ -93,6 +93,26 @@ public final class EntityName {
         return Optional.ofNullable(TenantNames.tenantIn(name));
     }
 
+    /**
+     * Compares a name with the {@linkplain SupervisorListener#namePrefix prefix} of a listener.
+     *
+     * @param name a stored name
+     * @param prefix a text with or without the tenant, and with the id escaped or as it was written
+     * @return whether the name begins with it
+     * @since 0.8.0
+     */
+    public static boolean startsWith(String name, String prefix) {
+        if (name.startsWith(prefix) || readable(name).startsWith(prefix)) {
+            return true;
+        }
+        if (!TenantNames.hasTenant(name)) {
+            return false;
+        }
+        String plain = name.substring(0, name.indexOf(':') + 1) + name.substring(name.indexOf(')') + 1);
+        // the id of a shortened name cannot be made readable
+        return startsWith(plain, prefix) || plain.startsWith(escaped(prefix));
+    }
+
     private static InvalidNameException invalid(String type, String id, int room) {
         return new InvalidNameException("invalid id '" + ChildName.excerpt(id) + "' for the type '" + type
                 + "': use a text of 1 to " + (room - PACKED.length()) * 3 / 4 + " bytes in UTF-8");

@@ -1,7 +1,7 @@
 package io.github.distributedsupervisor.internal.support;
 
+import io.github.distributedsupervisor.EntityName;
 import io.github.distributedsupervisor.SupervisorListener;
-import io.github.distributedsupervisor.internal.bridge.NamePrefix;
 import java.util.ArrayDeque;
 import java.util.Objects;
 import java.util.concurrent.Executor;
@@ -45,7 +45,7 @@ final class ListenerQueue {
     }
 
     boolean wants(String child) {
-        return NamePrefix.matches(child, namePrefix);
+        return EntityName.startsWith(child, namePrefix);
     }
 
     synchronized void offer(long extraBytes, Consumer<SupervisorListener> event) {

@@ -8,7 +8,6 @@ import io.github.distributedsupervisor.StartReason;
 import io.github.distributedsupervisor.StopReason;
 import io.github.distributedsupervisor.SupervisorListener;
 import io.github.distributedsupervisor.SupervisorNode;
-import io.github.distributedsupervisor.internal.bridge.NamePrefix;
 import io.github.distributedsupervisor.operations.ChildReport.RunReport;
 import io.github.distributedsupervisor.operations.FailedMessage;
 import io.github.distributedsupervisor.operations.NodeRole;
@@ -59,7 +58,7 @@ final class LateListener implements SupervisorListener {
 
     private void tellOf(String child, Consumer<SupervisorListener> event) {
         SupervisorListener listener = listener();
-        if (NamePrefix.matches(child, listener.namePrefix())) {
+        if (EntityName.startsWith(child, listener.namePrefix())) {
             event.accept(listener);
         }
     }
