@@ -37,7 +37,7 @@ final class KnownNodes {
     private final String settings;
     private final Authority guard;
     private final NodeDirectory.Load load;
-    private final Set<String> types;
+    private final Set<String> registeredTypes;
     private final ClusterTime time;
     private final ConcurrentMap<String, Announcement> others = new ConcurrentHashMap<>();
     private final Set<String> withoutSupervisor = ConcurrentHashMap.newKeySet();
@@ -46,6 +46,7 @@ final class KnownNodes {
     private volatile long version;
     private volatile String bottleneck = "";
     private volatile boolean warmsUp;
+    private Set<String> types;
 
     KnownNodes(NodeDirectory.Parts parts, PartitionTable partitions, ClusterTime time) {
         this.hazelcast = parts.hazelcast();
@@ -55,7 +56,8 @@ final class KnownNodes {
         this.settings = identity.settingsText();
         this.guard = parts.guard();
         this.load = parts.load();
-        this.types = Set.copyOf(parts.types());
+        this.registeredTypes = Set.copyOf(parts.types());
+        this.types = registeredTypes;
         this.time = time;
     }
 
@@ -78,6 +80,12 @@ final class KnownNodes {
 
     void setWarmsUp(boolean now) {
         this.warmsUp = now;
+    }
+
+    synchronized void withhold(Set<String> withheld) {
+        Set<String> offered = new HashSet<>(registeredTypes);
+        offered.removeAll(withheld);
+        types = Set.copyOf(offered);
     }
 
     synchronized void become(NodeState newState) {

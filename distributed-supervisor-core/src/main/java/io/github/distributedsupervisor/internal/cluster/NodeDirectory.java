@@ -102,6 +102,15 @@ public class NodeDirectory {
         return exchange();
     }
 
+    /** Tells all nodes that this one runs all its types but these. */
+    public void withhold(Set<String> types) {
+        known.withhold(types);
+        if (state() != NodeState.ABSENT) {
+            exchange();
+            events.tellOwn(MemberListener::changed);
+        }
+    }
+
     /** The last announcement of each other node. */
     public Collection<Announcement> others() {
         return known.others();
@@ -320,7 +329,7 @@ public class NodeDirectory {
             }
             announceUp(announcement);
         }
-        if (changed || (before != null && before.warmsUp() && !announcement.warmsUp())) {
+        if (changed || (before != null && announcement.offersOtherThan(before))) {
             events.tellOwn(MemberListener::changed);
         }
     }

@@ -48,6 +48,7 @@ public final class ChildTypes {
     private final SizeLimits limits;
     private final @Nullable RestartIntensity usual;
     private volatile Map<String, StoredSpec> declared = Map.of();
+    private volatile Set<String> withheld = Set.of();
     private final Map<Class<?>, List<String>> byInterface = new ConcurrentHashMap<>();
     private final Map<String, TypeKind> kinds = new HashMap<>();
     private final Set<String> urgent = new HashSet<>();
@@ -116,6 +117,17 @@ public final class ChildTypes {
     /** The names of the types in alphabetical order, for log messages and exceptions. */
     public Set<String> known() {
         return new TreeSet<>(factories.keySet());
+    }
+
+    /** The known types that this node offers to run. */
+    public Set<String> offered() {
+        Set<String> types = known();
+        types.removeAll(withheld);
+        return types;
+    }
+
+    public void withhold(Set<String> types) {
+        withheld = Set.copyOf(types);
     }
 
     /** The types that may receive durable messages. A factory need not tell its class, and that of a job does not. */
@@ -274,7 +286,7 @@ public final class ChildTypes {
         onDemand.keySet()
                 .forEach(type -> templates.put(
                         type, Objects.requireNonNull(onDemand(type + ":")).named(type)));
-        return new Declarations(declared, templates, known());
+        return new Declarations(declared, templates, offered());
     }
 
     private byte[] encode(String name, List<@Nullable Object> arguments) {

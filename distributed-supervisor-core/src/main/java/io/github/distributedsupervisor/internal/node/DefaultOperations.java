@@ -11,6 +11,7 @@ import io.github.distributedsupervisor.internal.bridge.FailingRuns;
 import io.github.distributedsupervisor.internal.bridge.Inventory;
 import io.github.distributedsupervisor.internal.bridge.MessageTable;
 import io.github.distributedsupervisor.internal.bridge.NoMessages;
+import io.github.distributedsupervisor.internal.bridge.Redeclaration;
 import io.github.distributedsupervisor.internal.bridge.TenantNames;
 import io.github.distributedsupervisor.internal.bridge.TenantRules;
 import io.github.distributedsupervisor.internal.calls.TenantScope;
@@ -53,6 +54,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -61,7 +63,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /** Answers operators, and passes their actions to the nodes. Runs on the thread of the caller. */
-final class DefaultOperations implements SupervisorOperations, NodeCondition.Source, FailingRuns, Inventory {
+final class DefaultOperations
+        implements SupervisorOperations, NodeCondition.Source, FailingRuns, Inventory, Redeclaration {
 
     private static final Logger LOG = LogText.logger(DefaultOperations.class);
 
@@ -272,6 +275,14 @@ final class DefaultOperations implements SupervisorOperations, NodeCondition.Sou
                     "declare children before the node joins: build it with joinLater(), and then call join()");
         }
         parts.types().declare(specs);
+    }
+
+    @Override
+    public void redeclare(Collection<ChildSpec> specs, Set<String> withheldTypes) {
+        parts.types().withhold(withheldTypes);
+        parts.types().declare(specs);
+        parts.directory().withhold(withheldTypes);
+        parts.declarations().renew();
     }
 
     @Override

@@ -299,7 +299,7 @@ public final class ChildQueries {
                 context.status().report(),
                 host.catalog().counts(),
                 waiting,
-                types.known(),
+                types.offered(),
                 store);
     }
 }

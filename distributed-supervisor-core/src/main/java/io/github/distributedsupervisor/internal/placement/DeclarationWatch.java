@@ -99,7 +99,7 @@ public final class DeclarationWatch {
     // ---- any thread
 
     /** Takes part with the current declarations of this node. */
-    public void begin() {
+    public synchronized void begin() {
         Declarations declarations = types.declarations();
         own = new Own(declarations, DeclarationReplies.of(declarations));
         if (!declarations.children().isEmpty()) {
@@ -107,8 +107,19 @@ public final class DeclarationWatch {
         }
     }
 
+    /** Goes on with changed declarations, if this node takes part. */
+    public synchronized void renew() {
+        Own before = own;
+        if (before != null) {
+            Set<String> names = new HashSet<>(before.declarations().children().keySet());
+            names.addAll(types.declaredChildren().keySet());
+            begin();
+            thread.execute(() -> examine(names));
+        }
+    }
+
     /** From now on, the declarations of this node do not count. */
-    public void end() {
+    public synchronized void end() {
         own = null;
     }
 

@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.internal.transport;
 
 import io.github.distributedsupervisor.internal.placement.decisions.NodeState;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -51,6 +52,11 @@ public record Announcement(
 
     public boolean hasType(String type) {
         return types != null && types.contains(type);
+    }
+
+    /** Whether the node takes other children than before, although its state and version are the same. */
+    public boolean offersOtherThan(Announcement before) {
+        return warmsUp != before.warmsUp || !Objects.equals(types, before.types);
     }
 
     public boolean knowsTenants() {

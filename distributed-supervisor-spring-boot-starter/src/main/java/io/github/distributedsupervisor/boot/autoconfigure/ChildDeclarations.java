@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.boot.autoconfigure;
 
 import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.Shutdown;
+import io.github.distributedsupervisor.boot.internal.OncePerClusterChildren;
 import io.github.distributedsupervisor.boot.internal.children.ChildTypes;
 import io.github.distributedsupervisor.boot.internal.setup.InvalidSupervisorSetupException;
 import io.github.distributedsupervisor.boot.internal.setup.NearestName;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 import org.springframework.util.StringUtils;
 
 /** The children that beans, properties and jobs declare. All are checked before the first one starts. */
@@ -23,6 +25,7 @@ final class ChildDeclarations {
     private final ChildTypes types;
     private final Map<String, ChildSpec> specs = new LinkedHashMap<>();
     private final Map<String, String> origins = new LinkedHashMap<>();
+    private @Nullable OncePerClusterChildren jobs;
 
     ChildDeclarations(ChildTypes types) {
         this.types = types;
@@ -41,7 +44,10 @@ final class ChildDeclarations {
             declarations.addProperties(FurtherSupervisors.childrenOf(supervisor, application.environment()));
         } else {
             declarations.addProperties(application.first().children());
-            application.oncePerCluster().ifAvailable(once -> once.specs().forEach(declarations::addKnown));
+            application.oncePerCluster().ifAvailable(once -> {
+                once.specs().forEach(declarations::addKnown);
+                declarations.jobs = once;
+            });
         }
         return declarations;
     }
@@ -133,8 +139,19 @@ final class ChildDeclarations {
                         .orElseGet(() -> NearestName.actionForUnknownType(type, known)));
     }
 
+    /** Includes the jobs that are switched off, but that a refresh can switch on. */
     Collection<ChildSpec> specs() {
         return specs.values();
+    }
+
+    Set<String> switchedOffTypes() {
+        return jobs == null ? Set.of() : jobs.switchedOffTypes();
+    }
+
+    void onSwitch(Runnable listener) {
+        if (jobs != null) {
+            jobs.onSwitch(listener);
+        }
     }
 
     /** Creates the exception for a child whose arguments cannot be sent to other nodes. */

@@ -12,6 +12,7 @@ import io.github.distributedsupervisor.boot.internal.setup.InvalidSupervisorSetu
 import io.github.distributedsupervisor.exception.ChildAlreadyStartedException;
 import io.github.distributedsupervisor.exception.InvalidMessageException;
 import io.github.distributedsupervisor.internal.bridge.OperatorAccess;
+import io.github.distributedsupervisor.internal.bridge.Redeclaration;
 import io.github.distributedsupervisor.internal.support.BackOff;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.operations.NodeReport;
@@ -54,6 +55,9 @@ final class DeclaredChildren {
     /** The children to start when this node is active. */
     private final Set<ChildSpec> waiting = new LinkedHashSet<>();
 
+    /** The types of the jobs that this node neither declares nor runs now. */
+    private volatile Set<String> switchedOff = Set.of();
+
     private @Nullable ScheduledThreadPoolExecutor executor;
     private @Nullable RenamedJobs renamedJobs;
 
@@ -79,7 +83,15 @@ final class DeclaredChildren {
             return; // a mock in the tests of an application has no operations
         }
         try {
-            operations.declare(declarations.specs());
+            switchedOff = declarations.switchedOffTypes();
+            operations.declare(switchedOn());
+            if (operations instanceof Redeclaration node) {
+                if (!switchedOff.isEmpty()) {
+                    node.redeclare(switchedOn(), switchedOff);
+                }
+                declarations.onSwitch(() -> followSwitches(node));
+                followSwitches(node);
+            }
         } catch (InvalidMessageException e) {
             declarations.specs().forEach(this::requireSendable);
             throw e;
@@ -87,6 +99,26 @@ final class DeclaredChildren {
             LOGGER.warn(
                     "Changed declarations are not noticed, because the supervisor '{}' has joined its cluster already. Build it with joinLater().",
                     supervisor.name());
+        }
+    }
+
+    private List<ChildSpec> switchedOn() {
+        return declarations.specs().stream().filter(this::isSwitchedOn).toList();
+    }
+
+    private boolean isSwitchedOn(ChildSpec spec) {
+        return !switchedOff.contains(spec.type());
+    }
+
+    private synchronized void followSwitches(Redeclaration node) {
+        Set<String> before = switchedOff;
+        switchedOff = declarations.switchedOffTypes();
+        if (!switchedOff.equals(before)) {
+            List<ChildSpec> specs = switchedOn();
+            node.redeclare(specs, switchedOff);
+            specs.stream()
+                    .filter(spec -> before.contains(spec.type()))
+                    .forEach(spec -> later(() -> attempt(spec, firstDelay), Duration.ZERO));
         }
     }
 
@@ -162,7 +194,7 @@ final class DeclaredChildren {
     private void startIfLost(ChildSpec spec, JdbcClusterDatabase rows) {
         String name = spec.name().orElseThrow();
         try {
-            if (rows.hasRow(name)) {
+            if (!isSwitchedOn(spec) || rows.hasRow(name)) {
                 return;
             }
             if (OperatorAccess.get(() -> supervisor.whereis(name)).isEmpty()) {
@@ -201,6 +233,9 @@ final class DeclaredChildren {
     }
 
     private void send(ChildSpec spec, Duration delay) {
+        if (!isSwitchedOn(spec)) {
+            return;
+        }
         CompletableFuture<ChildRef> start;
         try {
             start = supervisor.startChildAsync(spec);

@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
 import io.github.distributedsupervisor.boot.internal.listeners.DurableListeners;
+import io.github.distributedsupervisor.boot.internal.listeners.ScopedListenerProcessor;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -15,5 +16,11 @@ class DurableListenerAutoConfiguration {
     @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
     static DurableListeners supervisorDurableListeners(ConfigurableListableBeanFactory beanFactory) {
         return new DurableListeners(beanFactory);
+    }
+
+    @Bean
+    @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+    static ScopedListenerProcessor supervisorScopedListenerProcessor() {
+        return new ScopedListenerProcessor();
     }
 }

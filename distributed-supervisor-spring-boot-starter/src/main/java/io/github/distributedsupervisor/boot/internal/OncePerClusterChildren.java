@@ -4,6 +4,7 @@ import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.DistributedSupervisorBuilder;
 import java.lang.reflect.Method;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import org.springframework.context.SmartLifecycle;
 
@@ -29,6 +30,20 @@ public interface OncePerClusterChildren {
      * @return the specs; the keys describe the method or bean in error messages
      */
     Map<String, ChildSpec> specs();
+
+    /**
+     * Returns the types of those specs that this node must not start now.
+     *
+     * @return the types of the jobs in scoped beans whose schedules are off
+     */
+    Set<String> switchedOffTypes();
+
+    /**
+     * Sets the one listener for changes of {@link #switchedOffTypes}.
+     *
+     * @param listener runs on the thread that has created the bean anew, and must not block
+     */
+    void onSwitch(Runnable listener);
 
     /**
      * Passes on the scheduled methods that are transactional.

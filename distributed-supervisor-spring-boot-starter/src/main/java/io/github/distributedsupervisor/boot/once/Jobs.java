@@ -7,6 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.scheduling.TaskScheduler;
@@ -16,27 +18,52 @@ import org.springframework.scheduling.config.ScheduledTask;
 final class Jobs {
 
     private final Gate<JobRun> gate = new Gate<>();
-    private final List<Schedule> schedules = new ArrayList<>();
+    private final List<Timetable> timetables = new ArrayList<>();
     private final Map<Schedule, JobScheduler> schedulers = new ConcurrentHashMap<>();
     private final CompletableFuture<@Nullable Void> chosen = new CompletableFuture<>();
 
-    void add(List<Schedule> more) {
-        schedules.addAll(more);
+    /** Finds a scheduler by its qualifier. Null until Spring has chosen its own. */
+    private volatile @Nullable Function<String, TaskScheduler> router;
+
+    Timetable add(List<Schedule> schedules) {
+        Timetable timetable = new Timetable(schedules);
+        timetables.add(timetable);
+        return timetable;
+    }
+
+    void replace(Timetable timetable, List<Schedule> schedules) {
+        schedules.forEach(this::chooseScheduler);
+        synchronized (timetable) {
+            List<Schedule> before = timetable.schedules();
+            timetable.replace(schedules);
+            before.forEach(schedulers::remove);
+        }
+        schedules.stream().filter(each -> schedulerOf(each) == null).forEach(this::chooseScheduler); // beside use()
+    }
+
+    private Stream<Schedule> schedules() {
+        return timetables.stream().flatMap(each -> each.schedules().stream());
     }
 
     List<ScheduledTask> scheduledTasks() {
-        return schedules.stream().map(Schedule::scheduled).toList();
+        return schedules().map(Schedule::scheduled).toList();
     }
 
     /** @param configured the scheduler to which Spring gives its scheduled methods */
     void use(@Nullable TaskScheduler configured, BeanFactory beanFactory) {
-        for (Schedule schedule : schedules) {
-            TaskScheduler scheduler = JobScheduler.find(configured, schedule.scheduler(), beanFactory);
+        router = qualifier -> JobScheduler.find(configured, qualifier, beanFactory);
+        schedules().forEach(this::chooseScheduler);
+        chosen.complete(null);
+    }
+
+    private void chooseScheduler(Schedule schedule) {
+        Function<String, TaskScheduler> known = router;
+        if (known != null) {
+            TaskScheduler scheduler = known.apply(schedule.scheduler());
             // a mock in a test has no clock
             Optional.ofNullable(scheduler.getClock()).map(Clock::getZone).ifPresent(schedule::useZone);
             schedulers.put(schedule, JobScheduler.of(scheduler));
         }
-        chosen.complete(null);
     }
 
     /** Runs a short action, on any thread, as soon as the zones of the schedules are known. */

@@ -40,6 +40,12 @@ class OncePerClusterAutoConfiguration {
         return beans::takes;
     }
 
+    @Bean
+    RefreshListener oncePerClusterRefreshListener(
+            OncePerClusterBeans beans, ConfigurableListableBeanFactory beanFactory) {
+        return new RefreshListener(beans.scopedJobs(), beanFactory);
+    }
+
     @Bean(JobLifecycle.BEAN_NAME)
     JobLifecycle oncePerClusterJobLifecycle(
             OncePerClusterBeans beans, ConfigurableListableBeanFactory beanFactory, Environment environment) {

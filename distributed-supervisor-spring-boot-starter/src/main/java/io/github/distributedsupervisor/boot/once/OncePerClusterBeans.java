@@ -62,6 +62,7 @@ final class OncePerClusterBeans implements OncePerClusterChildren {
     private final Set<Method> methods = new HashSet<>();
     private final Set<String> beansWithJobs = new HashSet<>();
     private final Jobs jobs = new Jobs();
+    private final ScopedJobs scopedJobs = new ScopedJobs(jobs);
     private final List<Map.Entry<Class<?>, Method>> transactional = new ArrayList<>();
     private final List<ListenerMethod> listeners = new ArrayList<>();
 
@@ -84,7 +85,7 @@ final class OncePerClusterBeans implements OncePerClusterChildren {
                         ? ScopedProxyUtils.getOriginalBeanName(defined)
                         : defined;
                 findLifecycle(bean, defined, type);
-                findMethods(bean, type);
+                findMethods(bean, defined, type);
             }
         }
         if (!byName.isEmpty()
@@ -155,17 +156,17 @@ final class OncePerClusterBeans implements OncePerClusterChildren {
         }
     }
 
-    private void findMethods(String bean, Class<?> type) {
+    private void findMethods(String bean, String defined, Class<?> type) {
         if (AnnotationUtils.isCandidateClass(type, OncePerCluster.class)) {
             MethodIntrospector.selectMethods(type, (MetadataLookup<OncePerCluster>)
                             method -> AnnotatedElementUtils.hasAnnotation(method, Bean.class)
                                     ? null // the annotation is meant for the bean
                                     : AnnotatedElementUtils.findMergedAnnotation(method, OncePerCluster.class))
-                    .forEach((method, annotation) -> addMethod(bean, type, method, annotation));
+                    .forEach((method, annotation) -> addMethod(bean, defined, type, method, annotation));
         }
     }
 
-    private void addMethod(String bean, Class<?> type, Method method, OncePerCluster annotation) {
+    private void addMethod(String bean, String defined, Class<?> type, Method method, OncePerCluster annotation) {
         String origin = "the method " + method.getName() + " of the bean '" + bean + "'";
         if (annotation.restartIfStopped()) {
             throw new InvalidSupervisorSetupException(
@@ -186,28 +187,33 @@ final class OncePerClusterBeans implements OncePerClusterChildren {
         JobRules.requireCallable(beanFactory, bean, method, origin);
         methods.add(method);
         boolean inTransaction = annotation.transactional() && JobRules.commitsWithRun(beanFactory, type, method);
-        List<Schedule> schedules =
-                schedules(new ScheduledMethod(beanFactory, bean, method, inTransaction), scheduled, origin);
-        JobRules.requireOnceEver(annotation, schedules, origin);
+        Runnable call = new ScheduledMethod(beanFactory, bean, method, inTransaction);
+        Supplier<List<Schedule>> reader = () -> schedules(call, scheduled, annotation, origin);
+        List<Schedule> schedules = reader.get();
+        boolean scoped = beanFactory.containsBeanDefinition(defined)
+                && !beanFactory.getMergedBeanDefinition(defined).isSingleton();
         if (!beanFactory.containsBean(ScheduledMethodProcessor.BEAN_NAME)) {
             LOG.warn("This node does not run {}, because scheduling is off; @EnableScheduling switches it on", origin);
-        } else if (!schedules.isEmpty()) {
-            jobs.add(schedules);
+        } else if (scoped || !schedules.isEmpty()) {
+            Timetable timetable = jobs.add(schedules);
             active.add(method);
             beansWithJobs.add(bean);
             if (inTransaction) {
                 transactional.add(Map.entry(type, method));
             }
-            add(
+            String name = add(
                     annotation,
                     bean + "." + method.getName(),
                     new Found(
                             origin,
                             arguments -> inTransaction
-                                    ? new ScheduledTransaction(schedules, jobs, type, method)
-                                    : new ScheduledJob(schedules, jobs),
+                                    ? new ScheduledTransaction(timetable, jobs, type, method)
+                                    : new ScheduledJob(timetable, jobs),
                             Shutdown.timeout(Shutdown.DEFAULT_TIMEOUT),
                             true));
+            if (scoped) {
+                scopedJobs.add(new ScopedJobs.ScopedJob(defined, TYPE + name, origin, timetable, reader));
+            }
         }
     }
 
@@ -255,10 +261,12 @@ final class OncePerClusterBeans implements OncePerClusterChildren {
         listeners.forEach(ListenerMethod::requireListeners);
     }
 
-    private List<Schedule> schedules(Runnable call, Set<Scheduled> scheduled, String origin) {
+    private List<Schedule> schedules(
+            Runnable call, Set<Scheduled> scheduled, OncePerCluster annotation, String origin) {
         StringValueResolver placeholders = Placeholders.explaining(beanFactory);
+        List<Schedule> schedules;
         try {
-            return scheduled.stream()
+            schedules = scheduled.stream()
                     .flatMap(each -> Schedule.of(each, placeholders, call).stream())
                     .toList();
         } catch (IllegalArgumentException | ArithmeticException e) {
@@ -266,9 +274,12 @@ final class OncePerClusterBeans implements OncePerClusterChildren {
                     "The schedule of " + origin + " is not valid: " + e.getMessage(),
                     "Correct its @Scheduled, or set the property that it uses.");
         }
+        JobRules.requireOnceEver(annotation, schedules, origin);
+        return schedules;
     }
 
-    private void add(OncePerCluster annotation, String defaultName, Found found) {
+    /** Returns the name of the child. */
+    private String add(OncePerCluster annotation, String defaultName, Found found) {
         if (annotation.onceEver() && !found.scheduled()) {
             throw new InvalidSupervisorSetupException(
                     StringUtils.capitalize(found.origin()) + " has onceEver, but is not a @Scheduled method.",
@@ -282,6 +293,7 @@ final class OncePerClusterBeans implements OncePerClusterChildren {
                             + " have the same name in the cluster, '" + name + "'.",
                     "Give each a name of its own: @OncePerCluster(\"...\").");
         }
+        return name;
     }
 
     private String nameOf(OncePerCluster annotation, String defaultName, String origin) {
@@ -317,6 +329,16 @@ final class OncePerClusterBeans implements OncePerClusterChildren {
     }
 
     @Override
+    public Set<String> switchedOffTypes() {
+        return scopedJobs.switchedOffTypes();
+    }
+
+    @Override
+    public void onSwitch(Runnable listener) {
+        scopedJobs.onSwitch(listener);
+    }
+
+    @Override
     public void forEachTransactional(BiConsumer<Class<?>, Method> action) {
         transactional.forEach(each -> action.accept(each.getKey(), each.getValue()));
     }
@@ -337,6 +359,10 @@ final class OncePerClusterBeans implements OncePerClusterChildren {
 
     Set<String> beansWithJobs() {
         return beansWithJobs;
+    }
+
+    ScopedJobs scopedJobs() {
+        return scopedJobs;
     }
 
     Jobs jobs() {

@@ -45,10 +45,12 @@ class ScheduledJob implements Child, Job, Stateful<String> {
     /** The schedules, by the names of their reminders. */
     private final Map<String, Schedule> schedules = new LinkedHashMap<>();
 
+    private final Timetable timetable;
     private final Jobs jobs;
     private final FirstRuns firstRuns = new FirstRuns();
     private LostRun lostRun = LostRun.NONE;
     private @Nullable ChildContext context;
+    private List<Schedule> adopted = List.of();
     private boolean begun;
 
     /** The run whose successor is not planned yet. */
@@ -56,21 +58,30 @@ class ScheduledJob implements Child, Job, Stateful<String> {
 
     private record Running(Due due, Schedule schedule, long begunNanos) {}
 
-    ScheduledJob(List<Schedule> schedules, Jobs jobs) {
+    ScheduledJob(Timetable timetable, Jobs jobs) {
+        this.timetable = timetable;
         this.jobs = jobs;
-        for (Schedule schedule : schedules) {
+        adopt();
+    }
+
+    private void adopt() {
+        adopted = timetable.schedules();
+        schedules.clear();
+        for (Schedule schedule : adopted) {
             String name = schedule.text();
-            for (int i = 2; this.schedules.containsKey(name); i++) {
+            for (int i = 2; schedules.containsKey(name); i++) {
                 name = schedule.text() + " #" + i;
             }
-            this.schedules.put(name, schedule);
+            schedules.put(name, schedule);
         }
     }
 
     @Override
     public void onStart(ChildContext started) {
         context = started;
-        jobs.whenReady(() -> started.schedule(Duration.ZERO, this::begin));
+        Runnable plan = () -> jobs.whenReady(() -> started.schedule(Duration.ZERO, this::begin));
+        timetable.follow(plan);
+        plan.run();
     }
 
     /**
@@ -78,6 +89,10 @@ class ScheduledJob implements Child, Job, Stateful<String> {
      * first takes over a run of a removed one that is due or unfinished.
      */
     private void begin() {
+        adopt();
+        if (schedules.isEmpty()) {
+            return; // the reminders stay for a node on which the job is switched on
+        }
         Map<String, Instant> planned = context().reminders();
         List<String> removed = planned.keySet().stream()
                 .filter(name -> !schedules.containsKey(name))
@@ -136,6 +151,10 @@ class ScheduledJob implements Child, Job, Stateful<String> {
 
     @Override
     public Decision run(Due due, boolean isRetry) {
+        if (adopted.isEmpty() || !adopted.equals(timetable.schedules())) {
+            context().remind(due.name(), Due.PUT_OFF); // until the child has moved, stopped or planned anew
+            return Decision.DONE;
+        }
         Schedule schedule = schedules.get(due.name());
         if (schedule == null) {
             if (!begun) {

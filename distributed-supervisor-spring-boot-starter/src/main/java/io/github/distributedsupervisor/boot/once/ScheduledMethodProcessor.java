@@ -63,6 +63,15 @@ final class ScheduledMethodProcessor extends ScheduledAnnotationBeanPostProcesso
     }
 
     @Override
+    public Object postProcessAfterInitialization(Object bean, String beanName) {
+        Object processed = super.postProcessAfterInitialization(bean, beanName);
+        if (jobsByClass.containsKey(AopProxyUtils.ultimateTargetClass(bean))) {
+            beans().scopedJobs().created(beanName);
+        }
+        return processed;
+    }
+
+    @Override
     protected void processScheduled(Scheduled scheduled, Method method, Object bean) {
         OncePerCluster once = AnnotatedElementUtils.findMergedAnnotation(method, OncePerCluster.class);
         if (once != null) {

@@ -3,7 +3,6 @@ package io.github.distributedsupervisor.boot.once;
 import io.github.distributedsupervisor.Durable;
 import io.github.distributedsupervisor.boot.internal.jdbc.transactions.TransactionalJob;
 import java.lang.reflect.Method;
-import java.util.List;
 
 /** The child that runs a scheduled method in the transaction that also ends its run. */
 @Durable(transactional = true)
@@ -12,8 +11,8 @@ final class ScheduledTransaction extends ScheduledJob implements TransactionalJo
     private final Class<?> beanClass;
     private final Method method;
 
-    ScheduledTransaction(List<Schedule> schedules, Jobs jobs, Class<?> beanClass, Method method) {
-        super(schedules, jobs);
+    ScheduledTransaction(Timetable timetable, Jobs jobs, Class<?> beanClass, Method method) {
+        super(timetable, jobs);
         this.beanClass = beanClass;
         this.method = method;
     }

@@ -9,7 +9,8 @@
  * application has for it.
  *
  * <p>Each job is a child with a type of its own, so it runs only on nodes that have the job. Its schedule is a reminder
- * that sets itself again after each run.
+ * that sets itself again after each run. The schedules of a scoped bean can change, so {@code ScopedJobs} keeps their
+ * {@code Timetable} up to date. While it is empty, the node withholds the type of the job.
  *
  * <p>Spring must not also run the job. The starter therefore replaces Spring's processors for {@code @Scheduled}
  * methods and lifecycle beans with subclasses that skip whatever has {@code @OncePerCluster}. An aspect would lose the

@@ -31,7 +31,8 @@ class EarlyRunTest {
         Jobs starting = new Jobs();
         starting.add(List.of(hourly));
         starting.gate().open();
-        var instances = List.of(new OpenJobs().create(hourly), new ScheduledJob(List.of(hourly), starting))
+        var instances = List.of(
+                        new OpenJobs().create(hourly), new ScheduledJob(new Timetable(List.of(hourly)), starting))
                 .iterator();
         ChildProbe<ScheduledJob> job =
                 ChildProbe.of(ScheduledJob.class, arguments -> instances.next()).start();

@@ -14,9 +14,9 @@ final class OpenJobs {
     }
 
     ScheduledJob create(Schedule... schedules) {
-        jobs.add(List.of(schedules));
+        Timetable timetable = jobs.add(List.of(schedules));
         jobs.use(new ThreadPoolTaskScheduler(), new StaticListableBeanFactory());
-        return new ScheduledJob(List.of(schedules), jobs);
+        return new ScheduledJob(timetable, jobs);
     }
 
     Gate<JobRun> gate() {

@@ -56,8 +56,8 @@ class SpringBootVersionIT {
         int begin = page.indexOf("@SpringBootApplication\nclass RoomApplication");
         Path source = Files.writeString(
                 folder.resolve("RoomApplication.java"), HEAD + page.substring(begin, page.indexOf("```", begin)));
-        List<String> classPath =
-                new ArrayList<>(Processes.classPathWithout("cache-api.*|jcache.*|caffeine.*|hazelcast-spring.*"));
+        List<String> classPath = new ArrayList<>(
+                Processes.classPathWithout("cache-api.*|jcache.*|caffeine.*|hazelcast-spring.*|spring-cloud.*"));
         String[] arguments = {
             "-proc:none", "-cp", String.join(File.pathSeparator, classPath), "-d", folder.toString(), source.toString()
         };

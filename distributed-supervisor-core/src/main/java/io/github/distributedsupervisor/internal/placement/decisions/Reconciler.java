@@ -292,7 +292,7 @@ public final class Reconciler {
     private static boolean mayMove(ReconcileInput input, ChildRecord record, String host, int moves) {
         ClusterView view = input.view();
         return switch (view.stateOf(host)) {
-            case READY -> mayMoveForBalance(input, record, moves);
+            case READY -> !view.factsOf(host).runs(record.spec().type()) || mayMoveForBalance(input, record, moves);
             case DRAINING -> false; // a move takes much longer while Hazelcast migrates the partitions
             case EVICTING, RESTING -> true;
             case ABSENT, HANGING -> false;

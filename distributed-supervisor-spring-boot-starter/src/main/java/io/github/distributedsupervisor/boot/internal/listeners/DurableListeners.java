@@ -49,6 +49,7 @@ public final class DurableListeners
                 SmartInitializingSingleton {
 
     private static final Logger LOGGER = LogText.logger(DurableListeners.class);
+    private static final Set<String> SCOPES_OF_CALLERS = Set.of("request", "session", "websocket");
 
     private final ConfigurableListableBeanFactory beanFactory;
     private final SingletonSupplier<List<BeanListener>> listeners = SingletonSupplier.of(this::find);
@@ -81,24 +82,43 @@ public final class DurableListeners
     private List<BeanListener> find() {
         List<BeanListener> found = new ArrayList<>();
         for (String name : beanFactory.getBeanNamesForType(Object.class, true, false)) {
-            Class<?> type = classOf(name);
+            // the type of a scoped proxy may not be known yet, so its target stands for it
+            Class<?> type = hasScopedTarget(name) ? null : classOf(name);
             if (type != null
                     && !type.getName().startsWith("org.springframework.boot.")
-                    && !ScopedProxyUtils.isScopedTarget(name)
                     && AnnotationUtils.isCandidateClass(type, DurableEventListener.class)) {
-                found.addAll(BeanListener.allOf(name, type, SingletonSupplier.of(() -> prepare(name))));
+                String bean = ScopedProxyUtils.isScopedTarget(name) ? ScopedProxyUtils.getOriginalBeanName(name) : name;
+                found.addAll(BeanListener.allOf(bean, type, SingletonSupplier.of(() -> prepare(bean))));
             }
         }
         for (BeanListener listener : found) {
             listener.check();
             var unused = keyOf(listener);
-            if (!beanFactory.isSingleton(listener.beanName())) {
-                throw listener.refusal(
-                        "belongs to a child or a prototype",
-                        "Move it to a singleton bean, which can send a message to a child.");
-            }
+            checkScope(listener);
         }
         return found;
+    }
+
+    private boolean hasScopedTarget(String bean) {
+        return beanFactory.containsBeanDefinition(ScopedProxyUtils.getTargetBeanName(bean));
+    }
+
+    private void checkScope(BeanListener listener) {
+        String bean = listener.beanName();
+        String target = ScopedProxyUtils.getTargetBeanName(bean);
+        if (hasScopedTarget(bean) ? beanFactory.isPrototype(target) : !beanFactory.isSingleton(bean)) {
+            throw listener.refusal(
+                    "belongs to a child or a prototype, or to a scoped bean without a proxy",
+                    "Move it to a singleton bean, which can send a message to a child.");
+        }
+        String scope = hasScopedTarget(bean)
+                ? beanFactory.getMergedBeanDefinition(target).getScope()
+                : null;
+        if (scope != null && SCOPES_OF_CALLERS.contains(scope)) {
+            throw listener.refusal(
+                    "belongs to a bean of the scope '" + scope + "', which is not active when an event is delivered",
+                    "Move it to a singleton bean, and put what it needs into the event.");
+        }
     }
 
     private Optional<KeyExpression> keyOf(BeanListener listener) {

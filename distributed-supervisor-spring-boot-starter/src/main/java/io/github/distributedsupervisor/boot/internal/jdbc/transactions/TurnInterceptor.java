@@ -12,6 +12,7 @@ import org.springframework.aop.Advisor;
 import org.springframework.aop.PointcutAdvisor;
 import org.springframework.aop.framework.Advised;
 import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.aop.scope.ScopedObject;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.aop.support.DefaultPointcutAdvisor;
 import org.springframework.transaction.interceptor.TransactionInterceptor;
@@ -88,7 +89,8 @@ public final class TurnInterceptor implements MethodInterceptor {
 
     /** Null if there is none for this method, as with AspectJ's weaving. The transaction then surrounds the whole call. */
     private static @Nullable TurnInterceptor in(Object bean, TransactionalMethods.Found found) {
-        for (Object each = bean; each instanceof Advised proxy; each = AopProxyUtils.getSingletonTarget(proxy)) {
+        Object target = bean instanceof ScopedObject scoped ? scoped.getTargetObject() : bean;
+        for (Object each = target; each instanceof Advised proxy; each = AopProxyUtils.getSingletonTarget(proxy)) {
             for (Advisor advisor : proxy.getAdvisors()) {
                 if (advisor instanceof PointcutAdvisor methods
                         && advisor.getAdvice() instanceof TurnInterceptor interceptor
