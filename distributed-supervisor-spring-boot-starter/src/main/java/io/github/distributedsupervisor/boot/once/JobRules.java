@@ -59,14 +59,23 @@ final class JobRules {
             throw new InvalidSupervisorSetupException(
                     StringUtils.capitalize(origin) + " has a schedule without a period. It would run once in the life"
                             + " of the cluster, and not at each start.",
-                    "If that is intended, write @OncePerCluster(onceEver = true). To run it at the start of each node,"
-                            + " remove @OncePerCluster. Otherwise give it a period or a cron expression.");
+                    "If that is intended, give @OncePerCluster a name and onceEver = true. To run it at the start of each"
+                            + " node, remove @OncePerCluster. Otherwise give it a period or a cron expression.");
         }
         if (!runsOnce && annotation.onceEver() && !schedules.isEmpty()) {
             throw new InvalidSupervisorSetupException(
                     StringUtils.capitalize(origin) + " has onceEver, but its schedule repeats.",
                     "Leave only initialDelay in its @Scheduled, or remove onceEver.");
         }
+    }
+
+    /** The refusal of a {@code onceEver} job that would be named after its bean and method. */
+    static InvalidSupervisorSetupException unnamedOnceEver(String defaultName, String origin) {
+        return new InvalidSupervisorSetupException(
+                StringUtils.capitalize(origin) + " has onceEver, but no name. It would run again when the method or its"
+                        + " bean is renamed.",
+                "Write @OncePerCluster(value = \"" + defaultName + "\", onceEver = true). That is the name it has"
+                        + " had so far, so a job that has already run does not run again.");
     }
 
     /** Without a database, the end of a run is not in any transaction. */

@@ -153,8 +153,9 @@ public @interface OncePerCluster {
     /**
      * For a scheduled method without a period, such as {@code @Scheduled(initialDelay = 0)}: confirms that it runs once in
      * the life of the cluster, and not at each start. After an exception it is retried, with delays that grow to a minute,
-     * until it succeeds, or until its transaction has met a conflict or a limit 400 times. To run it once more, give the
-     * job another name. In the memory set-up, the life of the cluster ends when its last node stops.
+     * until it succeeds, or until its transaction has met a conflict or a limit 400 times. The job needs a
+     * {@linkplain #value name}, which tells that it has run. To run it once more, give it another one.
+     * In the memory set-up, the life of the cluster ends when its last node stops.
      *
      * @return false by default, with which such a method fails the start
      * @since 0.7.0

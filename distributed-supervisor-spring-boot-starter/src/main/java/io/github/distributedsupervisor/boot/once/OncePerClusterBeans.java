@@ -301,6 +301,9 @@ final class OncePerClusterBeans implements OncePerClusterChildren {
             String given = Placeholders.explaining(beanFactory).resolveStringValue(annotation.value());
             String name = StringUtils.hasText(given) ? given : defaultName;
             ChildSpec.of(TYPE).name(name); // checks it
+            if (annotation.onceEver() && !StringUtils.hasText(given)) {
+                throw JobRules.unnamedOnceEver(defaultName, origin);
+            }
             return name;
         } catch (IllegalArgumentException e) {
             throw new InvalidSupervisorSetupException(

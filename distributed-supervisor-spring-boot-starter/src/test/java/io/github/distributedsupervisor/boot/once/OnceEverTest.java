@@ -1,9 +1,12 @@
 package io.github.distributedsupervisor.boot.once;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.boot.applications.Applications;
+import io.github.distributedsupervisor.boot.internal.setup.InvalidSupervisorSetupException;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -11,8 +14,13 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.support.DefaultListableBeanFactory;
+import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.mock.env.MockEnvironment;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.transaction.annotation.Transactional;
 
@@ -55,6 +63,47 @@ class OnceEverTest {
                 default -> {}
             }
         }
+    }
+
+    static class Unnamed {
+        @Scheduled(initialDelay = 0)
+        @OncePerCluster(onceEver = true)
+        void load() {}
+    }
+
+    static class EmptyName {
+        @Scheduled(initialDelay = 0)
+        @OncePerCluster(value = "${name:}", onceEver = true)
+        void load() {}
+    }
+
+    static class Repeated {
+        @Scheduled(cron = "@daily")
+        @OncePerCluster
+        void load() {}
+    }
+
+    private static OncePerClusterBeans jobsOf(Class<?> type) {
+        DefaultListableBeanFactory beans = new DefaultListableBeanFactory();
+        beans.addEmbeddedValueResolver(new MockEnvironment()::resolveRequiredPlaceholders);
+        beans.registerBeanDefinition("prices", new RootBeanDefinition(type));
+        beans.registerBeanDefinition("supervisor", new RootBeanDefinition(DistributedSupervisor.class));
+        beans.registerSingleton(ScheduledMethodProcessor.BEAN_NAME, "scheduling is on");
+        return new OncePerClusterBeans(beans);
+    }
+
+    @ParameterizedTest
+    @ValueSource(classes = {Unnamed.class, EmptyName.class})
+    void needsANameAndIsToldTheOneThatItHadByDefault(Class<?> type) {
+        assertThat(jobsOf(Repeated.class).specs().values())
+                .extracting(spec -> spec.name().orElseThrow())
+                .containsExactly("prices.load");
+
+        assertThatThrownBy(() -> jobsOf(type))
+                .isInstanceOfSatisfying(
+                        InvalidSupervisorSetupException.class,
+                        e -> assertThat(e.action())
+                                .contains("@OncePerCluster(value = \"prices.load\", onceEver = true)"));
     }
 
     @Test
