@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.internal.records;
 
-import com.hazelcast.config.Config;
 import com.hazelcast.config.MapConfig;
 import com.hazelcast.core.HazelcastInstance;
 import io.github.distributedsupervisor.internal.support.LogText;
@@ -35,12 +34,9 @@ public final class NodeEventClaims {
             int backupCount,
             Timer timer,
             BooleanSupplier stopped) {
-        String mapName = supervisor + ".node-events";
-        Config config = hazelcast.getConfig();
-        if (!config.findMapConfig(mapName).getName().equals(mapName)) {
-            config.addMapConfig(new MapConfig(mapName).setBackupCount(backupCount));
-        }
-        this.calls = new GridCalls<>(hazelcast.getMap(mapName), access, Runnable::run, timer);
+        MapConfig own = new MapConfig(supervisor + ".node-events").setBackupCount(backupCount);
+        MapOpener.Opened<String> opened = MapOpener.open(hazelcast, own, any -> {});
+        this.calls = new GridCalls<>(opened.map(), access, Runnable::run, timer);
         this.stopped = stopped;
     }
 

@@ -2,7 +2,6 @@ package io.github.distributedsupervisor.internal.records;
 
 import com.hazelcast.cluster.Member;
 import com.hazelcast.core.HazelcastInstance;
-import com.hazelcast.map.IMap;
 import com.hazelcast.map.LocalMapStats;
 import com.hazelcast.nio.serialization.HazelcastSerializationException;
 import com.hazelcast.partition.PartitionService;
@@ -39,7 +38,7 @@ public final class Registry extends GridRecords {
     public record Place(
             HazelcastInstance hazelcast, MapAccess access, String supervisor, int backupCount, boolean stored) {
 
-        private IMap<String, RecordValue> open() {
+        private MapOpener.Opened<RecordValue> open() {
             return RegistryMap.open(hazelcast, supervisor, backupCount, stored);
         }
     }
@@ -50,10 +49,19 @@ public final class Registry extends GridRecords {
      * @param stopped when true, failed reads are no longer repeated
      */
     public Registry(Place place, Executor executor, Timer timer, BooleanSupplier stopped) {
-        super(place.open(), place.access(), executor, timer, stopped);
+        this(place, place.open(), executor, timer, stopped);
+    }
+
+    private Registry(
+            Place place,
+            MapOpener.Opened<RecordValue> opened,
+            Executor executor,
+            Timer timer,
+            BooleanSupplier stopped) {
+        super(opened.map(), place.access(), executor, timer, stopped);
         this.hazelcast = place.hazelcast();
 
-        this.backups = RegistryMap.backups(hazelcast, place.supervisor());
+        this.backups = opened.config().getTotalBackupCount(); // the application may have configured more
         this.partitions = hazelcast.getPartitionService();
         this.all = new ManyRecords(map, partitions);
         this.access = place.access();

@@ -1,13 +1,11 @@
 package io.github.distributedsupervisor.internal.records;
 
-import com.hazelcast.config.Config;
 import com.hazelcast.config.EvictionPolicy;
 import com.hazelcast.config.InMemoryFormat;
 import com.hazelcast.config.MapConfig;
 import com.hazelcast.config.MapStoreConfig;
 import com.hazelcast.config.MergePolicyConfig;
 import com.hazelcast.core.HazelcastInstance;
-import com.hazelcast.map.IMap;
 import io.github.distributedsupervisor.exception.UnfitHazelcastException;
 import io.github.distributedsupervisor.exception.UnfitHazelcastException.Reason;
 import java.util.HashSet;
@@ -25,36 +23,23 @@ public final class RegistryMap {
 
     private RegistryMap() {}
 
-    static IMap<String, RecordValue> open(
+    static MapOpener.Opened<RecordValue> open(
             HazelcastInstance hazelcast, String supervisor, int backupCount, boolean stored) {
-        String mapName = nameOf(supervisor);
-        Config config = hazelcast.getConfig();
-        MapConfig configured = config.findMapConfig(mapName);
-        if (configured.getName().equals(mapName)) {
-            refuseLossy(mapName, configured, backupCount);
-            refuseOtherStore(configured, stored);
-        } else {
-            MapConfig own = new MapConfig(mapName)
-                    .setInMemoryFormat(InMemoryFormat.BINARY)
-                    .setBackupCount(backupCount)
-                    .setMergePolicyConfig(new MergePolicyConfig().setPolicy(RecordMergePolicy.class.getName()));
-            if (stored) {
-                own.setMapStoreConfig(mark());
-            }
-            config.addMapConfig(own);
-            // a matching pattern in the original configuration takes precedence over a map that is added later
-            refuseLossy(mapName, config.findMapConfig(mapName), backupCount);
+        String mapName = supervisor + ".children";
+        MapConfig own = new MapConfig(mapName)
+                .setInMemoryFormat(InMemoryFormat.BINARY)
+                .setBackupCount(backupCount)
+                .setMergePolicyConfig(new MergePolicyConfig().setPolicy(RecordMergePolicy.class.getName()));
+        if (stored) {
+            own.setMapStoreConfig(mark());
         }
-        return hazelcast.getMap(mapName);
-    }
-
-    private static String nameOf(String supervisor) {
-        return supervisor + ".children";
-    }
-
-    /** How many backups the open map has. The application may have configured more than {@code backup-count}. */
-    static int backups(HazelcastInstance hazelcast, String supervisor) {
-        return hazelcast.getConfig().findMapConfig(nameOf(supervisor)).getTotalBackupCount();
+        // a matching pattern in the original configuration takes precedence over a map that is added later
+        return MapOpener.open(hazelcast, own, applying -> {
+            refuseLossy(mapName, applying, backupCount);
+            if (applying.getName().equals(mapName)) {
+                refuseOtherStore(applying, stored);
+            }
+        });
     }
 
     /** Notes the change of a record that this member owns. Called on partition threads. */

@@ -6,6 +6,7 @@ import com.hazelcast.cluster.Member;
 import com.hazelcast.cluster.impl.MemberImpl;
 import com.hazelcast.config.Config;
 import com.hazelcast.core.HazelcastInstance;
+import com.hazelcast.core.LifecycleService;
 import com.hazelcast.map.IMap;
 import com.hazelcast.partition.Partition;
 import com.hazelcast.partition.PartitionService;
@@ -66,10 +67,16 @@ final class SimulatedHazelcast {
             case "getPartition" -> partitions[Simulation.partitionOf((String) arguments[0])];
             default -> throw new UnsupportedOperationException(method);
         });
+        LifecycleService lifecycle = stub(LifecycleService.class, (method, arguments) -> switch (method) {
+            case "addLifecycleListener" -> new UUID(0, 0); // the simulation reports its merges itself
+            case "removeLifecycleListener", "isRunning" -> true;
+            default -> throw new UnsupportedOperationException(method);
+        });
         Map<String, Object> context = new Demotion();
         this.instance = stub(HazelcastInstance.class, (method, arguments) -> switch (method) {
             case "getCluster" -> cluster;
             case "getPartitionService" -> service;
+            case "getLifecycleService" -> lifecycle;
             case "getMap" -> map;
             case "getConfig" -> CONFIG;
             case "getUserContext" -> context;
