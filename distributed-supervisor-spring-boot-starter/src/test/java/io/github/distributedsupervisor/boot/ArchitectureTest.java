@@ -47,6 +47,7 @@ class ArchitectureTest {
      */
     private static final Set<String> WAITS_AND_QUEUES = Set.of(
             "AsyncJobInterceptor", // the work of a job, until the node ends
+            "AvailabilityAnnouncer", // one repeated look
             "ClusterTls", // one repeated check of the certificates
             "CommitCheck", // a second connection, at the start: 4 s
             "ConnectionBorrower", // the time limit of the data source; a thread for each one that waits
@@ -171,7 +172,7 @@ class ArchitectureTest {
         assertThat(places)
                 .as("waits and queues; state the bound of a new one in WAITS_AND_QUEUES, then count it here")
                 .allMatch(WAITS_AND_QUEUES::contains)
-                .hasSize(17);
+                .hasSize(18);
     }
 
     private static boolean makesQueue(JavaCall<?> call) {

@@ -8,16 +8,17 @@ import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.AvailabilityState;
 import org.springframework.boot.availability.LivenessState;
 import org.springframework.boot.availability.ReadinessState;
+import org.springframework.core.Ordered;
 
 /**
  * Spring's availability, which is also broken or refuses traffic while the supervisor objects. The reason is the source
  * of the last change.
  *
- * <p>The objections are asked for each time, and are not published. An event that ended one could undo a refusal of
- * Spring or the application, and would run the application's listeners for its start again. A thread that published
- * them might not survive an {@code OutOfMemoryError}.
+ * <p>The objections are asked for each time, because a thread might not survive an {@code OutOfMemoryError}. They are kept
+ * apart from what Spring and the application publish, so the end of one never undoes their refusal.
+ * {@link AvailabilityAnnouncer} tells the listeners of the result.
  */
-final class SupervisorAvailability extends ApplicationAvailabilityBean {
+final class SupervisorAvailability extends ApplicationAvailabilityBean implements Ordered {
 
     private final Supplier<Optional<String>> whyNotLive;
     private final Supplier<Optional<String>> whyNotReady;
@@ -28,8 +29,31 @@ final class SupervisorAvailability extends ApplicationAvailabilityBean {
     }
 
     @Override
+    public void onApplicationEvent(AvailabilityChangeEvent<?> event) {
+        if (!(event instanceof AvailabilityAnnouncer.Announcement)) {
+            super.onApplicationEvent(event);
+        }
+    }
+
+    /** It knows of a change before any other listener hears of it. */
+    @Override
+    public int getOrder() {
+        return HIGHEST_PRECEDENCE;
+    }
+
+    @Override
+    public boolean supportsAsyncExecution() {
+        return false;
+    }
+
+    /** Returns the last event of Spring or the application. */
+    <S extends AvailabilityState> @Nullable AvailabilityChangeEvent<S> lastPublished(Class<S> stateType) {
+        return super.getLastChangeEvent(stateType);
+    }
+
+    @Override
     public <S extends AvailabilityState> @Nullable AvailabilityChangeEvent<S> getLastChangeEvent(Class<S> stateType) {
-        AvailabilityChangeEvent<S> published = super.getLastChangeEvent(stateType);
+        AvailabilityChangeEvent<S> published = lastPublished(stateType);
         if (published == null) {
             return null;
         }

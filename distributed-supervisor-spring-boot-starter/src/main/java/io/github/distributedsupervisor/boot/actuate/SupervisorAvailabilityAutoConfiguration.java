@@ -8,6 +8,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.boot.availability.ApplicationAvailability;
 import org.springframework.boot.availability.ApplicationAvailabilityBean;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.core.env.Environment;
@@ -29,5 +30,10 @@ class SupervisorAvailabilityAutoConfiguration {
         boolean refusesTraffic =
                 environment.getProperty("management.health.supervisor-readiness.enabled", Boolean.class, true);
         return new SupervisorAvailability(probe::whyNotLive, refusesTraffic ? probe::whyNotReady : Optional::empty);
+    }
+
+    @Bean
+    AvailabilityAnnouncer supervisorAvailabilityAnnouncer(ConfigurableApplicationContext context) {
+        return new AvailabilityAnnouncer(context);
     }
 }

@@ -24,7 +24,9 @@ import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -34,11 +36,13 @@ import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.availability.ApplicationAvailability;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
+import org.springframework.boot.availability.AvailabilityState;
 import org.springframework.boot.availability.LivenessState;
 import org.springframework.boot.availability.ReadinessState;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.event.EventListener;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /** Spring's own probes, without a setting. */
@@ -66,7 +70,14 @@ class ProbesTest {
     }
 
     @EnableAutoConfiguration
-    static class WithEntity {}
+    static class WithEntity {
+        final List<AvailabilityState> heard = new CopyOnWriteArrayList<>();
+
+        @EventListener
+        void on(AvailabilityChangeEvent<?> event) {
+            heard.add(event.getState());
+        }
+    }
 
     @AfterEach
     void stop() {
@@ -154,6 +165,8 @@ class ProbesTest {
         await().until(() -> status(node, "readiness") == 503);
         assertThat(status(node, "named")).isEqualTo(503);
         assertThat(status(node, "liveness")).isEqualTo(200);
+        List<AvailabilityState> heard = node.getBean(WithEntity.class).heard;
+        await().untilAsserted(() -> assertThat(heard).endsWith(ReadinessState.REFUSING_TRAFFIC));
 
         AvailabilityChangeEvent.publish(node, ReadinessState.REFUSING_TRAFFIC);
         nameOtherNode(node, "of another version");
@@ -165,6 +178,7 @@ class ProbesTest {
         runOutOfMemory(member);
         assertThat(status(node, "liveness")).isEqualTo(503);
         assertThat(status(node, "readiness")).isEqualTo(503);
+        await().until(() -> heard.contains(LivenessState.BROKEN));
     }
 
     @Tag("slow")
