@@ -1,21 +1,18 @@
 package io.github.distributedsupervisor.internal.transport;
 
-import java.io.IOException;
 import java.net.Socket;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
-import java.security.KeyStore;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.security.PublicKey;
-import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.security.spec.ECGenParameterSpec;
 import java.util.HexFormat;
 import java.util.function.Predicate;
-import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.TrustManager;
@@ -55,17 +52,12 @@ public final class ProcessKey {
     /** Returns a context that shows this key, and accepts the keys whose ids pass the test at the time of a handshake. */
     public SSLContext context(Predicate<String> trusted) {
         try {
-            char[] password = id.toCharArray(); // the store never leaves this method
-            KeyStore store = KeyStore.getInstance("JKS"); // PKCS12 would spend 200 ms on protecting the key
-            store.load(null, null);
-            store.setKeyEntry("node", pair.getPrivate(), password, new Certificate[] {SelfSigned.certificate(pair)});
-            KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-            keys.init(store, password);
+            KeyManager own = new OnlyKey(pair.getPrivate(), (X509Certificate) SelfSigned.certificate(pair));
             SSLContext context = SSLContext.getInstance("TLSv1.3");
-            context.init(keys.getKeyManagers(), new TrustManager[] {new ByHash(trusted)}, null);
+            context.init(new KeyManager[] {own}, new TrustManager[] {new ByHash(trusted)}, null);
             context.getServerSessionContext().setSessionTimeout(1); // a resumed session would skip the test
             return context;
-        } catch (GeneralSecurityException | IOException e) {
+        } catch (GeneralSecurityException e) {
             throw new IllegalStateException("this JVM cannot use TLS 1.3 with a P-256 key", e);
         }
     }

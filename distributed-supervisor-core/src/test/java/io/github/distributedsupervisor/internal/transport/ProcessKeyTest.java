@@ -7,8 +7,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
+import java.security.Provider;
+import java.security.Security;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class ProcessKeyTest {
@@ -23,6 +28,42 @@ class ProcessKeyTest {
                 .doesNotThrowAnyException();
         assertThatThrownBy(() -> TlsChecks.checkContext(key.context(other::equals)))
                 .hasMessageContaining("no node of this database has the key " + key.id());
+    }
+
+    /** With {@code enable_jks}, Bouncy Castle FIPS puts a store before the JDK's that takes no private keys. */
+    @Test
+    void usesNoKeyStore() {
+        Thread test = Thread.currentThread();
+        List<String> stores = new ArrayList<>();
+        Provider watching = new Provider("watching", "1", "notes the key stores that the test asks for") {
+            @Override
+            public @Nullable Service getService(String type, String algorithm) {
+                if (type.equals("KeyStore") && Thread.currentThread().equals(test)) {
+                    stores.add(algorithm);
+                }
+                return null;
+            }
+        };
+        ProcessKey key = ProcessKey.generate();
+        Security.insertProviderAt(watching, 1);
+        try {
+            TlsChecks.checkContext(key.context(key.id()::equals));
+        } finally {
+            Security.removeProvider(watching.getName());
+        }
+
+        assertThat(stores).isEmpty();
+    }
+
+    @Test
+    void keyIsOfferedUnderTheNamesOfItsTypeInEachProvider() throws GeneralSecurityException {
+        KeyPair pair = KeyPairGenerator.getInstance("EC").generateKeyPair();
+        OnlyKey key = new OnlyKey(pair.getPrivate(), (X509Certificate) SelfSigned.certificate(pair));
+
+        assertThat(key.chooseEngineServerAlias("EC", null, null)).isNotNull();
+        assertThat(key.chooseEngineServerAlias("EC/secp256r1", null, null)).isNotNull();
+        assertThat(key.chooseEngineClientAlias(new String[] {"RSA", "EC/secp384r1"}, null, null))
+                .isNull();
     }
 
     /** The length of a signature varies, and with it the form of the lengths around it. */
