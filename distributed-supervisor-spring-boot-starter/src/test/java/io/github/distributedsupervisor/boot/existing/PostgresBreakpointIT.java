@@ -13,7 +13,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.test.annotation.DirtiesContext;
 import org.springframework.test.context.bean.override.mockito.MockitoBean;
 
-/** The settings that the manual advises for a debugger. */
+/** The settings that the manual advises for a debugger that attaches later. */
 @DirtiesContext
 @EnabledIfSystemProperty(named = "postgresql.url", matches = ".+")
 @SpringBootTest(

@@ -6,6 +6,7 @@ import io.github.distributedsupervisor.Quorum;
 import io.github.distributedsupervisor.Restart;
 import io.github.distributedsupervisor.RestartBackOff;
 import io.github.distributedsupervisor.RestartIntensity;
+import io.github.distributedsupervisor.boot.internal.Debugger;
 import io.github.distributedsupervisor.internal.bridge.MessagePolicies;
 import io.github.distributedsupervisor.internal.bridge.MessagePolicy;
 import io.github.distributedsupervisor.internal.cluster.database.FailoverTime;
@@ -37,7 +38,7 @@ import org.springframework.util.unit.DataSize;
  * @param role 'node', or 'client' for a process that runs no child, job or listener. A client needs a database. Applies
  *     to all supervisors.
  * @param callTimeout Default timeout of a call. Unless set, it outlasts a failover: cluster.heartbeat-timeout, two
- *     leases and 4 s.
+ *     leases and 4 s. In a JVM that was started under a debugger, it is at least 10 minutes.
  * @param startTimeout Longest wait for the start or termination of a child.
  * @param handoffTimeout Longest wait of a move for the child's current message. The move is then retried later.
  * @param drainTimeout Longest wait of a shutdown for the children to move to other nodes.
@@ -139,7 +140,9 @@ public record SupervisorProperties(
     }
 
     public Duration callTimeoutOrDefault() {
-        return callTimeout != null ? callTimeout : FailoverTime.callTimeout(cluster.heartbeatTimeout(), lease);
+        return callTimeout != null
+                ? callTimeout
+                : Debugger.allowFor(FailoverTime.callTimeout(cluster.heartbeatTimeout(), lease));
     }
 
     /**

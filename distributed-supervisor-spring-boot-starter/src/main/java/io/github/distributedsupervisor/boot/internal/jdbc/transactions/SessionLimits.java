@@ -1,10 +1,12 @@
 package io.github.distributedsupervisor.boot.internal.jdbc.transactions;
 
 import io.github.distributedsupervisor.Child;
+import io.github.distributedsupervisor.boot.internal.Debugger;
 import io.github.distributedsupervisor.internal.bridge.DurableListener;
 import io.github.distributedsupervisor.internal.support.LogText;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -44,7 +46,9 @@ final class SessionLimits {
                 : owner instanceof TransactionalJob ? JOB_SECONDS : USUAL_SECONDS;
         this.rows = rows;
         this.timeoutSeconds = timeoutSeconds;
-        this.idleSeconds = timeoutSeconds > 0 ? timeoutSeconds : usual;
+        this.idleSeconds = timeoutSeconds > 0
+                ? timeoutSeconds
+                : (int) Debugger.allowFor(Duration.ofSeconds(usual)).toSeconds();
     }
 
     /** Makes the timeout of a transaction hold on a silent connection, where a cancellation has no effect. */
