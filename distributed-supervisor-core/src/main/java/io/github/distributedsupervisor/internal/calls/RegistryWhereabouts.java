@@ -185,6 +185,10 @@ public final class RegistryWhereabouts implements Whereabouts {
 
     private CompletableFuture<Found> interpret(
             String name, @Nullable ChildRecord record, @Nullable StoredSpec creates) {
+        StoredSpec spec = record != null && record.live() ? record.spec() : creates;
+        if (spec != null && directory.isStopped() && !isTypeKnown(spec.type())) {
+            return CompletableFuture.completedFuture(Found.refused("has executed nothing: " + NodeDirectory.STOPPED));
+        }
         if (record == null || !record.live()) {
             Search search =
                     record == null ? records.searchWithoutHint(directory.coordinatorOf(name) != null) : Search.NOWHERE;

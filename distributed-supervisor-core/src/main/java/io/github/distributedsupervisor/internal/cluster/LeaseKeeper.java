@@ -98,6 +98,22 @@ public final class LeaseKeeper {
         return policy.start(takesChildren, first);
     }
 
+    /** Asks for a lease again after {@link LeasePolicy#retire}. Completes like {@link #start}. */
+    public CompletableFuture<Boolean> comeBack() {
+        return CompletableFuture.runAsync(this::noteResignation, thread)
+                .thenComposeAsync(noted -> policy.comeBack(), Runnable::run);
+    }
+
+    /** Others may have taken over since, as after the loss of a lease. But that is no reason for a warning. */
+    private void noteResignation() {
+        if (policy.hasResigned()) {
+            gracePeriod.begin(time.millis());
+            if (shouldStopChildren()) {
+                children.stop();
+            }
+        }
+    }
+
     /** Ends the lease until {@link #resume}, because this node is about to join another cluster. */
     public void suspend() {
         synchronized (lock) {
@@ -313,13 +329,15 @@ public final class LeaseKeeper {
     }
 
     private void stopChildren(String why) {
-        boolean stops;
-        synchronized (lock) {
-            stops = gracePeriod.shouldStopChildren();
-        }
-        if (stops) {
+        if (shouldStopChildren()) {
             LOG.warn("this node stops its children: {}", why);
             children.stop();
+        }
+    }
+
+    private boolean shouldStopChildren() {
+        synchronized (lock) {
+            return gracePeriod.shouldStopChildren();
         }
     }
 

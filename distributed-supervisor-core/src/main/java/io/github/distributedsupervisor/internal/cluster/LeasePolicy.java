@@ -55,12 +55,17 @@ public abstract class LeasePolicy {
     }
 
     /**
-     * Called when this node has handed off its children for good. Any thread.
+     * Called when this node has handed off its children, for good or until it {@linkplain #comeBack comes back}. Any thread.
      *
      * @param closes whether it also calls no children any more
      * @return completes when the others need not wait for this node
      */
     public CompletableFuture<?> retire(boolean closes) {
+        return CompletableFuture.completedFuture(true);
+    }
+
+    /** Undoes {@link #retire}. Completes like {@link #start}. Any thread. */
+    protected CompletableFuture<Boolean> comeBack() {
         return CompletableFuture.completedFuture(true);
     }
 

@@ -4,6 +4,7 @@ import com.hazelcast.cluster.Address;
 import com.hazelcast.core.HazelcastInstance;
 import io.github.distributedsupervisor.ChildStatus;
 import io.github.distributedsupervisor.SupervisorNode;
+import io.github.distributedsupervisor.exception.NodeUnavailableException;
 import io.github.distributedsupervisor.internal.placement.decisions.ClusterView;
 import io.github.distributedsupervisor.internal.placement.decisions.NodeState;
 import io.github.distributedsupervisor.internal.placement.decisions.PartitionOwnerPlacement;
@@ -41,6 +42,9 @@ public class NodeDirectory {
     public static final String NONE_FOR_CLIENT =
             "this process is a client, and no node of its cluster is active. Look at the logs of the nodes, and compare their distributed-supervisor.name with that of this client";
 
+    public static final String STOPPED =
+            "the application context of this node is stopped or paused, and no other node can run the child. Call start() or restart() on the context, or start another node";
+
     private final boolean client;
     private final PartitionTable partitions;
     private final Transport transport;
@@ -50,6 +54,7 @@ public class NodeDirectory {
     private final Authority guard;
     private final KnownNodes known;
     private final ClusterTime time;
+    private volatile boolean stopped;
 
     /** What this node announces about its own work. Any thread. */
     public interface Load {
@@ -148,8 +153,28 @@ public class NodeDirectory {
         return guard.databaseFails();
     }
 
-    /** Throws an exception on a standby, which knows nothing about the children. */
+    /** Notes whether the application of this node is stopped or paused. */
+    public void setStopped(boolean now) {
+        stopped = now;
+    }
+
+    public boolean isStopped() {
+        return stopped;
+    }
+
+    /** Whether the application is stopped, and no other node can have children. */
+    public boolean isStoppedAlone() {
+        return stopped
+                && known.others().stream()
+                        .filter(other -> isMember(other.node()))
+                        .allMatch(other -> other.state() == NodeState.ABSENT || other.state() == NodeState.RESTING);
+    }
+
+    /** Throws an exception on a standby, which knows nothing about the children, and while no child can answer a stopped node. */
     public void requireAccess() {
+        if (isStoppedAlone()) {
+            throw new NodeUnavailableException(STOPPED);
+        }
         guard.requireAccess();
     }
 

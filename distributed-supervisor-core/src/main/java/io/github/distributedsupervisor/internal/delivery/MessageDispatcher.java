@@ -101,6 +101,9 @@ public final class MessageDispatcher {
     }
 
     private void add(Hint hint, boolean isNew, boolean creates) {
+        if (context.directory().isStoppedAlone()) {
+            return; // the first sweep of a node that runs finds the message
+        }
         synchronized (this) {
             Hint earlier = open.putIfAbsent(hint.receiver, hint);
             if (earlier != null) {

@@ -87,10 +87,11 @@ final class Undelivered {
         return false;
     }
 
-    /** A client leaves that to the sweeps of the nodes, because it may be the only process that misses the receiver. */
+    /** A client or a stopped node leaves that to the sweeps of others, because it may be the only process that misses the receiver. */
     private boolean decides() {
         return parts.context().saves().outage() == null
-                && !parts.context().directory().isClient();
+                && !parts.context().directory().isClient()
+                && !parts.context().directory().isStopped();
     }
 
     /** Only a node with the type can tell whether it starts on demand. A declared child is about to start. */

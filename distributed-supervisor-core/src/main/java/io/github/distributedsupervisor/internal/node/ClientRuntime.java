@@ -68,6 +68,14 @@ final class ClientRuntime implements LocalNode {
     public void endWarmUp() {}
 
     @Override
+    public boolean pause(Duration timeout) {
+        return true;
+    }
+
+    @Override
+    public void resume() {}
+
+    @Override
     public boolean hasJoined() {
         return false;
     }

@@ -15,6 +15,7 @@ import io.github.distributedsupervisor.exception.ChildNotFoundException;
 import io.github.distributedsupervisor.exception.ChildUnavailableException;
 import io.github.distributedsupervisor.exception.NodeUnavailableException;
 import io.github.distributedsupervisor.exception.SupervisorException;
+import io.github.distributedsupervisor.internal.bridge.Pausable;
 import io.github.distributedsupervisor.internal.bridge.WarmUp;
 import io.github.distributedsupervisor.internal.calls.Channels;
 import io.github.distributedsupervisor.internal.calls.Messenger;
@@ -68,7 +69,7 @@ import org.jspecify.annotations.Nullable;
  * Implements the public API: checks arguments, delegates to the other classes, and converts their replies into results
  * and exceptions.
  */
-public final class DefaultSupervisor implements DistributedSupervisor, WarmUp {
+public final class DefaultSupervisor implements DistributedSupervisor, WarmUp, Pausable {
 
     private final String name;
     final Parts parts;
@@ -426,6 +427,16 @@ public final class DefaultSupervisor implements DistributedSupervisor, WarmUp {
     @Override
     public void endWarmUp() {
         parts.node().endWarmUp();
+    }
+
+    @Override
+    public boolean pause(Duration timeout) {
+        return parts.node().pause(timeout);
+    }
+
+    @Override
+    public void resume() {
+        parts.node().resume();
     }
 
     @Override

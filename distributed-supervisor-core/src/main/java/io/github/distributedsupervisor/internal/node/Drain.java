@@ -4,6 +4,7 @@ import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
 import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.host.DrainTime;
+import io.github.distributedsupervisor.internal.host.HostedChild;
 import io.github.distributedsupervisor.internal.placement.decisions.NodeState;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.Threads;
@@ -40,6 +41,8 @@ public final class Drain {
     private volatile boolean refused;
     /** Whether the application still serves requests, so that a child which cannot move must keep running. */
     private volatile boolean serving;
+    /** Whether this node may start again, so that even a temporary child keeps its record. */
+    private volatile boolean pausing;
     /** When the children must have left. */
     private volatile long deadline;
 
@@ -79,6 +82,16 @@ public final class Drain {
             LOG.warn("this node keeps its children, because no other node can take them now");
             return takeAgain().thenApplyAsync(ready -> false, thread);
         }
+        return handOffAndRest();
+    }
+
+    /** Like {@link #rest}, but children that no node can take are stopped, and wait in their records. */
+    CompletableFuture<Boolean> pause(Duration timeout) {
+        pausing = true;
+        return begin(timeout).thenComposeAsync(known -> handOffAndRest(), thread);
+    }
+
+    private CompletableFuture<Boolean> handOffAndRest() {
         return handOffChildren()
                 .thenComposeAsync(empty -> announce(NodeState.RESTING).thenApplyAsync(told -> empty, thread), thread);
     }
@@ -243,9 +256,21 @@ public final class Drain {
             return CompletableFuture.completedFuture(false);
         }
         if (!serving && isAlone()) {
-            threads.control().execute(() -> host.all().forEach(host.stops()::stopForShutdown));
+            threads.control().execute(() -> host.all().forEach(this::stopAlone));
         }
         return after(STEP_MILLIS).thenComposeAsync(done -> awaitChildrenGone(), thread);
+    }
+
+    private void stopAlone(HostedChild child) {
+        if (!pausing) {
+            host.stops().stopForShutdown(child);
+        } else if (child.settled() && !child.leaving()) { // otherwise the next step looks again
+            release(child);
+        }
+    }
+
+    private void release(HostedChild child) {
+        host.stops().release(child.name, 0, null, true, reply -> {});
     }
 
     /**
@@ -263,17 +288,16 @@ public final class Drain {
                 .thenComposeAsync(known -> after(LINGER_MILLIS), thread);
     }
 
-    /** Takes children again after {@link #rest}. Completes when the others know, after a second at the latest. */
+    /** Takes children again after {@link #rest} or {@link #pause}. Completes when the others know, after a second at the latest. */
     public CompletableFuture<Boolean> takeAgain() {
+        pausing = false;
         host.stops().drainsWithin(null);
         return CompletableFuture.runAsync(host::acceptNew, threads.control())
                 .thenComposeAsync(accepted -> announce(NodeState.READY), thread);
     }
 
     void stopAll() {
-        threads.control()
-                .execute(() ->
-                        host.all().forEach(child -> host.stops().release(child.name, 0, null, true, reply -> {})));
+        threads.control().execute(() -> host.all().forEach(this::release));
     }
 
     private CompletableFuture<Boolean> stopped(long end) {

@@ -52,6 +52,9 @@ record HostList(Set<String> entries, NodeDirectory directory) {
         if (!joined) {
             return CoordinatorClient.BEFORE_START;
         }
+        if (directory.isStopped()) {
+            return NodeDirectory.STOPPED;
+        }
         return directory.state() == NodeState.RESTING ? ONLY_DRAINED : null;
     }
 

@@ -1,11 +1,12 @@
 package io.github.distributedsupervisor.internal.node;
 
+import io.github.distributedsupervisor.internal.bridge.Pausable;
 import io.github.distributedsupervisor.internal.bridge.WarmUp;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
 /** Lets the node behind the public API join and leave the cluster. */
-public interface LocalNode extends WarmUp {
+public interface LocalNode extends WarmUp, Pausable {
 
     void join();
 

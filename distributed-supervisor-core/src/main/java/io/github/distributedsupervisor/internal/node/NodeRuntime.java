@@ -31,7 +31,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
-/** Attaches, joins, drains and closes this node, and waits for each of these steps. */
+/** Attaches, joins, pauses, drains and closes this node, and waits for each of these steps. */
 final class NodeRuntime implements LocalNode {
 
     private static final Logger LOG = LogText.logger(NodeRuntime.class);
@@ -55,6 +55,8 @@ final class NodeRuntime implements LocalNode {
     /** By how much a drain can exceed its timeout. */
     private static final long FAREWELL_MILLIS = 10_000;
 
+    private static final String IS_STOPPED = "its application context is stopped or paused";
+
     private final NodeContext context;
     private final NodeDirectory directory;
     private final EventDispatcher events;
@@ -69,6 +71,9 @@ final class NodeRuntime implements LocalNode {
     private final AtomicBoolean closed;
     private volatile @Nullable HazelcastEvents hazelcastEvents;
     private volatile boolean drained;
+
+    /** Whether this node rests only because its application is stopped. Guarded by this object. */
+    private boolean paused;
 
     /** The drain that has begun while the application still served requests. Guarded by this object. */
     private @Nullable CompletableFuture<Boolean> earlyDrain;
@@ -120,9 +125,7 @@ final class NodeRuntime implements LocalNode {
             hostList.report();
             node.declarations().begin();
             node.merge().listen();
-            await(
-                    node.join(takesChildren),
-                    JOIN_MILLIS + LEASES_TO_JOIN * settings.lease().toMillis());
+            await(node.join(takesChildren), joinMillis());
             if (!context.leases().isAdmitted()) {
                 return; // a standby has said why it runs no children
             }
@@ -134,6 +137,10 @@ final class NodeRuntime implements LocalNode {
 
             awaitTakeover();
         }
+    }
+
+    private long joinMillis() {
+        return JOIN_MILLIS + LEASES_TO_JOIN * settings.lease().toMillis();
     }
 
     @Override
@@ -155,6 +162,40 @@ final class NodeRuntime implements LocalNode {
     public void endWarmUp() {
         if (!closed.get() && directory.own().warmsUp()) {
             await(directory.endWarmUp(), TERMINATION_MILLIS);
+        }
+    }
+
+    @Override
+    public synchronized boolean pause(Duration timeout) {
+        if (shutdownBegun.get()) {
+            return drain(timeout);
+        }
+        if (!joined.get() || closed.get()) {
+            return true;
+        }
+        boolean emptied = true;
+        if (!drained && hostList.includesThisNode()) {
+            paused = true;
+            emptied = handOffChildren(timeout, "drain", () -> node.drain().pause(timeout));
+            node.declarations().end();
+            // a record may still name this node after a failure, and only a node with a lease can give it up
+            if (emptied && context.saves().outage() == null && context.leases().holds()) {
+                node.keeper().policy.retire(false);
+            }
+        }
+        directory.setStopped(true);
+        return emptied;
+    }
+
+    /** A node that was drained before its pause stays so. */
+    @Override
+    public synchronized void resume() {
+        directory.setStopped(false);
+        if (paused && !closed.get() && !shutdownBegun.get() && context.leases().memberRuns()) {
+            paused = false;
+            node.declarations().begin();
+            takeAgain();
+            await(node.keeper().comeBack(), joinMillis());
         }
     }
 
@@ -234,6 +275,7 @@ final class NodeRuntime implements LocalNode {
     /** Moves all children and partitions to other nodes. Returns whether all children left in time. */
     @Override
     public synchronized boolean drain(Duration timeout) {
+        paused = false;
         boolean emptied = leave(timeout, true, "drain");
         node.declarations().end();
         node.keeper().policy.retire(false);
@@ -254,10 +296,14 @@ final class NodeRuntime implements LocalNode {
     }
 
     private synchronized void undrain() {
-        if (isResting() && !closed.get()) {
-            await(node.drain().takeAgain(), JOIN_MILLIS);
-            drained = false;
+        if (isResting() && !closed.get() && !directory.isStopped()) {
+            takeAgain();
         }
+    }
+
+    private void takeAgain() {
+        await(node.drain().takeAgain(), JOIN_MILLIS);
+        drained = false;
     }
 
     private boolean isResting() {
@@ -266,6 +312,10 @@ final class NodeRuntime implements LocalNode {
 
     /** Handles a request of another node to let this one take children again. */
     void undrainAsAsked(Consumer<NodeReply> replyTo) {
+        if (directory.isStopped()) {
+            replyTo.accept(NodeReply.declined(IS_STOPPED));
+            return;
+        }
         if (!isResting() || shutdownBegun.get()) {
             replyTo.accept(NodeReply.declined(
                     drained
@@ -279,6 +329,10 @@ final class NodeRuntime implements LocalNode {
 
     /** Handles a request of another node to drain this one. */
     void drainAsAsked(Consumer<NodeReply> replyTo) {
+        if (directory.isStopped()) {
+            replyTo.accept(NodeReply.declined(IS_STOPPED));
+            return;
+        }
         if (isAlone() && !drained) {
             replyTo.accept(NodeReply.declined("no other node could take its children"));
             return;
@@ -334,7 +388,7 @@ final class NodeRuntime implements LocalNode {
         if (!isResting() || closed.get() || shutdownBegun.get()) {
             return;
         }
-        if (isAlone()) {
+        if (isAlone() && !directory.isStopped()) {
             action.run();
         } else {
             context.threads().timer().after(LOOK_MILLIS, () -> inBackground(() -> whenRestingAlone(action)));

@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
@@ -57,6 +58,9 @@ final class DeclaredChildren {
 
     /** The types of the jobs that this node neither declares nor runs now. */
     private volatile Set<String> switchedOff = Set.of();
+
+    /** The children that have started and are not permanent. A context that starts again does not repeat their work. */
+    private final Set<ChildSpec> begun = ConcurrentHashMap.newKeySet();
 
     private @Nullable ScheduledThreadPoolExecutor executor;
     private @Nullable RenamedJobs renamedJobs;
@@ -144,7 +148,8 @@ final class DeclaredChildren {
                 1, task -> DaemonThread.create("distributed-supervisor-declared-children", task));
         started.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
         executor = started;
-        declarations.specs().forEach(spec -> attempt(spec, firstDelay));
+        waiting.clear();
+        declarations.specs().stream().filter(spec -> !begun.contains(spec)).forEach(spec -> attempt(spec, firstDelay));
         if (role() != null) {
             later(this::followRole, LOOK_AT_ROLE);
         }
@@ -248,15 +253,24 @@ final class DeclaredChildren {
                 (ref, failure) -> {
                     if (failure != null) {
                         failed(spec, delay, failure);
+                    } else {
+                        noteStart(spec);
                     }
                 },
                 Runnable::run);
+    }
+
+    private void noteStart(ChildSpec spec) {
+        if (spec.restart() != Restart.PERMANENT) {
+            begun.add(spec);
+        }
     }
 
     private void failed(ChildSpec spec, Duration delay, Throwable failure) {
         Throwable cause =
                 failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
         if (cause instanceof ChildAlreadyStartedException) {
+            noteStart(spec);
             later(() -> checkStart(spec), Duration.ZERO); // this asks other nodes, and the current thread must not wait
         } else {
             retry(spec, delay, cause);

@@ -14,7 +14,6 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProp
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.hazelcast.autoconfigure.HazelcastAutoConfiguration;
-import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
@@ -65,11 +64,6 @@ class SupervisorAutoConfiguration {
     @Bean
     SupervisorLifecycle supervisorLifecycle(SupervisorFactory factory) {
         return new SupervisorLifecycle(factory, factory.startLog());
-    }
-
-    @Bean
-    PausedNode supervisorPausedNode(ApplicationContext context, SupervisorProperties properties) {
-        return new PausedNode(context, properties.role());
     }
 
     static final class CanRun extends AnyNestedCondition {

@@ -1,9 +1,11 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
 import io.github.distributedsupervisor.boot.internal.OncePerClusterChildren;
+import io.github.distributedsupervisor.internal.bridge.Pausable;
 import io.github.distributedsupervisor.internal.support.LogText;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.springframework.context.ApplicationContext;
@@ -18,6 +20,8 @@ import org.springframework.core.Ordered;
  * Lets this node accept children when all beans exist, before the web server accepts requests. When the context
  * begins to close, the children move to other nodes. Those that cannot move stop after the web server has finished its
  * last request. Hazelcast is shut down later, when the beans are destroyed.
+ *
+ * <p>A context that is only stopped or paused may start again. Its supervisors give up their children, but stay open.
  */
 final class SupervisorLifecycle
         implements SmartLifecycle, ApplicationListener<ContextClosedEvent>, ApplicationContextAware, Ordered {
@@ -27,8 +31,15 @@ final class SupervisorLifecycle
     private final SupervisorFactory factory;
     private final StartLog startLog;
     private List<RunningSupervisor> supervisors = List.of();
-    private volatile boolean running;
+    private volatile Stage stage = Stage.NEW;
     private @Nullable ApplicationContext context;
+
+    private enum Stage {
+        NEW,
+        RUNNING,
+        PAUSED,
+        CLOSED
+    }
 
     SupervisorLifecycle(SupervisorFactory factory, StartLog startLog) {
         this.factory = factory;
@@ -37,6 +48,16 @@ final class SupervisorLifecycle
 
     @Override
     public void start() {
+        if (stage == Stage.PAUSED) {
+            supervisors.forEach(SupervisorLifecycle::resume);
+        } else {
+            join();
+        }
+        supervisors.forEach(each -> each.declaredChildren().start());
+        stage = Stage.RUNNING;
+    }
+
+    private void join() {
         supervisors = factory.running();
         factory.openEvents();
         supervisors.forEach(each -> each.declaredChildren().declare());
@@ -45,8 +66,6 @@ final class SupervisorLifecycle
         }
         supervisors.forEach(each -> each.supervisor().join());
         startLog.logStartedSupervisors();
-        supervisors.forEach(each -> each.declaredChildren().start());
-        running = true;
     }
 
     @Override
@@ -57,7 +76,7 @@ final class SupervisorLifecycle
     /** The web server may wait for an open request until the platform kills the process. */
     @Override
     public void onApplicationEvent(ContextClosedEvent event) {
-        if (running && event.getApplicationContext() == context) {
+        if (stage == Stage.RUNNING && event.getApplicationContext() == context) {
             supervisors.forEach(each -> each.declaredChildren().stop());
             supervisors.forEach(each -> each.supervisor().beginShutdown());
         }
@@ -75,19 +94,39 @@ final class SupervisorLifecycle
 
     @Override
     public void stop() {
-        running = false;
+        boolean closes = isClosing();
+        stage = closes ? Stage.CLOSED : Stage.PAUSED;
         supervisors.forEach(each -> each.declaredChildren().stop());
-        drainAll();
-        supervisors.forEach(each -> each.supervisor().close());
+        if (closes) {
+            drainAll(each -> each.supervisor().drain(each.drainTimeout()));
+            supervisors.forEach(each -> each.supervisor().close());
+        } else {
+            drainAll(SupervisorLifecycle::pause);
+        }
+    }
+
+    private boolean isClosing() {
+        return context instanceof ConfigurableApplicationContext application && application.isClosed();
+    }
+
+    /** A mock in the tests of an application cannot pause. */
+    private static boolean pause(RunningSupervisor running) {
+        return !(running.supervisor() instanceof Pausable node) || node.pause(running.drainTimeout());
+    }
+
+    private static void resume(RunningSupervisor paused) {
+        if (paused.supervisor() instanceof Pausable node) {
+            node.resume();
+        }
     }
 
     /**
      * Drains all supervisors at the same time, because the partitions of this member move only once for all of them.
      */
-    private void drainAll() {
+    private void drainAll(Predicate<RunningSupervisor> empties) {
         List<Thread> threads = new ArrayList<>();
         for (RunningSupervisor each : supervisors) {
-            Thread thread = new Thread(() -> drain(each), "distributed-supervisor-drain");
+            Thread thread = new Thread(() -> drain(each, empties), "distributed-supervisor-drain");
             thread.start();
             threads.add(thread);
         }
@@ -101,8 +140,8 @@ final class SupervisorLifecycle
         }
     }
 
-    private static void drain(RunningSupervisor leaving) {
-        if (!leaving.supervisor().drain(leaving.drainTimeout())) {
+    private static void drain(RunningSupervisor leaving, Predicate<RunningSupervisor> empties) {
+        if (!empties.test(leaving)) {
             LOGGER.warn(
                     "Not all children of the supervisor '{}' had left; the rest is stopped and starts anew elsewhere."
                             + " The warnings before this one say why. If the children needed more than {}, raise"
@@ -112,20 +151,15 @@ final class SupervisorLifecycle
         }
     }
 
+    /** Spring stops only what runs, and paused supervisors have yet to leave when the context closes. */
     @Override
     public boolean isRunning() {
-        return running;
+        return stage == Stage.RUNNING || (stage == Stage.PAUSED && isClosing());
     }
 
     /** The task executors stop later. */
     @Override
     public int getPhase() {
         return OncePerClusterChildren.SUPERVISOR_PHASE;
-    }
-
-    /** Returns false, because a node that has left cannot join again with the same Hazelcast member. */
-    @Override
-    public boolean isPauseable() {
-        return false;
     }
 }

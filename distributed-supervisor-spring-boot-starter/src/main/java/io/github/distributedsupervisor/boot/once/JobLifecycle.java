@@ -119,9 +119,12 @@ final class JobLifecycle implements SmartLifecycle, SchedulingConfigurer {
         return false;
     }
 
-    /** Stops after the supervisor, so that a long run does not keep other children here; earlier if a bean needs it. */
+    /**
+     * Stops after the supervisor, so that a long run does not keep other children here; earlier if a bean needs it. Starts
+     * last, because {@code context.start()} also starts the beans that are not automatic, each after those that it uses.
+     */
     @Override
     public int getPhase() {
-        return OncePerClusterChildren.SUPERVISOR_PHASE - 1;
+        return running ? OncePerClusterChildren.SUPERVISOR_PHASE - 1 : DEFAULT_PHASE;
     }
 }

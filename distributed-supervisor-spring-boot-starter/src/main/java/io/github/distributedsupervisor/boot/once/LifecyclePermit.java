@@ -76,11 +76,6 @@ final class LifecyclePermit {
             }
 
             @Override
-            public boolean isPauseable() {
-                return !(bean instanceof SmartLifecycle smart) || smart.isPauseable();
-            }
-
-            @Override
             public int getPhase() {
                 return bean instanceof SmartLifecycle smart ? smart.getPhase() : DEFAULT_PHASE;
             }

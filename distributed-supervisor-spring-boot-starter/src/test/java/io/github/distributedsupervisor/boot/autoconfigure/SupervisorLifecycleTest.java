@@ -3,6 +3,8 @@ package io.github.distributedsupervisor.boot.autoconfigure;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.Mockito.inOrder;
 import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.never;
+import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.when;
 
 import io.github.distributedsupervisor.DistributedSupervisor;
@@ -14,6 +16,8 @@ import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.mockito.InOrder;
+import org.springframework.boot.ApplicationArguments;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
 
 class SupervisorLifecycleTest {
@@ -23,11 +27,14 @@ class SupervisorLifecycleTest {
     private final DistributedSupervisor supervisor = mock(DistributedSupervisor.class);
     private final DistributedSupervisor further = mock(DistributedSupervisor.class);
     private final SupervisorFactory factory = mock(SupervisorFactory.class);
+    private final ConfigurableApplicationContext context = mock(ConfigurableApplicationContext.class);
     private final SupervisorLifecycle lifecycle = new SupervisorLifecycle(factory, mock(StartLog.class));
 
     @BeforeEach
     void twoSupervisors() {
         when(factory.running()).thenReturn(List.of(running(supervisor), running(further)));
+        when(context.getBeanNamesForType(ApplicationArguments.class, false, false)).thenReturn(new String[0]);
+        lifecycle.setApplicationContext(context);
     }
 
     private static RunningSupervisor running(DistributedSupervisor supervisor) {
@@ -50,7 +57,7 @@ class SupervisorLifecycleTest {
     void movesChildrenAwayBeforeClose() {
         lifecycle.start();
 
-        lifecycle.stop();
+        close();
 
         for (DistributedSupervisor each : List.of(supervisor, further)) {
             InOrder order = inOrder(each);
@@ -67,9 +74,28 @@ class SupervisorLifecycleTest {
         when(further.drain(DRAIN)).thenAnswer(call -> meet(both));
         lifecycle.start();
 
-        lifecycle.stop();
+        close();
 
         assertThat(both.getCount()).isZero();
+    }
+
+    @Test
+    void closesTheSupervisorsOfAStoppedContextOnlyWithIt() {
+        lifecycle.start();
+        lifecycle.stop();
+        assertThat(lifecycle.isRunning()).isFalse();
+        verify(supervisor, never()).close();
+
+        close();
+
+        verify(supervisor).close();
+        assertThat(lifecycle.isRunning()).isFalse();
+    }
+
+    private void close() {
+        when(context.isClosed()).thenReturn(true);
+        assertThat(lifecycle.isRunning()).as("Spring stops only what runs").isTrue();
+        lifecycle.stop();
     }
 
     private static boolean meet(CountDownLatch both) throws InterruptedException {
@@ -79,8 +105,8 @@ class SupervisorLifecycleTest {
     }
 
     @Test
-    void startsBeforeWebServerAndNeverPauses() {
+    void startsBeforeWebServerAndPauses() {
         assertThat(lifecycle.getPhase()).isLessThan(SmartLifecycle.DEFAULT_PHASE - 2048);
-        assertThat(lifecycle.isPauseable()).isFalse();
+        assertThat(lifecycle.isPauseable()).isTrue();
     }
 }

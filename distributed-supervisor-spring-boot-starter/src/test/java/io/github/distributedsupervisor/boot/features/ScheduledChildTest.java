@@ -259,14 +259,16 @@ class ScheduledChildTest {
 
         context.pause();
         int paused = clock.runs("rate");
-        try { // one run may be in the mailbox already
-            await().during(Duration.ofMillis(500)).until(() -> clock.runs("rate") <= paused + 1);
-            assertThat(called.answer()).isEqualTo("here");
+        try {
+            await().during(Duration.ofMillis(500)).until(() -> clock.runs("rate") == paused);
         } finally {
             context.restart();
         }
 
-        await().until(() -> clock.runs("rate") > paused + 2);
+        assertThat(called.answer()).isEqualTo("here");
+        ClockChild restarted = log(where).last();
+        int runs = restarted.runs("rate");
+        await().until(() -> restarted.runs("rate") > runs + 2);
     }
 
     @Test

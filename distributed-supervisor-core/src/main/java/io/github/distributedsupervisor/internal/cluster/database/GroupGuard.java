@@ -163,7 +163,7 @@ public class GroupGuard extends Authority {
         takesChildren = children;
     }
 
-    /** A node that an operator has drained must not win a split against one that runs children. */
+    /** A node that rests must not win a split against one that runs children. */
     synchronized void rests(boolean isResting) {
         resting = isResting;
     }

@@ -51,7 +51,7 @@ final class GroupKeeper {
     private boolean again;
 
     private volatile boolean started;
-    /** False for a node that only calls children, or has handed off its own for good. */
+    /** False for a node that only calls children, or has retired. */
     private volatile boolean works;
 
     private volatile boolean closes;
@@ -113,6 +113,20 @@ final class GroupKeeper {
         return forGood && started && parts.children().areGone() ? unlisted : CompletableFuture.completedFuture(false);
     }
 
+    /** Lets a node that has retired ask for a place again, like a new one. Any thread. */
+    CompletableFuture<Void> comeBack() {
+        return CompletableFuture.runAsync(
+                () -> {
+                    if (!works) {
+                        guard.roles.unsettle();
+                        guard.wants(true, true);
+                        works = true;
+                        turn();
+                    }
+                },
+                thread);
+    }
+
     boolean hasResigned() {
         Standing self = guard.standing();
         return !works && !self.isListed() && parts.children().areGone();
@@ -134,7 +148,7 @@ final class GroupKeeper {
             if (guard.memberRuns()) {
                 context.directory().askNewMembers();
                 context.directory().electorate();
-                guard.rests(context.directory().state() == NodeState.RESTING);
+                guard.rests(context.directory().state() == NodeState.RESTING || context.directory().isStopped());
                 announce();
                 checkOutage();
                 records.check(!parts.keeper().isSuspended());

@@ -109,10 +109,20 @@ final class GroupLeases extends LeasePolicy {
     @Override
     protected CompletableFuture<?> start(boolean takesChildren, CompletableFuture<?> firstLease) {
         group.start(takesChildren);
+        return whenSettled();
+    }
+
+    @Override
+    protected CompletableFuture<Boolean> comeBack() {
+        return group.comeBack().thenComposeAsync(asks -> whenSettled(), Runnable::run);
+    }
+
+    private CompletableFuture<Boolean> whenSettled() {
+        CompletableFuture<Boolean> settled = guard.roles.settled();
         return context.threads()
                 .timer()
-                .within(LEASES_TO_JOIN * lease.length().toMillis(), guard.roles.settled)
-                .whenCompleteAsync((inTime, failure) -> guard.roles.settled.complete(true), Runnable::run);
+                .within(LEASES_TO_JOIN * lease.length().toMillis(), settled)
+                .whenCompleteAsync((inTime, failure) -> settled.complete(true), Runnable::run);
     }
 
     @Override

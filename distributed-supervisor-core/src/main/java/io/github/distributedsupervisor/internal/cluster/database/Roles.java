@@ -20,11 +20,9 @@ final class Roles {
     private static final Logger LOG = LogText.logger(Roles.class);
     private static final long REMINDER_MILLIS = 300_000;
 
-    /** Completes when a new node is active, or knows that it will not be soon. */
-    final CompletableFuture<Boolean> settled = new CompletableFuture<>();
-
     private final GroupGuard guard;
     private final Time time;
+    private volatile CompletableFuture<Boolean> settled = new CompletableFuture<>();
     private volatile @Nullable Reported reported;
     private volatile @Nullable Watched watched;
     private volatile @Nullable String databaseProblem;
@@ -44,6 +42,16 @@ final class Roles {
 
     boolean databaseFails() {
         return databaseProblem != null;
+    }
+
+    /** Completes when a new node is active, or knows that it will not be soon. */
+    CompletableFuture<Boolean> settled() {
+        return settled;
+    }
+
+    /** Lets a node that comes back count as a new one. On the thread of {@link #report}. */
+    void unsettle() {
+        settled = new CompletableFuture<>();
     }
 
     boolean isSettled() {

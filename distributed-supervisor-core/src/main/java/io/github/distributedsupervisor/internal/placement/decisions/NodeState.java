@@ -17,6 +17,9 @@ public enum NodeState {
      * no child, but no child can move to or from the node, and it does not coordinate.
      */
     HANGING,
-    /** An operator has drained the node. It has no children and accepts none, but counts for the quorum of the others. */
+    /**
+     * An operator has drained the node, or its application is stopped. It has no children and accepts none, but counts for the
+     * quorum of the others.
+     */
     RESTING
 }
