@@ -1,4 +1,4 @@
-package io.github.distributedsupervisor.boot.applications;
+package io.github.distributedsupervisor.boot.lifecycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -7,6 +7,7 @@ import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.EntityChild;
 import io.github.distributedsupervisor.SupervisedEntity;
 import io.github.distributedsupervisor.boot.DurableEventListener;
+import io.github.distributedsupervisor.boot.applications.Applications;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
