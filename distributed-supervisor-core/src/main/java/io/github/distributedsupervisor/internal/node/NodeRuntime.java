@@ -508,6 +508,7 @@ final class NodeRuntime implements LocalNode {
                 node.keeper().policy.retire(true),
                 context.saves().outage() == null ? settings.lease().toMillis() : 0);
         closed.set(true);
+        directory.setStopped(false); // callers must not be told to start it again
         HazelcastEvents listening = hazelcastEvents;
         if (listening != null) {
             listening.close();

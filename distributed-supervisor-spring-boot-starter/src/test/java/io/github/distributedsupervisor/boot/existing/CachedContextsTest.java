@@ -90,6 +90,9 @@ class CachedContextsTest {
                             Mockito.timeout(30_000).times(21))
                     .send(Mockito.any());
             assertThat(context.getBean(DistributedSupervisor.class).nodes()).hasSize(nodes);
+            assertThat(plain.context.getBean(DistributedSupervisor.class).localChildren())
+                    .as("the children of the paused context")
+                    .isEmpty();
         });
         run(plain, context -> sendAndAwait(context, 42));
     }
