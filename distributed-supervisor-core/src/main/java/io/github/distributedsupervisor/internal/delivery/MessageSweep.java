@@ -71,7 +71,9 @@ public final class MessageSweep {
 
     /** Does not block. Any thread. */
     public void begin() {
-        if ((hasSent || !receiving.isEmpty()) && !context.directory().isStopped() && planned.compareAndSet(false, true)) {
+        if ((hasSent || !receiving.isEmpty())
+                && !context.directory().isStopped()
+                && planned.compareAndSet(false, true)) {
             thread.after(0, () -> {
                 planned.set(false);
                 guarded(this::poll);

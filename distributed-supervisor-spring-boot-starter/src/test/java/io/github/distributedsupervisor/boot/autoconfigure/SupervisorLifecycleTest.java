@@ -33,7 +33,8 @@ class SupervisorLifecycleTest {
     @BeforeEach
     void twoSupervisors() {
         when(factory.running()).thenReturn(List.of(running(supervisor), running(further)));
-        when(context.getBeanNamesForType(ApplicationArguments.class, false, false)).thenReturn(new String[0]);
+        when(context.getBeanNamesForType(ApplicationArguments.class, false, false))
+                .thenReturn(new String[0]);
         lifecycle.setApplicationContext(context);
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import com.hazelcast.core.HazelcastInstance;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -89,7 +90,8 @@ class CachedContextsTest {
                             context.getBean(Shop.Sender.class),
                             Mockito.timeout(30_000).times(21))
                     .send(Mockito.any());
-            assertThat(context.getBean(DistributedSupervisor.class).nodes()).hasSize(nodes);
+            assertThat(context.getBean(HazelcastInstance.class).getCluster().getMembers())
+                    .hasSize(nodes);
             assertThat(plain.context.getBean(DistributedSupervisor.class).localChildren())
                     .as("the children of the paused context")
                     .isEmpty();

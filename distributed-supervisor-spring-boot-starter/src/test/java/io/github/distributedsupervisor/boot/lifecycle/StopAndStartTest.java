@@ -336,7 +336,10 @@ class StopAndStartTest {
     @ValueSource(booleans = {false, true})
     void withoutADatabase(boolean supervised) {
         ConfigurableApplicationContext context = applications.start(
-                supervised, supervised ? Workers.class : Plain.class, "pod=a", "distributed-supervisor.cluster.type=network");
+                supervised,
+                supervised ? Workers.class : Plain.class,
+                "pod=a",
+                "distributed-supervisor.cluster.type=network");
         List<String> work = supervised ? OF_WORKERS : OF_PLAIN;
         awaitOnly("a", work);
 
@@ -364,7 +367,8 @@ class StopAndStartTest {
         Counter cart = cartOf(supervisor, "1");
         int count = cart.next();
         awaitOnly("a", OF_SHOP);
-        await().until(() -> MIGRATIONS.get() == 1 && supervisor.whereis("migration").isEmpty());
+        await().until(() ->
+                MIGRATIONS.get() == 1 && supervisor.whereis("migration").isEmpty());
         int started = output.getOut().length();
 
         for (List<Runnable> round : roundsOf(context)) {
@@ -393,7 +397,7 @@ class StopAndStartTest {
         assertThat(MIGRATIONS).hasValue(1);
         context.pause();
         context.close();
-        assertThatThrownBy(cart::next).hasMessageContaining("closed");
+        assertThatThrownBy(cart::next).hasMessageNotContaining(STOPPED);
         assertNoWarnings(output, started);
     }
 

@@ -148,7 +148,8 @@ final class GroupKeeper {
             if (guard.memberRuns()) {
                 context.directory().askNewMembers();
                 context.directory().electorate();
-                guard.rests(context.directory().state() == NodeState.RESTING || context.directory().isStopped());
+                guard.rests(context.directory().state() == NodeState.RESTING
+                        || context.directory().isStopped());
                 announce();
                 checkOutage();
                 records.check(!parts.keeper().isSuspended());
