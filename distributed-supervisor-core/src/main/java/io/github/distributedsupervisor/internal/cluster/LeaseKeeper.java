@@ -98,20 +98,19 @@ public final class LeaseKeeper {
         return policy.start(takesChildren, first);
     }
 
-    /** Asks for a lease again after {@link LeasePolicy#retire}. Completes like {@link #start}. */
-    public CompletableFuture<Boolean> comeBack() {
-        return CompletableFuture.runAsync(this::noteResignation, thread)
-                .thenComposeAsync(noted -> policy.comeBack(), Runnable::run);
-    }
-
-    /** Others may have taken over since, as after the loss of a lease. But that is no reason for a warning. */
-    private void noteResignation() {
-        if (policy.hasResigned()) {
-            gracePeriod.begin(time.millis());
-            if (shouldStopChildren()) {
-                children.stop();
-            }
-        }
+    /**
+     * Called before a node that has resigned comes back. Others may have taken over since, as after the loss of a lease,
+     * but that is no reason for a warning.
+     */
+    public CompletableFuture<Void> noteResignation() {
+        return CompletableFuture.runAsync(
+                () -> {
+                    gracePeriod.begin(time.millis());
+                    if (shouldStopChildren()) {
+                        children.stop();
+                    }
+                },
+                thread);
     }
 
     /** Ends the lease until {@link #resume}, because this node is about to join another cluster. */

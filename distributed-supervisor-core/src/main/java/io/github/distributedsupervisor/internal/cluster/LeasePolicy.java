@@ -65,7 +65,7 @@ public abstract class LeasePolicy {
     }
 
     /** Undoes {@link #retire}. Completes like {@link #start}. Any thread. */
-    protected CompletableFuture<Boolean> comeBack() {
+    public CompletableFuture<Boolean> comeBack() {
         return CompletableFuture.completedFuture(true);
     }
 

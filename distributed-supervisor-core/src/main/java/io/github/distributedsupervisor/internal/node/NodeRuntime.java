@@ -195,7 +195,7 @@ final class NodeRuntime implements LocalNode {
             paused = false;
             node.declarations().begin();
             takeAgain();
-            await(node.keeper().comeBack(), joinMillis());
+            await(node.keeper().policy.comeBack(), joinMillis());
         }
     }
 

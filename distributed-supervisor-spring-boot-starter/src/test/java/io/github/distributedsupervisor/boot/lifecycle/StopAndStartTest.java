@@ -390,9 +390,10 @@ class StopAndStartTest {
             count += 2;
             assertThat(cart.next()).isEqualTo(count);
         }
-        context.restart();
-
-        assertThat(cart.next()).isEqualTo(count + 1);
+        for (int i = 0; i < 10; i++) { // the node may be leaving the list at that moment
+            context.restart();
+            assertThat(cart.next()).isEqualTo(++count);
+        }
         awaitOnly("a", OF_SHOP);
         assertThat(MIGRATIONS).hasValue(1);
         context.pause();

@@ -115,16 +115,23 @@ final class GroupKeeper {
 
     /** Lets a node that has retired ask for a place again, like a new one. Any thread. */
     CompletableFuture<Void> comeBack() {
-        return CompletableFuture.runAsync(
-                () -> {
-                    if (!works) {
-                        guard.roles.unsettle();
-                        guard.wants(true, true);
-                        works = true;
-                        turn();
-                    }
-                },
-                thread);
+        return CompletableFuture.completedFuture(true).thenComposeAsync(asked -> askAgainAfterResignation(), thread);
+    }
+
+    /** Decides on the thread that proposes lists, because this node may be about to remove itself. */
+    private CompletableFuture<Void> askAgainAfterResignation() {
+        return hasResigned()
+                ? parts.keeper().noteResignation().thenRunAsync(this::askAgain, thread)
+                : CompletableFuture.runAsync(this::askAgain, Runnable::run);
+    }
+
+    private void askAgain() {
+        if (!works) {
+            guard.roles.unsettle();
+            guard.wants(true, true);
+            works = true;
+            turn();
+        }
     }
 
     boolean hasResigned() {

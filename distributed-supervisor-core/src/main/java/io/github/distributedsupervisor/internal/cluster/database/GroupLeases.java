@@ -113,7 +113,7 @@ final class GroupLeases extends LeasePolicy {
     }
 
     @Override
-    protected CompletableFuture<Boolean> comeBack() {
+    public CompletableFuture<Boolean> comeBack() {
         return group.comeBack().thenComposeAsync(asks -> whenSettled(), Runnable::run);
     }
 
