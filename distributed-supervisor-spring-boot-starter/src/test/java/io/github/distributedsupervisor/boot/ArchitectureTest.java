@@ -59,7 +59,6 @@ class ArchitectureTest {
             "LifecycleChild", // the stop of a bean, until the node ends
             "ListenerTrends", // one repeated sample
             "OldData", // old nodes, at the start: their outage tolerance and 4/3 of their lease
-            "PausedNode", // one entry
             "ScheduledMethod", // the work of a job, until the node ends
             "ScratchThread", // an accessor of the application, at the start: 30 s
             "SilentConnections", // one repeated check
@@ -172,7 +171,7 @@ class ArchitectureTest {
         assertThat(places)
                 .as("waits and queues; state the bound of a new one in WAITS_AND_QUEUES, then count it here")
                 .allMatch(WAITS_AND_QUEUES::contains)
-                .hasSize(18);
+                .hasSize(17);
     }
 
     private static boolean makesQueue(JavaCall<?> call) {
