@@ -50,6 +50,11 @@ public record HostParts(
             return 1;
         }
 
+        /** What speaks for another node serving the calls of a child. Any thread. */
+        default OtherHost otherHostFor(ChildRecord record) {
+            return OtherHost.NONE;
+        }
+
         /** An instance that was replaced has left. Its record may still name this node. */
         void replacedHasLeft(String name);
 

@@ -232,6 +232,19 @@ public class ProcessEvents implements ProcessOwner {
     }
 
     @Override
+    public CompletableFuture<Boolean> mayMove(RunningChild process) {
+        HostedChild child = children.of(process);
+        if (child == null) {
+            return CompletableFuture.completedFuture(false);
+        }
+        OtherHost other = parts.node().otherHostFor(child.record());
+        boolean leaves = child.leaving() || life.departures.drain() != null;
+        return leaves || !other.exists()
+                ? CompletableFuture.completedFuture(other.exists())
+                : records.outageMillis().thenApplyAsync(other::mayTakeOver, Runnable::run);
+    }
+
+    @Override
     public @Nullable ReceiptStore receipts() {
         return records.receipts();
     }

@@ -1,10 +1,14 @@
 package io.github.distributedsupervisor.internal.node;
 
+import com.hazelcast.core.HazelcastInstanceNotActiveException;
+import io.github.distributedsupervisor.NodePin;
 import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
 import io.github.distributedsupervisor.internal.host.HostParts;
+import io.github.distributedsupervisor.internal.host.OtherHost;
 import io.github.distributedsupervisor.internal.placement.decisions.FailedStarts;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
+import io.github.distributedsupervisor.internal.transport.Standing;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -57,6 +61,23 @@ public class HostLinks implements HostParts.Node {
                 links.context().hazelcast().getCluster().getMembers().stream()
                         .map(member -> member.getUuid().toString())
                         .toList());
+    }
+
+    @Override
+    public OtherHost otherHostFor(ChildRecord record) {
+        NodeDirectory directory = links.context().directory();
+        NodePin pin = record.spec().pin();
+        try {
+            Standing standing = directory.own().standing();
+            if (standing == null || (pin != null && pin.required())) {
+                return OtherHost.NONE;
+            }
+            boolean hasType = directory.view().nodesWith(record.spec().type()).stream()
+                    .anyMatch(node -> !node.equals(directory.self()));
+            return new OtherHost(hasType, standing.silenceMillis(), standing.leaseMillis());
+        } catch (HazelcastInstanceNotActiveException e) {
+            return OtherHost.NONE;
+        }
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.internal.records;
 
 import io.github.distributedsupervisor.internal.bridge.Transactions;
 import io.github.distributedsupervisor.internal.turn.transactions.NotCommittedException;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -102,6 +103,11 @@ public interface RecordSaves {
     /** Why the database that has the valid records does not answer; null when it does. */
     default @Nullable String outage() {
         return null;
+    }
+
+    /** Completes with the time for which that database has not answered; empty if it answers now. Asks it unless an outage is known. */
+    default CompletableFuture<OptionalLong> outageMillis() {
+        return CompletableFuture.completedFuture(OptionalLong.empty());
     }
 
     /** Why a child that stops now could not start again; null when it could. */

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class AccountCallers {
 
-    private static final String ADD = "add(java.lang.String,long)";
+    static final String ADD = "add(java.lang.String,long)";
     private static final String CLOSE = "close(java.lang.String)";
     private static final String READ = "read()";
     private static final Map<String, OnceMethod> METHODS = OnceMethod.allOf(Account.class);

@@ -3,11 +3,16 @@ package io.github.distributedsupervisor.internal.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.distributedsupervisor.internal.calls.content.Envelope;
+import io.github.distributedsupervisor.internal.calls.content.Payload;
+import io.github.distributedsupervisor.internal.calls.content.Reply;
 import io.github.distributedsupervisor.internal.simulation.SimulatedTransactions.Fate;
 import io.github.distributedsupervisor.internal.transport.NodeRequest.ChildRequest;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -98,6 +103,30 @@ class TransactionRulesTest {
         });
     }
 
+    @Test
+    void callReturnsToItsSenderWhileOnlyItsHostLacksTheDatabase() {
+        Play play = new Play();
+        SimulatedNode host = play.instance().node();
+
+        play.simulation.database.cutOff(host);
+
+        assertThat(play.replyOf(host)).isEqualTo(Reply.Refused.NOT_HERE);
+        play.simulation.runFor(Simulation.LEASE.toMillis());
+        assertThat(play.replyOf(host)).isEqualTo(Reply.Refused.NOT_HERE);
+        play.callWith(Fate.COMMITTED);
+        assertThat(play.instance().node()).isNotSameAs(host);
+    }
+
+    @Test
+    void callGetsTheCauseWhenNoNodeHasTheDatabase() {
+        Play play = new Play();
+
+        play.simulation.nodes().forEach(play.simulation.database::cutOff);
+        play.simulation.runFor(Simulation.LEASE.toMillis());
+
+        assertThat(play.replyOf(play.instance().node()).toString()).contains("has executed nothing");
+    }
+
     enum AfterRestore {
         NOTHING,
         CALL,
@@ -172,6 +201,18 @@ class TransactionRulesTest {
             simulation.nextCommits.add(fate);
             simulation.callers.add(SOON);
             awaitAnswers();
+        }
+
+        /** Makes one attempt at a new call, which must not run. */
+        Reply replyOf(SimulatedNode host) {
+            String key = "at " + simulation.elapsed();
+            Payload call = Payload.ofCall(new Object[] {AccountCallers.ADD, key, SOON}, Account.CODEC);
+            Envelope envelope =
+                    new Envelope(Account.NAME, Envelope.Kind.INVOKE, call, 25_000, List.of(), key, 1, 0, Map.of());
+            CompletableFuture<Reply> reply = new CompletableFuture<>();
+            host.after(0, () -> host.host().deliver(envelope, reply::complete));
+            simulation.await(reply::isDone);
+            return reply.join();
         }
 
         /** Returns the instance that has the state of the lost call. */

@@ -125,6 +125,11 @@ record WeakOwner(ProcessOwner host, Simulation simulation, AtomicReference<Compl
     }
 
     @Override
+    public CompletableFuture<Boolean> mayMove(RunningChild process) {
+        return host.mayMove(process);
+    }
+
+    @Override
     public boolean startsFromStore(RunningChild process) {
         return host.startsFromStore(process);
     }

@@ -22,6 +22,7 @@ import io.github.distributedsupervisor.internal.turn.transactions.NotCommittedEx
 import io.github.distributedsupervisor.operations.NodeReport;
 import java.util.List;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -431,6 +432,11 @@ public class RowRecords extends RecordsInMap implements GroupRecords {
     public @Nullable String outage() {
         StoreProbe.Outage outage = writes.probe.outage();
         return outage == null ? null : LogText.explain(outage.cause());
+    }
+
+    @Override
+    public CompletableFuture<OptionalLong> outageMillis() {
+        return writes.probe.outageMillis();
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.github.distributedsupervisor.internal.support.Time;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -172,6 +173,19 @@ public final class StoreProbe {
     /** Null while the store answers. */
     public synchronized @Nullable Outage outage() {
         return outage;
+    }
+
+    /** Completes with the duration of the outage so far. Unless one is known, it checks first, and is empty if the store answers. */
+    CompletableFuture<OptionalLong> outageMillis() {
+        CompletableFuture<?> known = isUnavailable() ? CompletableFuture.completedFuture(true) : ask();
+        return known.thenApplyAsync(
+                checked -> {
+                    Outage current = outage();
+                    return current == null
+                            ? OptionalLong.empty()
+                            : OptionalLong.of(time.millis() - current.sinceMillis());
+                },
+                Runnable::run);
     }
 
     boolean isUnavailable() {

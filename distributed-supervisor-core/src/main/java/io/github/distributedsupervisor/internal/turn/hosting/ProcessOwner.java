@@ -71,6 +71,11 @@ public interface ProcessOwner {
     @Nullable
     String outage();
 
+    /** Completes with whether another node may soon have the child, and the database that this one could not use. */
+    default CompletableFuture<Boolean> mayMove(RunningChild process) {
+        return CompletableFuture.completedFuture(false);
+    }
+
     /** Null when the receipts of request keys stay in the record. */
     default @Nullable ReceiptStore receipts() {
         return null;

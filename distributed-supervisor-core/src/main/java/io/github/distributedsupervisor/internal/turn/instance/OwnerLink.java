@@ -73,6 +73,10 @@ public final class OwnerLink {
         owner().setBack(process, why);
     }
 
+    public CompletableFuture<Boolean> mayMove() {
+        return owner().mayMove(process);
+    }
+
     public Map<String, Long> reminders() {
         return owner().reminders(process);
     }

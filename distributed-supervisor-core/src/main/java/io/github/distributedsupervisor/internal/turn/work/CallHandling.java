@@ -27,6 +27,7 @@ import io.github.distributedsupervisor.internal.turn.mailbox.Delivery;
 import io.github.distributedsupervisor.internal.turn.mailbox.HeldAnswers;
 import io.github.distributedsupervisor.internal.turn.rules.EndOfTurn;
 import io.github.distributedsupervisor.internal.turn.rules.TurnRules.Caller;
+import io.github.distributedsupervisor.internal.turn.rules.TurnRules.End;
 import io.github.distributedsupervisor.internal.turn.rules.TurnRules.Retry;
 import io.github.distributedsupervisor.internal.turn.rules.TurnRules.WorkKind;
 import io.github.distributedsupervisor.internal.turn.state.EntityOwner;
@@ -36,6 +37,8 @@ import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
@@ -47,6 +50,9 @@ public final class CallHandling {
     private static final Method ON_CALL = ChildMethods.ofChild("onCall", Object.class);
     private static final Method ON_CAST = ChildMethods.ofChild("onCast", Object.class);
     private static final Method ON_MESSAGE = ChildMethods.ofChild("onMessage", Object.class);
+
+    /** A call with less time left gets the cause of its failure, which its sender would not know after a timeout. */
+    private static final long LAST_ATTEMPT_MILLIS = 500;
 
     private final InstanceParts parts;
     private final ChildObject child;
@@ -106,6 +112,9 @@ public final class CallHandling {
 
         private @Nullable Throwable failure;
         private boolean refused;
+
+        /** Whether its transaction could not begin, so that its method has not run. */
+        private boolean notBegun;
 
         /** Whether the turn can still roll back without a crash when its result is known. */
         private boolean canRollBack;
@@ -196,7 +205,7 @@ public final class CallHandling {
             if (verdict instanceof OnceCalls.Answered answered) {
                 reply = answered.reply();
                 if (reply instanceof Reply.Lost) {
-                    sendAheadOfLater(reply);
+                    returnOrSend(reply);
                     return Admission.SKIPPED;
                 }
                 return reply == null ? Admission.SKIPPED : Admission.ANSWERED;
@@ -276,6 +285,7 @@ public final class CallHandling {
         public void ended(EndOfTurn turn) {
             failure = turn.failure();
             refused = turn.refused();
+            notBegun = turn.end() == End.NO_TRANSACTION;
             if (!delivery.hasCaller() && turn.outcome().retry() != Retry.NO) {
                 putBack(); // no sender would retry it
                 return;
@@ -400,11 +410,38 @@ public final class CallHandling {
 
         @Override
         public void notSaved(Throwable cause) {
-            if (receipt != null && reply instanceof Reply.Lost) {
+            if (notBegun && reply != null) {
+                returnOrSend(reply);
+            } else if (receipt != null && reply instanceof Reply.Lost) {
                 sendAheadOfLater(reply);
             } else if (reply != null) {
                 send(reply);
             }
+        }
+
+        /**
+         * Returns a call that has executed nothing to its sender if its child may move, as a hand-off does with those that wait. The
+         * sender's later messages return too, and are taken at once, because the child goes on while its host decides.
+         */
+        private void returnOrSend(Reply otherwise) {
+            long leftNanos = delivery.expiresAtNanos() - services.time().nanos();
+            long patience = TimeUnit.NANOSECONDS.toMillis(leftNanos) - LAST_ATTEMPT_MILLIS;
+            CompletableFuture<Boolean> moves =
+                    patience > 0 ? parts.link().mayMove() : CompletableFuture.completedFuture(false);
+            if (!moves.getNow(true) && !(otherwise instanceof Reply.Lost)) {
+                send(otherwise); // nobody repeats it, so the later messages can stay
+                return;
+            }
+            Runnable later = parts.mailbox().takeLaterThan(envelope);
+            HeldReply returned = held(Reply.Refused.NOT_HERE);
+            HeldReply failed = held(otherwise);
+            services.timer().unlessDone(moves, patience, () -> moves.complete(false));
+            var unused = moves.thenAcceptAsync(
+                    returns -> {
+                        (returns ? returned : failed).release(null);
+                        later.run();
+                    },
+                    Runnable::run);
         }
 
         /** The sender repeats the call, so its later ones return to it too. It may send again upon the reply. */
