@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.internal.node;
 
 import io.github.distributedsupervisor.EntityName;
 import io.github.distributedsupervisor.exception.ChildUnavailableException;
+import io.github.distributedsupervisor.exception.NodeUnavailableException;
 import io.github.distributedsupervisor.exception.SupervisorException;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
@@ -29,6 +30,9 @@ final class DirectChange {
     DirectChange(DefaultSupervisor.Parts parts, String name, String what) {
         parts.coordinators().requireOpen();
         parts.directory().requireAccess();
+        if (parts.directory().isStopped() && parts.node().onlySends()) { // nobody would confirm its change
+            throw new NodeUnavailableException(what + " needs a node whose application context is running");
+        }
         this.parts = parts;
         this.context = parts.context();
         this.name = name;

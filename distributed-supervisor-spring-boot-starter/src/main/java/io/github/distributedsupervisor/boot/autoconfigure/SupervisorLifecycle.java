@@ -13,7 +13,9 @@ import org.springframework.context.ApplicationContextAware;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
+import org.springframework.context.event.ApplicationContextEvent;
 import org.springframework.context.event.ContextClosedEvent;
+import org.springframework.context.event.ContextRefreshedEvent;
 import org.springframework.core.Ordered;
 
 /**
@@ -24,7 +26,7 @@ import org.springframework.core.Ordered;
  * <p>A context that is only stopped or paused may start again. Its supervisors give up their children, but stay open.
  */
 final class SupervisorLifecycle
-        implements SmartLifecycle, ApplicationListener<ContextClosedEvent>, ApplicationContextAware, Ordered {
+        implements SmartLifecycle, ApplicationListener<ApplicationContextEvent>, ApplicationContextAware, Ordered {
 
     private static final Logger LOGGER = LogText.logger(SupervisorLifecycle.class);
 
@@ -32,6 +34,7 @@ final class SupervisorLifecycle
     private final StartLog startLog;
     private List<RunningSupervisor> supervisors = List.of();
     private volatile Stage stage = Stage.NEW;
+    private volatile boolean refreshed;
     private @Nullable ApplicationContext context;
 
     private enum Stage {
@@ -73,10 +76,14 @@ final class SupervisorLifecycle
         context = newContext;
     }
 
-    /** The web server may wait for an open request until the platform kills the process. */
     @Override
-    public void onApplicationEvent(ContextClosedEvent event) {
-        if (stage == Stage.RUNNING && event.getApplicationContext() == context) {
+    public void onApplicationEvent(ApplicationContextEvent event) {
+        if (event.getApplicationContext() != context) {
+            return;
+        }
+        refreshed |= event instanceof ContextRefreshedEvent;
+        if (event instanceof ContextClosedEvent && stage == Stage.RUNNING) {
+            // the web server may wait for an open request until the platform kills the process
             supervisors.forEach(each -> each.declaredChildren().stop());
             supervisors.forEach(each -> each.supervisor().beginShutdown());
         }
@@ -94,7 +101,7 @@ final class SupervisorLifecycle
 
     @Override
     public void stop() {
-        boolean closes = isClosing();
+        boolean closes = isClosing() || !refreshed; // a context whose start has failed cannot start again
         stage = closes ? Stage.CLOSED : Stage.PAUSED;
         supervisors.forEach(each -> each.declaredChildren().stop());
         if (closes) {

@@ -19,6 +19,7 @@ import org.mockito.InOrder;
 import org.springframework.boot.ApplicationArguments;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
+import org.springframework.context.event.ContextRefreshedEvent;
 
 class SupervisorLifecycleTest {
 
@@ -83,6 +84,7 @@ class SupervisorLifecycleTest {
     @Test
     void closesTheSupervisorsOfAStoppedContextOnlyWithIt() {
         lifecycle.start();
+        lifecycle.onApplicationEvent(new ContextRefreshedEvent(context));
         lifecycle.stop();
         assertThat(lifecycle.isRunning()).isFalse();
         verify(supervisor, never()).close();

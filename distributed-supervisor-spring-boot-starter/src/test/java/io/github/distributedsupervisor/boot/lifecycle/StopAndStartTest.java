@@ -332,6 +332,37 @@ class StopAndStartTest {
                 List.of(context::stop, context::restart));
     }
 
+    /** Fails in a later phase than that of the supervisor, as a web server does whose port is taken. */
+    record Server(DistributedSupervisor supervisor) implements SmartLifecycle {
+
+        @Override
+        public void start() {
+            supervisor.startChild(ChildSpec.of("worker").name("upload").restart(Restart.TEMPORARY));
+            throw new IllegalStateException("the port is taken");
+        }
+
+        @Override
+        public void stop() {}
+
+        @Override
+        public boolean isRunning() {
+            return false;
+        }
+    }
+
+    @Import({Workers.class, Server.class})
+    static class WithoutPort {}
+
+    @Test
+    void aFailedStartEndsItsTemporaryChildren() {
+        assertThatThrownBy(() -> applications.start(WithoutPort.class, "pod=a"))
+                .hasRootCauseMessage("the port is taken");
+
+        ConfigurableApplicationContext next = applications.start(Workers.class, "pod=b");
+
+        assertThat(supervisorOf(next).whereis("upload")).isEmpty();
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void withoutADatabase(boolean supervised) {
