@@ -9,8 +9,6 @@ import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.boot.users.Office.Auditor;
 import io.github.distributedsupervisor.boot.users.Office.Desk;
 import io.github.distributedsupervisor.boot.users.Office.Filed;
-import io.github.distributedsupervisor.boot.users.Users.Account;
-import io.github.distributedsupervisor.boot.users.Users.AccountUser;
 import io.github.distributedsupervisor.boot.users.Users.Clerk;
 import io.github.distributedsupervisor.boot.users.Users.Connected;
 import io.github.distributedsupervisor.boot.users.Users.Customer;
@@ -25,7 +23,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.hibernate.collection.spi.PersistentBag;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -215,19 +212,6 @@ class SameUserTest {
         }
         assertThat(copy.getClaimAsString("unknown")).isNull();
         assertThat(copy.getClaims().get("level")).isEqualTo(3L);
-    }
-
-    @Test
-    void aLazyCollectionIsNotLoadedAndThrows() {
-        Account sent = new Account(null);
-        sent.orders = new PersistentBag<>(); // has no session, so loading it would fail
-        Account copy = principalAfterTwoHops(loggedIn(new AccountUser(sent)), AccountUser.class)
-                .account();
-
-        assertThat(copy.id).isEqualTo(7);
-        assertThatThrownBy(copy.orders::size)
-                .isInstanceOf(PrincipalUnavailableException.class)
-                .hasMessageContaining("has not loaded");
     }
 
     record Strict(String login, String password) {

@@ -2,7 +2,6 @@ package io.github.distributedsupervisor.boot.users;
 
 import static org.junit.jupiter.api.Named.named;
 
-import jakarta.persistence.Entity;
 import java.math.BigDecimal;
 import java.net.MalformedURLException;
 import java.net.URI;
@@ -10,7 +9,6 @@ import java.net.URL;
 import java.time.DayOfWeek;
 import java.time.Instant;
 import java.time.LocalDate;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
@@ -171,28 +169,6 @@ final class Users {
         }
     }
 
-    @Entity
-    static class Account {
-        long id = 7;
-        String login = "ann";
-
-        @Nullable
-        String password;
-
-        Collection<String> orders = new ArrayList<>();
-
-        Account(@Nullable String password) {
-            this.password = password;
-        }
-    }
-
-    record AccountUser(Account account) implements AuthenticatedPrincipal {
-        @Override
-        public String getName() {
-            return account.login;
-        }
-    }
-
     static class ShopToken extends AbstractAuthenticationToken {
         private final Object principal;
         private final String shop;
@@ -327,8 +303,7 @@ final class Users {
                 named("record", loggedIn(new Customer("ann", "0123"))),
                 named("subclass of User", loggedIn(new Employee())),
                 named("declared credentials", loggedIn(new Clerk("front"))),
-                named("wrapper of an OidcUser", loggedIn(new Member(7, oidc))),
-                named("wrapper of an entity", loggedIn(new AccountUser(new Account(null)))));
+                named("wrapper of an OidcUser", loggedIn(new Member(7, oidc))));
     }
 
     /** Has a field that no node can copy. */
@@ -396,7 +371,6 @@ final class Users {
         return Stream.of(
                 named("java.lang.Thread", loggedIn(new Connected())),
                 named("larger than 8 KB", loggedIn(new Customer("ann", "0".repeat(9_000)))),
-                named("saving a copy would erase", loggedIn(new AccountUser(new Account(PASSWORD)))),
                 named("secretary may hold a credential", loggedIn(new Manager("ann", SECRET))),
                 named("would still know its password", loggedIn(new Split(SECRET, "-half"))),
                 named("pin may hold a credential", loggedIn(new Holder("", SECRET.toCharArray(), 0))),

@@ -3,7 +3,6 @@ package io.github.distributedsupervisor.boot.internal.threadlocals;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
-import jakarta.persistence.EntityManager;
 import java.lang.ref.SoftReference;
 import java.lang.reflect.Field;
 import java.nio.ByteBuffer;
@@ -25,6 +24,7 @@ import javax.sql.DataSource;
 import javax.xml.parsers.DocumentBuilder;
 import org.junit.jupiter.api.Test;
 import org.springframework.core.ResolvableType;
+import org.springframework.jdbc.core.JdbcOperations;
 import org.springframework.security.core.Authentication;
 import org.springframework.security.core.userdetails.UserDetails;
 import org.springframework.util.unit.DataSize;
@@ -76,7 +76,7 @@ class ValueTypesTest {
             ObjectMapper mapper,
             OwnMapper ownMapper,
             Connection connection,
-            EntityManager entityManager,
+            JdbcOperations session,
             HikariDataSource pool,
             SoftReference<byte[]> cached,
             Map<String, SimpleDateFormat> formats,
