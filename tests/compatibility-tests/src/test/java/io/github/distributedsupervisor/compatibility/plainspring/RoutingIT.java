@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.distributedsupervisor.boot.DistributedSupervisorCustomizer;
 import io.github.distributedsupervisor.boot.once.OncePerCluster;
+import io.github.distributedsupervisor.exception.OtherTenantException;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -203,25 +204,22 @@ class RoutingIT {
     void allCodeOfAChildHasTheTenantOfItsId() throws Throwable {
         Basket basket = office.supervisor.entity("cart", "acme/17", Basket.class);
 
-        basket.fill("call");
-        Tenant.with("copy", () -> {
-            basket.fill("call of another tenant");
+        assertThatThrownBy(() -> basket.fill("call without a tenant")).isInstanceOf(OtherTenantException.class);
+        assertThatThrownBy(() -> Tenant.with("copy", () -> {
+                    basket.fill("call of another tenant");
+                    return null;
+                }))
+                .isInstanceOf(OtherTenantException.class);
+        Tenant.with("acme", () -> {
+            basket.fill("call");
+            office.supervisor.messages().to("cart", "acme/17", Basket.class).fill("message");
             return null;
         });
-        office.supervisor.messages().to("cart", "acme/17", Basket.class).fill("message");
 
         Office.await()
                 .untilAsserted(() -> assertThat(
                                 office.database.column("select content from acme.note where subject = 'basket'"))
-                        .containsOnly(
-                                "constructor",
-                                "onStart",
-                                "call",
-                                "call of another tenant",
-                                "message",
-                                "timer",
-                                "reminder",
-                                "onStop"));
+                        .containsOnly("constructor", "onStart", "call", "message", "timer", "reminder", "onStop"));
         assertThatThrownBy(() ->
                         office.supervisor.entity("cart", "17", Basket.class).fill("call"))
                 .hasMessageContaining("'tenant' cannot be derived");
