@@ -20,6 +20,9 @@ import org.junit.jupiter.api.Test;
  */
 class DatabaseTenantsUpdateIT {
 
+    /** Hazelcast logs this when it has retried one of its operations after a kill, and gets both responses. */
+    private static final String REPEATED_RESPONSE = "NormalResponse already responseReceived";
+
     private static final int LAST_OLD = 3;
     private static final int KILLED = 4;
     private static final int SURVIVOR = 5;
@@ -282,7 +285,9 @@ class DatabaseTenantsUpdateIT {
     /** For example, a renamed row must not pass for one that the database has lost. */
     private void assertNoErrorIsLogged() throws IOException {
         for (int index = 0; index <= SURVIVOR; index++) {
-            assertThat(replicas.logOf(index).lines().filter(line -> line.contains(" ERROR [")))
+            assertThat(replicas.logOf(index)
+                            .lines()
+                            .filter(line -> line.contains(" ERROR [") && !line.contains(REPEATED_RESPONSE)))
                     .as("errors of node %d", index)
                     .isEmpty();
         }
