@@ -122,6 +122,15 @@ class LeavingNodeTest {
         }
     }
 
+    /** Asks all nodes, because one may not have heard of the last migration or announcement yet. */
+    private boolean belongsToLeavingNode(String name) {
+        return cluster.nodes.stream()
+                .allMatch(node -> node.supervisor()
+                        .nodeFor(name)
+                        .filter(host -> host.id().equals(leaving.id()))
+                        .isPresent());
+    }
+
     /** Starts a child on the leaving node and blocks it. */
     private ChildRef startStuckChild() {
         return startStuckChild(Shutdown.timeout(Duration.ofMillis(100)));
@@ -130,7 +139,7 @@ class LeavingNodeTest {
     private ChildRef startStuckChild(Shutdown shutdown) {
         ChildRef child = cluster.first()
                 .startChild(ChildSpec.of(StubbornChild.class)
-                        .name(TestCluster.nameWhere("stubborn-", leaving.supervisor()::isMine))
+                        .name(TestCluster.nameWhere("stubborn-", this::belongsToLeavingNode))
                         .shutdown(shutdown));
         child.callAsync("insist");
         await().until(() -> StubbornChild.entered.getCount() == 0);

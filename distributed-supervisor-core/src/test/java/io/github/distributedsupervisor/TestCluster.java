@@ -19,6 +19,11 @@ import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.transport.MapOperations;
 import io.github.distributedsupervisor.internal.turn.hosting.ChildWatch;
 import io.github.distributedsupervisor.operations.NodeReport;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.BindException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -232,7 +237,16 @@ public final class TestCluster implements AutoCloseable {
      * outgoing connections. Otherwise a member could connect to itself.
      */
     private static int nextPort() {
-        return 10_240 + PORTS.getAndIncrement() % 10_000;
+        while (true) {
+            int port = 10_240 + PORTS.getAndIncrement() % 10_000;
+            try (ServerSocket free = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
+                return free.getLocalPort();
+            } catch (BindException e) {
+                // the tests of another JVM have it
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
     }
 
     /** The addresses of running members only, because a connection to any other takes a second to fail. */
