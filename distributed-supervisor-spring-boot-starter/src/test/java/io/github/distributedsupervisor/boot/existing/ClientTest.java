@@ -177,7 +177,7 @@ class ClientTest {
     }
 
     @Test
-    void namesANodeOfAnEarlierRelease() {
+    void namesANodeThatItCannotJoin() {
         var client = start(CLIENT);
         client.getBean(JdbcTemplate.class)
                 .update(
@@ -192,7 +192,7 @@ class ClientTest {
                         "update supervisor_member set hazelcast_name = ? where process_id = 'id'",
                         client.getBean(Config.class).getClusterName());
         assertThatThrownBy(of(client).entity(Shop.Order.class, "1")::mail)
-                .hasMessageContainingAll("cannot join", "127.0.0.1:24709", "stop all nodes");
+                .hasMessageContainingAll("cannot join", "127.0.0.1:24709", "reach each other's port");
     }
 
     @Test
