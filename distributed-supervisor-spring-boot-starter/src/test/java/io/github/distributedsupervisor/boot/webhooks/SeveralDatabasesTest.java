@@ -300,6 +300,7 @@ class SeveralDatabasesTest extends Nodes {
                 Stream.of(remedy.split(" "))
                         .map(line -> "distributed-supervisor." + line)
                         .toArray(String[]::new));
+        TENANT.set("north");
 
         assertThat(node.getBean(DistributedSupervisor.class)
                         .entity(Notebook.class, "a")
