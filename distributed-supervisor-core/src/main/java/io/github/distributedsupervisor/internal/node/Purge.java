@@ -58,16 +58,6 @@ public final class Purge {
         this.change = new DirectChange(parts, name, "the purge");
     }
 
-    /** Erases what the same entity has left under its plain name. */
-    private Purge(Purge ofTenant) {
-        this.plain = ofTenant.plain;
-        this.owner = ofTenant.owner;
-        this.parts = ofTenant.parts;
-        this.terminate = ofTenant.terminate;
-        this.name = ofTenant.plain;
-        this.change = new DirectChange(parts, name, "the purge");
-    }
-
     /** Returns whether there was anything to erase. */
     boolean run() {
         requireOtherThread(name);
@@ -90,7 +80,8 @@ public final class Purge {
                 ? owner.tenant()
                 : record == null ? null : record.spec().notes().owner();
         // the tombstone comes first, because it would write its receipts again
-        found |= tenant != null && new Purge(this).emptyTombstone(ended -> renamer.hasReceiptOf(tenant, ended));
+        Purge ofPlain = new Purge(parts, terminate, plain, new TenantScope.Address(plain, owner));
+        found |= tenant != null && ofPlain.emptyTombstone(ended -> renamer.hasReceiptOf(tenant, ended));
         found |= DefaultMessages.ask(() -> renamer.eraseUnder(plain, name, tenant));
     }
 
