@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.compatibility.plainspring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -115,6 +116,27 @@ abstract class ManySendsCases {
 
         assertThat(ids).isEqualTo(office.database.column("select id from " + table + " order by id"));
         assertThat(counts).isEqualTo(IntStream.rangeClosed(1, 50).boxed().toList());
+        assertThat(office.received(script)).containsExactlyInAnyOrderElementsOf(sent);
+    }
+
+    /** The largest id is beyond a {@code long}. */
+    @ParameterizedTest
+    @CsvSource({"bean, events, 900000", "bean, messages, 18446744073709551000", "child, events, 900000"})
+    void theLastInsertIdAfterASendIsThatOfTheApplication(String sender, String sends, String first) throws Exception {
+        assumeTrue(Database.MYSQL, "only MySQL and MariaDB can set it");
+        String table = "parcel_" + sender + "_" + sends;
+        office.database.sql.execute(
+                "create table " + table + " (id bigint unsigned auto_increment primary key) auto_increment = " + first);
+        script.annotations = sends.equals("events");
+        script.method = () -> {
+            office.jdbc.update("insert into " + table + " values (null)");
+            String withoutSend = office.jdbc.queryForObject("select last_insert_id()", String.class);
+            send(2);
+            return List.of(withoutSend, office.jdbc.queryForObject("select last_insert_id()", String.class));
+        };
+        Desk desk = sender.equals("bean") ? office.bean : office.child(script);
+
+        assertThat(desk.runWithJpa(script.id)).isEqualTo(List.of(first, first));
         assertThat(office.received(script)).containsExactlyInAnyOrderElementsOf(sent);
     }
 

@@ -57,10 +57,20 @@ public final class MessageInserts {
         this.inTransaction = "INSERT INTO " + place.message + INSERTED + " SELECT ?, ?, ?, ?, ?, ?" + guard;
     }
 
-    /** Inserts a message in this thread's transaction, within the timeout of that transaction. */
-    public void inTransactionOf(DataSource dataSource, NewMessage message) {
-        JdbcTemplate sql = new Sending(message.receiver());
+    /** Inserts messages in their order in this thread's transaction, within the timeout of that transaction. */
+    public void inTransactionOf(DataSource dataSource, List<NewMessage> messages) {
+        JdbcTemplate sql = new Sending(messages.get(0).receiver());
         sql.setDataSource(dataSource);
+        String restoring = place.dialect.restoringLastId(sql::query);
+        insertFirst(sql, messages.get(0));
+        insertOthers(dataSource, messages);
+        if (restoring != null) {
+            sql.execute(restoring);
+        }
+    }
+
+    /** Shows that the connection reaches the table. */
+    private void insertFirst(JdbcTemplate sql, NewMessage message) {
         if (!hasSent) { // on this connection, because the senders may hold all others
             requireSafeServer(message, sql::query);
         }
@@ -77,9 +87,7 @@ public final class MessageInserts {
         }
     }
 
-    /** The same for many messages, in their order. The first one shows that the connection reaches the table. */
-    public void inTransactionOf(DataSource dataSource, List<NewMessage> messages) {
-        inTransactionOf(dataSource, messages.get(0));
+    private void insertOthers(DataSource dataSource, List<NewMessage> messages) {
         for (int from = 1; from < messages.size(); ) {
             List<NewMessage> some = nextStatement(messages.subList(from, messages.size()));
             NewMessage first = some.get(0);

@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.boot.internal.jdbc.sql;
 import io.github.distributedsupervisor.boot.internal.setup.InvalidSupervisorSetupException;
 import io.github.distributedsupervisor.internal.bridge.StoredMessage;
 import io.github.distributedsupervisor.internal.turn.transactions.BrokenTransactionException;
+import java.math.BigInteger;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -234,6 +235,13 @@ public final class MysqlDialect extends TransactionDialect {
     @Override
     public String sendingIf(String condition) {
         return " FROM DUAL WHERE " + condition;
+    }
+
+    /** The id is unsigned, and only a literal carries that in each driver. */
+    @Override
+    public String restoringLastId(Lookup session) {
+        String id = session.pairs(Sql.of("SELECT 'id', LAST_INSERT_ID()")).get("id");
+        return "SELECT LAST_INSERT_ID(" + new BigInteger(Objects.requireNonNull(id)) + ")";
     }
 
     @Override

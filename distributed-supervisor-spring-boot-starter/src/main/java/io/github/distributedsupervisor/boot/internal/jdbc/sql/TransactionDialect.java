@@ -113,6 +113,14 @@ public abstract sealed class TransactionDialect permits PostgresDialect, MysqlDi
         return " WHERE " + condition;
     }
 
+    /**
+     * Returns the statement that gives the session its last generated id back after a send; null where there is none. On
+     * PostgreSQL, only {@code nextval} chooses the sequence of {@code lastval()}, and the table's own must not be set.
+     */
+    public @Nullable String restoringLastId(Lookup session) {
+        return null;
+    }
+
     /** Whether a failed statement can end its transaction, so that the next one begins another. */
     public boolean restartsUnnoticed() {
         return false;

@@ -92,7 +92,7 @@ final class Sends implements TransactionSynchronization, PriorityOrdered {
             if (bulk != null) {
                 bulk.add(new Waiting(dataSource, connection, inserts, message));
             } else {
-                inserts.inTransactionOf(dataSource, message);
+                inserts.inTransactionOf(dataSource, List.of(message));
             }
         } catch (RuntimeException e) {
             if (inserts.mustRollBackAfter(e)) {
