@@ -93,13 +93,18 @@ final class ScheduledMethodProcessor extends ScheduledAnnotationBeanPostProcesso
     /** Applications call this method to cancel the tasks of a bean. Spring calls it at the end of a bean's scope. */
     @Override
     public void postProcessBeforeDestruction(Object bean, String beanName) {
-        if (started && !isClosing() && !ScopedProxyUtils.isScopedTarget(beanName)) {
+        if (started && !isClosing() && !isScoped(beanName)) {
             Set<String> jobs = jobsByClass.getOrDefault(AopProxyUtils.ultimateTargetClass(bean), Set.of());
             if (!jobs.isEmpty()) {
                 throw RefusedCancel.refusal(String.join(", ", jobs));
             }
         }
         super.postProcessBeforeDestruction(bean, beanName);
+    }
+
+    private boolean isScoped(String beanName) {
+        return ScopedProxyUtils.isScopedTarget(beanName)
+                || beans().scopedJobs().beans().contains(beanName);
     }
 
     /** True before the first listener of the application hears of it. */

@@ -71,6 +71,13 @@ class RefreshScopeIT {
         public void use() {}
     }
 
+    /** Its other task makes Spring tell the processor of scheduled methods about the end of each object. */
+    @RefreshScope(proxyMode = ScopedProxyMode.NO)
+    static class ReportsWithoutProxy extends Reports {
+        @Scheduled(cron = RARELY)
+        public void tidyUp() {}
+    }
+
     record Placed(int order) {}
 
     @RefreshScope
@@ -169,6 +176,15 @@ class RefreshScopeIT {
                 rests(node);
             }
         }
+    }
+
+    @Test
+    void jobInABeanWithoutAProxyFollowsARefresh() {
+        ConfigurableApplicationContext node = start(true, RARELY, ReportsWithoutProxy.class);
+
+        refresh(node, EACH_SECOND);
+
+        runs(node);
     }
 
     @Test
