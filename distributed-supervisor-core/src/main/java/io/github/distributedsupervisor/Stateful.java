@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  * It never returns to an older state. To go back, raise the {@linkplain #stateVersion version} again and convert the state.
  *
  * <p>Saved fields that the classes lack are kept and written back, so that a rollback loses nothing. They stay with
- * their object, and pass to a new state of the same class or to an equal copy. If the child replaces an object inside
- * the state with a different one of its class, their owner is in doubt, and the state is not saved.
+ * their object, and pass to the object of the same class that replaces it as the state, in a field or under a key of a
+ * map. In a collection, they pass to a copy with the same first field. If their owner is in doubt, the state is not saved.
  *
  * <p>Any other state that a changed class cannot read exactly is refused. See {@link FormerName}, {@link RemovedFields}
  * and {@link #upgradeState}.

@@ -30,9 +30,10 @@ class RollbackAfterNewFieldTest {
                     List<Line> lines = new ArrayList<>(state().lines());
                     int visits = state().visits();
                     switch ((String) message) {
-                        case "add" -> { lines.add(0, line(lines.size() + 1)); setState(cart(visits, lines)); }
+                        case "add" -> { lines.add(0, line(lines.size() + 1, 1)); setState(cart(visits, lines)); }
                         case "visit" -> setState(cart(visits + 1, lines));
-                        case "replace" -> { lines.replaceAll(line -> line(9)); setState(cart(99, lines)); }
+                        case "raise" -> { lines.replaceAll(line -> line(line.n(), line.count() + 1)); setState(cart(visits, lines)); }
+                        case "replace" -> { lines.replaceAll(line -> line(9, 1)); setState(cart(99, lines)); }
                         case "fail" -> { setState(cart(99, List.of())); throw new IllegalStateException("on purpose"); }
                         default -> {}
                     }
@@ -49,17 +50,17 @@ class RollbackAfterNewFieldTest {
             """;
 
     private static final String OLD = """
-            record Line(int n) {}
+            record Line(int n, int count) {}
             record Cart(int visits, List<Line> lines) {}
-            static Line line(int n) { return new Line(n); }
+            static Line line(int n, int count) { return new Line(n, count); }
             static Cart cart(int visits, List<Line> lines) { return new Cart(visits, lines); }
             """;
 
     private static final String NEW = """
             enum Tier { GOLD }
-            record Line(int n, String note) {}
+            record Line(int n, int count, String note) {}
             record Cart(int visits, List<Line> lines, Tier tier) {}
-            static Line line(int n) { return new Line(n, "gift"); }
+            static Line line(int n, int count) { return new Line(n, count, "gift"); }
             static Cart cart(int visits, List<Line> lines) { return new Cart(visits, lines, Tier.GOLD); }
             """;
 
@@ -100,7 +101,7 @@ class RollbackAfterNewFieldTest {
             cluster.first().startChild(ChildSpec.of("cart").name("cart:2").passivateAfter(Duration.ofMillis(100)));
             cluster.first().startChild(ChildSpec.of("worker").name("worker").intensity(0, Duration.ofHours(1)));
             cluster.first().startChild(ChildSpec.of("plain").name("plain"));
-            List.of("cart:1", "cart:2", "worker").forEach(name -> call(name, "add"));
+            List.of("cart:1", "cart:2", "worker", "plain").forEach(name -> call(name, "add"));
 
             deploy(Versions.compile(folder, CHILDREN + OLD));
             changeAndRollBack("cart:1");
@@ -112,22 +113,27 @@ class RollbackAfterNewFieldTest {
 
             deploy(updated);
             assertThat(call("cart:1", "show"))
-                    .isEqualTo("Cart[visits=1, lines=[Line[n=2, note=null], Line[n=1, note=gift]], tier=GOLD]");
-            assertThat(call("cart:2", "show")).isEqualTo("Cart[visits=2, lines=[Line[n=1, note=gift]], tier=GOLD]");
-            assertThat(call("worker", "show")).isEqualTo("Cart[visits=7, lines=[Line[n=1, note=gift]], tier=GOLD]");
-            assertThat(call("plain", "show")).isEqualTo("Cart[visits=1, lines=[], tier=GOLD]");
+                    .isEqualTo(
+                            "Cart[visits=1, lines=[Line[n=2, count=2, note=null], Line[n=1, count=2, note=gift]], tier=GOLD]");
+            assertThat(call("cart:2", "show"))
+                    .isEqualTo("Cart[visits=2, lines=[Line[n=1, count=1, note=gift]], tier=GOLD]");
+            assertThat(call("worker", "show"))
+                    .isEqualTo("Cart[visits=7, lines=[Line[n=1, count=1, note=gift]], tier=GOLD]");
+            assertThat(call("plain", "show"))
+                    .isEqualTo("Cart[visits=1, lines=[Line[n=1, count=1, note=gift]], tier=GOLD]");
         }
     }
 
     private void changeAndRollBack(String name) {
-        assertThat(call(name, "show")).isEqualTo("Cart[visits=0, lines=[Line[n=1]]]");
+        assertThat(call(name, "show")).isEqualTo("Cart[visits=0, lines=[Line[n=1, count=1]]]");
         String unchanged = stateOf(name).version();
         call(name, "show");
         assertThat(stateOf(name).version()).as("a read saves nothing").isEqualTo(unchanged);
         call(name, "add");
+        call(name, "raise");
         assertThatThrownBy(() -> call(name, "fail")).hasMessageContaining("on purpose");
         assertThatThrownBy(() -> call(name, "replace")).hasMessageContainingAll("'note'", "replaces");
-        assertThat(call(name, "visit")).isEqualTo("Cart[visits=1, lines=[Line[n=2], Line[n=1]]]");
+        assertThat(call(name, "visit")).isEqualTo("Cart[visits=1, lines=[Line[n=2, count=2], Line[n=1, count=2]]]");
     }
 
     private void repair(String name) {

@@ -3,27 +3,29 @@ package io.github.distributedsupervisor.internal.codec;
 import io.github.distributedsupervisor.exception.InvalidMessageException;
 import io.github.distributedsupervisor.internal.codec.FoundFields.Holder;
 import io.github.distributedsupervisor.internal.codec.StateCodec.Decoded;
+import io.github.distributedsupervisor.internal.support.LogText;
 import java.lang.reflect.Type;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
 
 /**
  * The saved fields of one child's state that today's classes lack. They are written back with each state that the child
  * captures, so that a rollback loses nothing. Used by one thread at a time.
  *
  * <p>The values belong to the object with which they were read, and pass to its {@linkplain Successors successor}. They
- * go when that object leaves the state. If another object of its class enters in the same change, that may be a changed
- * copy or something else, so the state is refused.
+ * go when that object leaves the state. If it is {@linkplain Doubts in doubt} whether a new object is its changed copy, the
+ * state is refused.
  */
 @SuppressWarnings({"ReferenceEquality", "IdentityHashMapUsage"}) // the values belong to one object
 public final class KeptFields {
+
+    private static final Logger LOG = LogText.logger(KeptFields.class);
 
     private final boolean durable;
 
@@ -38,7 +40,7 @@ public final class KeptFields {
 
     /**
      * @param durable whether each change is saved. Otherwise a refused state would lose all changes since the last
-     *     checkpoint, so only the fields of the state object itself are kept, which need no refusal
+     *     checkpoint, so the values that are in doubt go instead
      */
     public KeptFields(boolean durable) {
         this.durable = durable;
@@ -83,9 +85,6 @@ public final class KeptFields {
 
     private @Nullable String whyNotKept(Holder holder, Places read, boolean written) {
         boolean visible = read.contains(holder.object());
-        if (!durable && visible && holder.object() != read.state) {
-            return "the object lies inside the state of a child that is not durable";
-        }
         boolean lost = switch (holder.within()) {
             case KNOWN_FIELD -> !written || !visible;
             case UNKNOWN_FIELD -> !written;
@@ -108,32 +107,25 @@ public final class KeptFields {
 
     private Map<Object, Object> originalsIn(Places now, Places before, DefaultCodec codec) {
         Predicate<Object> isNew = object -> !before.contains(object) && of(object) == null;
-        Map<Object, Object> originals = new Successors(before, now, codec.copies(), isNew).originals;
-        if (durable) {
-            Set<Class<?>> entered = now.objects.stream()
-                    .filter(object -> isNew.test(object) && !originals.containsKey(object))
-                    .<Class<?>>map(Object::getClass)
-                    .collect(Collectors.toSet());
-            Set<Object> succeeded = Places.newSet();
-            succeeded.addAll(originals.values());
-            before.objects.stream()
-                    .filter(object ->
-                            entered.contains(object.getClass()) && !now.contains(object) && !succeeded.contains(object))
-                    .forEach(this::refuseLossOf);
+        Successors successors = new Successors(before, now, codec.copies(), isNew);
+        for (Object doubtful : Doubts.of(before, now, successors, codec.copies())) {
+            UnknownFields fields = of(doubtful);
+            if (fields != null && !fields.areAllNull()) {
+                reportDoubt(fields.shape());
+                break;
+            }
         }
-        return originals;
+        return successors.originals;
     }
 
-    private void refuseLossOf(Object replaced) {
-        UnknownFields fields = of(replaced);
-        if (fields != null && !fields.areAllNull()) {
-            throw new InvalidMessageException(
-                    "the state is not saved: " + fields.shape().subject() + ". The change replaces such an object, and"
-                            + " this node cannot tell whether its values belong to the new one. Deploy a version that"
-                            + " has what is missing, or drop the values with "
-                            + fields.shape().removal(),
-                    null);
+    private void reportDoubt(KeptShape shape) {
+        String doubt = shape.subject() + ". The change replaces such an object, and this node cannot tell whether its"
+                + " values belong to the new one. Deploy a version that has what is missing, or drop the values with "
+                + shape.removal();
+        if (durable) {
+            throw new InvalidMessageException("the state is not saved: " + doubt, null);
         }
+        LOG.warn("A child that is not durable may have lost values: {}", doubt);
     }
 
     private @Nullable UnknownFields of(Object object) {

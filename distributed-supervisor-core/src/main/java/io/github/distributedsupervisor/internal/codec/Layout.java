@@ -56,6 +56,9 @@ final class Layout {
     /** Simple values come first, so that an object in a cycle has them before a set asks for its hash code. */
     final List<Member> members = new ArrayList<>();
 
+    /** The member that is declared first, in the topmost class that has one; null without members. */
+    final @Nullable Member first;
+
     final Shape shape;
     final String shapeText;
     /** The method of Java serialization that replaces an object after it was read. */
@@ -93,6 +96,7 @@ final class Layout {
                         field, slot, RecordField.orOrdinary(field), Types.boxed(field.getType()), componentOf(field)));
             }
         }
+        this.first = firstOf(members);
         members.sort(Comparator.comparing(Member::slot, Shape.Slot.ORDER));
         this.shape = new Shape(
                 type.getName(), removed, members.stream().map(Member::slot).toList());
@@ -105,6 +109,14 @@ final class Layout {
         this.serializesItself = !type.isEnum() && !type.isInterface() && writesItself(type);
         this.readingRunsCode =
                 serializesItself || readResolve != null || (isRecord && !RecordConstructors.onlyAssigns(type));
+    }
+
+    /** @param declared in the order of their declarations, and those of a subclass before those of its parent */
+    private static @Nullable Member firstOf(List<Member> declared) {
+        return declared.stream()
+                .reduce((one, next) ->
+                        next.field().getDeclaringClass() == one.field().getDeclaringClass() ? one : next)
+                .orElse(null);
     }
 
     static Layout of(Class<?> type) {

@@ -25,10 +25,18 @@ final class Places {
     /** Deeper than anything that is written. */
     private static final int DEEPEST = 6 * Nesting.DEEPEST;
 
-    private static final Object AMONG_KEYS = new Object();
+    private enum Among {
+        ELEMENTS,
+        KEYS
+    }
 
     /** @param step the name of a field, the key in a map, or the position of a part */
-    record Place(@Nullable Place outer, @Nullable Object step) {}
+    record Place(@Nullable Place outer, @Nullable Object step) {
+
+        boolean isInCollection() {
+            return step instanceof Among || (outer != null && outer.isInCollection());
+        }
+    }
 
     final Object state;
 
@@ -65,6 +73,11 @@ final class Places {
         return contents.containsKey(object);
     }
 
+    /** What an object of this state holds, in all its places. */
+    List<Object> partsOf(Object owner) {
+        return heldBy(owner).values().stream().flatMap(List::stream).toList();
+    }
+
     /** The objects in each place of an object of this state. */
     Map<Place, List<Object>> heldBy(Object owner) {
         return Objects.requireNonNull(contents.get(owner));
@@ -95,8 +108,8 @@ final class Places {
                     : form != null ? form.parts().apply(value) : JdkForms.NONE;
             for (int i = 0; i < parts.length; i++) {
                 Place inner = value instanceof Map
-                        ? new Place(place, i % 2 == 0 ? AMONG_KEYS : parts[i - 1])
-                        : hasElements ? place : new Place(place, i);
+                        ? new Place(place, i % 2 == 0 ? Among.KEYS : parts[i - 1])
+                        : new Place(place, hasElements ? Among.ELEMENTS : i);
                 collect(parts[i], inner, held, containers, depth + 1);
             }
         }

@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.codec;
 
+import io.github.distributedsupervisor.internal.codec.Places.Place;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -9,8 +10,9 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Finds the new objects of a state that surely stand for earlier ones: the state itself if it has its earlier class, and
- * an equal copy in the {@linkplain Places place} of its original. Used for one change of a state.
+ * Finds the new objects of a state that stand for earlier ones of their class: the state itself, the new value of a field
+ * or of a map's key, an equal copy in the {@linkplain Places place} of its original, and {@link ChangedElements}. Used for
+ * one change of a state.
  */
 @SuppressWarnings("ReferenceEquality") // it is about identity
 final class Successors {
@@ -22,6 +24,9 @@ final class Successors {
     private final Places now;
     private final Copies copies;
     private final Predicate<Object> isNew;
+
+    /** The values of {@link #originals}. */
+    private final Set<Object> succeeded = Places.newSet();
 
     /** The new objects that have taken the places of several originals. */
     private final Set<Object> ambiguous = Places.newSet();
@@ -35,33 +40,61 @@ final class Successors {
         do { // the parts of an ambiguous object are in doubt too
             known = ambiguous.size();
             originals.clear();
+            succeeded.clear();
             pairAll();
         } while (ambiguous.size() > known);
+    }
+
+    /** Whether an earlier object is gone, and has no successor. */
+    boolean hasLeft(Object earlier) {
+        return !now.contains(earlier) && !succeeded.contains(earlier);
+    }
+
+    /** Whether an object is new, and has no original. */
+    boolean hasEntered(Object object) {
+        return isNew.test(object) && !originals.containsKey(object);
     }
 
     private void pairAll() {
         if (now.contains(now.state) && isNew.test(now.state) && now.state.getClass() == before.state.getClass()) {
             originals.put(now.state, before.state);
+            succeeded.add(before.state);
         }
         for (Object owner : now.objects) {
             Object earlier = before.contains(owner) ? owner : originals.get(owner);
             if (earlier != null) {
-                now.heldBy(owner)
-                        .forEach((place, objects) ->
-                                pairIn(before.heldBy(earlier).getOrDefault(place, List.of()), objects));
+                pairParts(before.heldBy(earlier), now.heldBy(owner));
             }
         }
     }
 
-    private void pairIn(List<Object> earlier, List<Object> objects) {
+    private void pairParts(Map<Place, List<Object>> earlier, Map<Place, List<Object>> present) {
+        present.forEach((place, objects) -> pairIn(place, earlier.getOrDefault(place, List.of()), objects));
+        if (present.values().stream().flatMap(List::stream).anyMatch(this::hasEntered)) {
+            ChangedElements changed = new ChangedElements(copies);
+            earlier.forEach((place, objects) -> changed.addEarlier(place, objects, this::hasLeft));
+            present.forEach((place, objects) -> changed.addPresent(place, objects, this::hasEntered));
+            changed.forEachPair(this::pair);
+        }
+    }
+
+    private void pairIn(Place place, List<Object> earlier, List<Object> objects) {
         if (areAlike(earlier, objects)) {
             for (int i = 0; i < objects.size(); i++) {
                 pair(earlier.get(i), objects.get(i));
             }
+        } else if (!place.isInCollection()) {
+            if (earlier.size() == 1 && replaces(objects.get(0), earlier.get(0))) {
+                pair(earlier.get(0), objects.get(0));
+            }
         } else if (objects.stream().allMatch(isNew)) {
-            // beside elements that have stayed, an equal one at another position was added, and not copied
+            // beside elements that have stayed, an equal one at another position may have been added, and not copied
             pairUnique(earlier, objects);
         }
+    }
+
+    private boolean replaces(Object object, Object earlier) {
+        return isNew.test(object) && !now.contains(earlier) && object.getClass() == earlier.getClass();
     }
 
     private boolean areAlike(List<Object> earlier, List<Object> objects) {
@@ -106,6 +139,7 @@ final class Successors {
     private void pair(Object original, Object object) {
         if (object != original && object != now.state && !ambiguous.contains(object)) {
             Object other = originals.putIfAbsent(object, original);
+            succeeded.add(original);
             if (other != null && other != original) {
                 ambiguous.add(object);
             }

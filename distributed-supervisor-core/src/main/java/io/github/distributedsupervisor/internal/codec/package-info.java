@@ -29,7 +29,7 @@
  * <p>{@code KeptFields} holds the saved fields of a child's state that its classes lack. Their bytes cannot be copied,
  * because they refer to names and objects by number. So the values are read, as a {@code Verbatim} where no class takes
  * them, and written again in a {@code KeptShape}. {@code Successors} compares the {@code Places} of two states to find
- * the objects to which the values pass. A state without such fields takes none of these steps.
+ * the objects to which the values pass, and {@code Doubts} those for which that is unclear. A state without such fields takes none of these steps.
  *
  * <h2>Events and durable messages</h2>
  *

@@ -68,6 +68,7 @@ class KeptFieldsPropertyTest {
             static String labelOf(Box b) { return b.id % 2 + "[" + b.id + "]"; }
             static Item item() { return new Item(1000 + ++ids, 0); }
             static Item copy(Item i) { return new Item(i.id(), i.n()); }
+            static Item more(Item i) { return new Item(i.id(), i.n() + 1); }
             static List<Item> copies(Collection<Item> all) { return new ArrayList<>(all.stream().map(App::copy).toList()); }
             static Cart copy(Cart c, Random r) {
                 Map<String, Item> map = new TreeMap<>(c.map());
@@ -92,7 +93,7 @@ class KeptFieldsPropertyTest {
                     Box box = c.boxes().isEmpty() ? null : c.boxes().get(r.nextInt(c.boxes().size()));
                     Cart next = c;
                     Item replaced = null;
-                    switch (r.nextInt(12)) {
+                    switch (r.nextInt(14)) {
                         case 0 -> next = new Cart(c.n() + 1, new ArrayList<>(list), c.set(), c.map(), c.one(), c.boxes());
                         case 1 -> next = copy(c, r);
                         case 2 -> Collections.shuffle(list, r);
@@ -102,12 +103,11 @@ class KeptFieldsPropertyTest {
                         case 6 -> { if (at >= 0) c.set().add(list.remove(at)); }
                         case 7 -> { if (at >= 0 && box != null) box.items.add(list.remove(at)); }
                         case 8 -> { if (box != null) box.n++; }
-                        case 9 -> { if (at >= 0) replaced = list.set(at, new Item(list.get(at).id(), list.get(at).n() + 1)); }
-                        case 10 -> replaced = c.map().put("k" + r.nextInt(3), item());
-                        default -> {
-                            replaced = c.one().orElse(null);
-                            next = new Cart(c.n(), list, c.set(), c.map(), Optional.of(item()), c.boxes());
-                        }
+                        case 9 -> { if (at >= 0) list.set(at, more(list.get(at))); }
+                        case 10 -> c.map().replaceAll((key, i) -> more(i));
+                        case 11 -> { if (at >= 0) replaced = list.set(at, item()); }
+                        case 12 -> { if (box != null) box.items.replaceAll(App::more); }
+                        default -> next = new Cart(c.n(), list, c.set(), c.map(), c.one().map(App::more), c.boxes());
                     }
                     return Map.entry(next, tagged(replaced));
                 };

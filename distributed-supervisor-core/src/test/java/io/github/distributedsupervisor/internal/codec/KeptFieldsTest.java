@@ -45,6 +45,19 @@ class KeptFieldsTest {
             record Renamed(int n, String extra) {}
             record Grown(int n) {}
             record Person(int n, String phone, String extra) {}
+            record Item(String sku, int quantity, String extra) { public String toString() { return sku + quantity + ":" + extra; } }
+            record Rank(int rank, String name, String extra) {}
+            record Entry(Color color, int amount, String extra) { public String toString() { return amount + ":" + extra; } }
+            static Item apples() { return new Item("apples", 1, "x"); }
+            static Item bread() { return new Item("bread", 2, "y"); }
+            static Object items() { return list(apples(), bread()); }
+            static Object lists() { return new Pair(list(apples(), bread()), list()); }
+            static Object current() { return new Pair(apples(), list()); }
+            static Object fields() { return new Pair(apples(), bread()); }
+            static Object byName() { return new TreeMap<>(Map.of("a", line(1, "x"), "b", line(2, "y"))); }
+            static Object ranks() { return list(new Rank(1, "ann", "x"), new Rank(2, "bob", "y")); }
+            static Object window() { return list(new Entry(Color.RED, 1, "x"), new Entry(Color.RED, 2, "y")); }
+            static Object orders() { return list(new Pair("ann", list(apples())), new Pair("bob", list(bread()))); }
             static Line line(int n, Object extra) { return new Line(n, extra); }
 
             static Object values() {
@@ -116,6 +129,28 @@ class KeptFieldsTest {
             static Step<Object> copyOne() { return s -> list(new Line(1)); }
             static Step<List<Line>> evictAndAdd() { return s -> list(s.get(1), new Line(1)); }
             static Step<Object> otherOwner() { return s -> list(new Pair("bob", new Line(1))); }
+            record Item(String sku, int quantity) { Item more() { return new Item(sku, quantity + 1); } }
+            record Rank(int rank, String name) {}
+            record Entry(Color color, int amount) {}
+            static Step<Object> otherValue() { return s -> new Pair(new Line(2), 0); }
+            static Step<Pair> keepAndReplace() { return s -> new Pair(new Line(2), s.a()); }
+            static Step<Object> raiseValues() { return s -> new TreeMap<>(Map.of("a", new Line(2), "b", new Line(3))); }
+            static Step<List<Item>> raiseOne() { return s -> list(s.get(0).more(), s.get(1)); }
+            static Step<List<Item>> raiseAll() { return s -> list(s.get(1).more(), s.get(0).more()); }
+            static Step<List<Item>> raiseAndAppend() { return s -> list(s.get(1), s.get(0).more(), new Item("dates", 1)); }
+            static Step<List<Item>> removeAndAdd() { return s -> list(s.get(1), new Item("dates", 3)); }
+            static Step<List<Item>> exchange() { return s -> list(new Item("dates", 3), s.get(1)); }
+            static Step<List<Item>> split() { return s -> list(s.get(1), s.get(0).more(), s.get(0).more().more()); }
+            static Step<Pair> finish() { return s -> new Pair(list(((List<?>) s.a()).get(1)), list(new Item("apples", 5))); }
+            static Step<Pair> finishAndBegin() { return s -> new Pair(new Item("dates", 3), list(((Item) s.a()).more())); }
+            static Step<Pair> swapCopies() { return s -> new Pair(((Item) s.b()).more(), ((Item) s.a()).more()); }
+            static Step<List<Rank>> renameFirst() { return s -> list(new Rank(1, "anne"), s.get(1)); }
+            static Step<Object> overtake() { return s -> list(new Rank(1, "bob"), new Rank(2, "ann")); }
+            static Step<Object> renumber() { return s -> list(new Rank(1, "bob")); }
+            static Step<List<Rank>> moveDown() { return s -> list(s.get(1), new Rank(3, "ann")); }
+            static Step<List<Entry>> slide() { return s -> list(s.get(1), new Entry(Color.RED, 3)); }
+            static Step<List<Pair>> raiseInOrder() { return s -> list(s.get(1), new Pair("ann", list(new Item("apples", 5)))); }
+            static Step<List<Pair>> exchangeOrder() { return s -> list(new Pair("cy", list(new Item("dates", 3))), s.get(1)); }
             static Step<SavedObject> upgrade() { return s -> new Line(s.<Integer>field("n")); }
             """;
 
@@ -162,6 +197,18 @@ class KeptFieldsTest {
                 arguments("lines", "copyOne", "[Line[n=1, extra=x]]"),
                 arguments("shared", "restock", "stock 1 true"),
                 arguments("swapped", "rename", "Swapped[title=Prof, name=Ann]"),
+                arguments("one", "otherValue", "Pair[a=Line[n=2, extra=x], b=0]"),
+                arguments("one", "keepAndReplace", "Pair[a=Line[n=2, extra=null], b=Line[n=1, extra=x]]"),
+                arguments("byName", "raiseValues", "{a=Line[n=2, extra=x], b=Line[n=3, extra=y]}"),
+                arguments("items", "raiseOne", "[apples2:x, bread2:y]"),
+                arguments("items", "raiseAll", "[bread3:y, apples2:x]"),
+                arguments("items", "raiseAndAppend", "[bread2:y, apples2:x, dates1:null]"),
+                arguments("items", "removeAndAdd", "[bread2:y, dates3:null]"),
+                arguments("lists", "finish", "Pair[a=[bread2:y], b=[apples5:x]]"),
+                arguments(
+                        "ranks", "renameFirst", "[Rank[rank=1, name=anne, extra=x], Rank[rank=2, name=bob, extra=y]]"),
+                arguments("window", "slide", "[2:y, 3:null]"),
+                arguments("orders", "raiseInOrder", "[Pair[a=bob, b=[bread2:y]], Pair[a=ann, b=[apples5:x]]]"),
                 arguments("inOwnList", "same", "[Line[n=1, extra=x]]"),
                 arguments("slim", "same", "Slim[n=1, extra=x]"));
     }
@@ -187,7 +234,21 @@ class KeptFieldsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"root,wrapCopy", "one,otherPlace", "two,unite", "twins,copyOne", "lines,evictAndAdd", "owned,otherOwner"
+    @CsvSource({
+        "root,wrapCopy",
+        "one,otherPlace",
+        "two,unite",
+        "twins,copyOne",
+        "lines,evictAndAdd",
+        "owned,otherOwner",
+        "items,exchange",
+        "items,split",
+        "current,finishAndBegin",
+        "fields,swapCopies",
+        "ranks,overtake",
+        "ranks,renumber",
+        "ranks,moveDown",
+        "orders,exchangeOrder"
     })
     void aChangeIsRefusedIfTheValuesMayBelongToAnotherObject(String state, String change) {
         HeldState child = HeldState.restored(old, saved(state));
@@ -195,7 +256,7 @@ class KeptFieldsTest {
 
         assertThatThrownBy(changed(child, change)::save)
                 .isInstanceOf(InvalidMessageException.class)
-                .hasMessageContainingAll("shop.App$Line", "'extra'", "replaces", "@RemovedFields(\"extra\")");
+                .hasMessageContainingAll("shop.App$", "'extra'", "replaces", "@RemovedFields(\"extra\")");
         child.state = before;
         assertThat(child.save()).isEqualTo(saved(state));
     }
@@ -218,13 +279,11 @@ class KeptFieldsTest {
     }
 
     @Test
-    void aChildThatIsNotDurableKeepsOnlyTheFieldsOfTheStateItself() {
-        HeldState child = new HeldState(old, "none", /* durable= */ false);
+    void aChildThatIsNotDurableKeepsTheSameValuesAndIsNeverRefused() {
+        HeldState child = new HeldState(old, "none", /* durable= */ false).restore(saved("items"));
 
-        assertThatThrownBy(() -> child.restore(saved("one"))).hasMessageContainingAll("'extra'", "not durable");
-        assertThat(afterUpdate(changed(child.restore(saved("root")), "newRoot")))
-                .isEqualTo("Line[n=2, extra=x]");
-        assertThat(afterUpdate(changed(child, "wrapCopy"))).isEqualTo("Pair[a=Line[n=1, extra=null], b=0]");
+        assertThat(afterUpdate(changed(child, "raiseOne"))).isEqualTo("[apples2:x, bread2:y]");
+        assertThat(afterUpdate(changed(child, "exchange"))).isEqualTo("[dates3:null, bread2:y]");
     }
 
     @Test
